@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { must, root, script } from './command.mjs';
+import { course } from './course.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
@@ -44,6 +45,7 @@ function remapped() {
 
 export function buildPage() {
   writeFileSync(join(root, 'web/engine/stories.json'), JSON.stringify(shippedStories()));
+  writeFileSync(join(root, 'web/engine/course.json'), JSON.stringify(course()));
   must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
 }
 

@@ -13,7 +13,7 @@ const replication = order(
   'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
 );
 const web = order(
-  '{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal compare} < cluster < element',
+  '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < lesson < cluster < element',
 );
 
 report([...betweenCrates(), ...insideReplication(), ...insideWeb()]);

@@ -22,10 +22,34 @@ export interface HighwaterTrouble {
   message: string;
 }
 
+export interface HighwaterAnswer {
+  /** The name of the course's level; null for a story of your own. */
+  level: string | null;
+  /** The id in the story's `ask` line. */
+  question: string;
+  /** Which of the answers was chosen, counted from 0, and its text. */
+  index: number;
+  text: string;
+  isRight: boolean;
+}
+
+export interface HighwaterSolved {
+  /** The name of the course's level; null for a challenge of your own. */
+  level: string | null;
+  /** How many moves the player made. */
+  moves: number;
+  /** How many the challenge's own solution has; null if it has none. */
+  fewest: number | null;
+  /** The player's moves and waits, as story lines. */
+  solution: string;
+}
+
 export interface HighwaterPlaygroundEventMap extends HTMLElementEventMap {
   'highwater-ready': Event;
   'highwater-position': CustomEvent<HighwaterPosition>;
   'highwater-trouble': CustomEvent<HighwaterTrouble>;
+  'highwater-answer': CustomEvent<HighwaterAnswer>;
+  'highwater-solved': CustomEvent<HighwaterSolved>;
 }
 
 export class HighwaterPlayground extends HTMLElement {
@@ -34,6 +58,7 @@ export class HighwaterPlayground extends HTMLElement {
   at: string | null;
   controls: string | null;
   theme: string | null;
+  learn: string | null;
   link: string | null;
   readonly position: number | undefined;
   readonly playing: 'forwards' | 'backwards' | undefined;
@@ -78,6 +103,7 @@ export interface HighwaterAttributes {
   at?: string | undefined;
   controls?: 'minimal' | undefined;
   theme?: 'light' | 'dark' | undefined;
+  learn?: string | undefined;
   link?: string | undefined;
   'what-if'?: string | undefined;
   lang?: string | undefined;
@@ -86,7 +112,7 @@ export interface HighwaterAttributes {
 
 /** A listener for each event, under the name that a framework gives it. */
 export type HighwaterListeners<Prefix extends string> = {
-  [Name in 'ready' | 'position' | 'trouble' as `${Prefix}${Name}`]?: (
+  [Name in 'ready' | 'position' | 'trouble' | 'answer' | 'solved' as `${Prefix}${Name}`]?: (
     event: HighwaterPlaygroundEventMap[`highwater-${Name}`],
   ) => void;
 };

@@ -4,7 +4,7 @@ import type { HTMLAttributes, PublicProps } from 'vue';
 import type { HighwaterAttributes, HighwaterPlayground, HighwaterPlaygroundEventMap } from './highwater-playground.js';
 
 type Listeners = {
-  [Name in 'ready' | 'position' | 'trouble' as `onHighwater${Capitalize<Name>}`]?: (
+  [Name in 'ready' | 'position' | 'trouble' | 'answer' | 'solved' as `onHighwater${Capitalize<Name>}`]?: (
     event: HighwaterPlaygroundEventMap[`highwater-${Name}`],
   ) => void;
 };

@@ -45,6 +45,12 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       load: async () => new (await import('../lesson/story_finder')).StoryFinder(root),
       intent: (request) => ({ want: 'find-story', open: request !== null }),
     }),
+    new LazyDialog<string | true>({
+      part: 'course',
+      request: (state) => state.learn ?? (needsLesson(state) || null),
+      load: async (store) => new (await import('../lesson/learn')).Learn(host, root, store),
+      intent: (request) => ({ want: 'learn', page: request === true ? null : request }),
+    }),
     new LazyDialog({
       part: 'metrics',
       request: ({ metricsOpen }) => metricsOpen || null,
@@ -75,6 +81,12 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       intent: (state) => (state?.console ? { want: 'console', of: state.console } : { want: 'close-console' }),
     }),
   ];
+}
+
+/** A shipped story asks only as a level of the course. A failed download is not repeated while its message is shown. */
+function needsLesson({ story, shown, trouble }: State): boolean {
+  const hasFailed = trouble?.kind === 'link' && trouble.words.way === 'try-again';
+  return story?.name === null && Boolean(story.level || shown?.lesson) && !hasFailed;
 }
 
 class LazyDialog<Request> {

@@ -7,7 +7,7 @@ import type { Mounted } from './mounted';
 import { translatedScripts } from './translated_scripts';
 
 /** Attributes that the page's address can set. */
-const inAddress = ['story', 'at', 'controls', 'theme'] as const;
+const inAddress = ['story', 'at', 'controls', 'theme', 'learn'] as const;
 
 /** After this long (ms) the element says that it is loading. */
 const SLOW_MS = 2_000;
@@ -19,16 +19,17 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
 /** The usual marks of an element with a story of its own, whose first picture needs the engine. */
-const OWN_STORY = '[src], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
+const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 export class HighwaterPlayground extends Base {
-  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang'];
+  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang', 'learn'];
 
   declare story: string | null;
   declare src: string | null;
   declare at: string | null;
   declare controls: string | null;
   declare theme: string | null;
+  declare learn: string | null;
 
   readonly #seen = new IntersectionObserver((entries) => {
     if (entries.some(({ isIntersecting }) => isIntersecting)) void this.#show();

@@ -29,7 +29,10 @@ interface OnReel {
 function beginsAnotherStory(before: State, now: State): boolean {
   const isStartedOver = now.branch !== before.branch && !now.touched;
   const isLinkOpening = now.fromLink && !now.touched;
-  return !isLinkOpening && (isStartedOver || now.story?.title !== before.story?.title);
+  return (
+    !isLinkOpening &&
+    (isStartedOver || now.story?.title !== before.story?.title || now.story?.level !== before.story?.level)
+  );
 }
 
 export class Linking {
@@ -84,7 +87,7 @@ export class Linking {
     }
     if (beginsAnotherStory(before, state)) {
       this.#cancelWrite();
-      this.#history.pushStory(story?.name ?? null);
+      this.#history.pushStory(story?.name ?? null, story?.level);
     }
     if (store.storage !== noStorage && hasWork(state)) this.#history.identify();
     if (state.clusterOpen !== before.clusterOpen) this.#history.remember({ clusterOpen: state.clusterOpen });

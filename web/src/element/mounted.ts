@@ -200,8 +200,11 @@ export class Mounted {
     const load = this.#loads;
     // The content it was given stays until there is something to show in its place.
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('story'))}`, this.#root);
-    const wanted = this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#written.story();
+    const page = this.#host.getAttribute('learn');
+    const level = page ? await this.#written.level(page) : null;
+    const wanted = level ?? (this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#written.story());
     if (load !== this.#loads) return;
+    if (page !== null && level === null) this.#early.push({ want: 'learn', page });
     if (wanted !== null && 'problem' in wanted)
       this.#fallBack({ kind: 'story-broken', message: wanted.problem }, () => this.#open());
     else await this.#load(wanted, this.#host.getAttribute('at'));
@@ -235,8 +238,9 @@ export class Mounted {
     const opened = await share.openLink(link, room.engine);
     if (load !== this.#loads) return;
     this.#store ??= this.#makeStore(room);
+    const level = this.#host.getAttribute('learn');
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
-    else this.#store.openLink(room, opened);
+    else this.#store.openLink(room, level ? { ...opened, head: { ...opened.head, level } } : opened);
     this.#ready();
     this.#bringRestSoon(load);
   }
@@ -380,6 +384,12 @@ export class Mounted {
     return this.#host.getAttribute('controls') === 'minimal' && document.fullscreenElement !== this.#host;
   }
 
+  /** A challenge has its own buttons for the moves that it allows, and a story of the course is there to be watched. */
+  get #canActOnStage(): boolean {
+    const { shown, story } = this.#store?.state ?? initialState;
+    return !this.#isBare && shown?.lesson !== 'challenge' && !story?.level;
+  }
+
   #draw(state: State): void {
     render(
       playground(
@@ -404,7 +414,7 @@ export class Mounted {
     if (opensFinder) void this.#bringStoryList();
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
-    this.#pictureHost ??= new PictureHost(this.#root, this.#store, () => !this.#isBare);
+    this.#pictureHost ??= new PictureHost(this.#root, this.#store, () => this.#canActOnStage);
     this.#pictureHost.draw();
   }
 

@@ -2,7 +2,7 @@
 // Reload, Back and Forward show what the address says. Within a story the entry's fragment is replaced.
 
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
-const PARAMETERS = ['story', 'at'];
+const PARAMETERS = ['story', 'at', 'learn'];
 
 /** What an entry keeps beside its address, where nobody copies it by accident. */
 export interface Remembered {
@@ -39,11 +39,12 @@ export class PageHistory {
   }
 
   /** Starts an entry for another story. One that is not shipped has no name; its link follows. */
-  pushStory(name: string | null): void {
+  pushStory(name: string | null, level?: string): void {
     const address = new URL(location.href);
     address.hash = '';
     for (const parameter of PARAMETERS) address.searchParams.delete(parameter);
     if (name !== null) address.searchParams.set('story', name);
+    if (level) address.searchParams.set('learn', level);
     this.#write('pushState', address, { privateLink: null, clusterOpen: false, entryId: null });
   }
 

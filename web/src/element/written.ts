@@ -1,6 +1,8 @@
 // The story that the page's writer chose: by `src`, by the element's content, or by `story`, in that order.
 
+import { inTime } from '../engine/download';
 import type { Wanted } from '../model/opening';
+import { partMissing, troubleText } from '../text/trouble';
 import { inlineStory } from './inline_story';
 import { fetchStory } from './story_file';
 
@@ -31,6 +33,12 @@ export class Written {
     if (own !== null) return { text: own.text };
     const name = this.#host.getAttribute('story');
     return name ? { name } : null;
+  }
+
+  /** Null if the course has no story of this name. */
+  async level(name: string): Promise<Wanted | { problem: string }> {
+    const course = await inTime('the course', import('../engine/course')).catch(() => null);
+    return course === null ? { problem: troubleText(partMissing('course')).text } : course.storyOfLevel(name);
   }
 
   end(): void {

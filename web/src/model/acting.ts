@@ -269,9 +269,14 @@ export class Acting {
   }
 }
 
-/** In the slow motion of free play, the last step can lie seconds before the time on screen. An act then waits until that time. */
-export function waitBeforeAct({ live, time, board, timeline }: Shown): number | undefined {
-  return live && time >= board.time + 1 ? Math.floor(time) - timeline.begin.time : undefined;
+/**
+ * In the slow motion of free play, and after a wait in a challenge, the last step can lie well before the time on screen. An act
+ * then waits until that time.
+ */
+export function waitBeforeAct({ live, lesson, time, board, timeline }: Shown): number | undefined {
+  return (live || lesson === 'challenge') && time >= board.time + 1
+    ? Math.floor(time) - timeline.begin.time
+    : undefined;
 }
 
 /** The position at this time in another run, clamped to that run. */

@@ -187,7 +187,7 @@ export class Branches {
     const texts = [...new Set(this.#all.map(({ run }) => run.story))];
     return {
       // The head of a shipped story is its whole card, with a picture.
-      heads: heads.map((head) => head && { name: head.name, title: head.title, summary: head.summary }),
+      heads: heads.map((head) => (head?.name ? { name: head.name, title: head.title, summary: head.summary } : head)),
       texts,
       all: this.#all.map(({ run, story, ...rest }) => ({
         ...rest,

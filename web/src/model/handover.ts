@@ -25,6 +25,7 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
     'tab',
     'help',
     'find-story',
+    'learn',
     'your-cluster',
     'idle-messages',
     'disk-layer',

@@ -107,7 +107,8 @@ export type Intent =
   | { want: 'metrics'; open: boolean }
   | { want: 'find-story'; open: boolean }
   | { want: 'your-cluster'; open: boolean; brought?: Brought }
-  | { want: 'own-story'; text: string; title: string }
+  | { want: 'learn'; page: string | null }
+  | { want: 'own-story'; text: string; title: string; level?: string }
   /** Opens the rule of this name beside where it was asked for; none closes it. */
   | { want: 'rule'; rule: { name: string; at: Place } | null }
   | { want: 'share'; open: boolean }

@@ -14,7 +14,7 @@ import type { Presenter } from './presenter';
 import type { Opened, Slices } from './slices';
 import { initialState, openedViews, type State } from './state';
 
-export type Wanted = { name: string } | { text: string; title?: string; isFreePlay?: true } | null;
+export type Wanted = { name: string } | { text: string; title?: string; level?: string; isFreePlay?: true } | null;
 
 /** The engine's lists that do not depend on the story. */
 export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'purposes' | 'rules'> {
@@ -57,6 +57,7 @@ export class Opening {
     this.#presenter.set(listsOf(engine));
     const { stories } = this.#presenter.state;
     const title = (wanted !== null && 'title' in wanted && wanted.title) || '';
+    const level = wanted !== null && 'level' in wanted && { level: wanted.level };
     const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
     if (text === null && listing === undefined) {
       this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
@@ -66,7 +67,7 @@ export class Opening {
       this.#begin(text, { name: null, title: frameWords.freePlay, summary: '' }, at);
       this.#playing.play('forwards');
       this.#presenter.set({ touched: false });
-    } else if (text !== null) this.#begin(text, { name: null, title, summary: '' }, at);
+    } else if (text !== null) this.#begin(text, { name: null, title, summary: '', ...level }, at);
     else if (listing !== undefined) this.#begin(engine.storyText(listing.name), listing, at);
   }
 

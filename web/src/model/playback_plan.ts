@@ -20,6 +20,8 @@ export interface PlaybackPlan {
   open: string | null;
   /** Free play. */
   live: boolean;
+  /** Whether the story is a challenge, or has questions. */
+  lesson: 'challenge' | 'ask' | null;
 }
 
 /** After the last thing that happened, this much is shown (µs). */
@@ -33,7 +35,11 @@ export function planPlayback(run: Run, pace: Pace, open: string | null, visited:
   const end = pace.kind === 'steady' ? timeline.end : worthShowing(run, timeline, visited);
   const groups = groupsOf(timeline, end, open);
   const course = pace.kind === 'event' ? eventCourse(timeline, end, groups) : steadyCourse(timeline, end, pace.rate);
-  return { timeline, end, course, groups, open, live };
+  return { timeline, end, course, groups, open, live, lesson: lessonIn(run.story) };
+}
+
+function lessonIn(story: string): PlaybackPlan['lesson'] {
+  return /^[^\S\n]*challenge\s/im.test(story) ? 'challenge' : /^[^\S\n]*ask\s/im.test(story) ? 'ask' : null;
 }
 
 /** Free play is planned this far (µs) beyond the last thing that happens, and then planned again. */
@@ -50,7 +56,7 @@ function planFreePlay(run: Run, open: string | null, visited: Mark | null): Play
     time < timeline.end.time
       ? { position: run.positionAt(time, begin.position, timeline.end.position), time }
       : timeline.end;
-  return { timeline, end, course: liveCourse(begin, end, groups), groups, open, live: true };
+  return { timeline, end, course: liveCourse(begin, end, groups), groups, open, live: true, lesson: null };
 }
 
 /** Trims an idle tail from the run, unless the user went there. */

@@ -225,7 +225,7 @@ export class Presenter {
   #nextKind(plan: PlaybackPlan, position: number): Shown['next'] {
     if (nextStop(plan, position) !== null) return 'step';
     const byHand = plan.timeline.acts.some(({ byHand }) => byHand);
-    return !byHand && this.storyAfter() !== undefined ? 'story' : 'play-on';
+    return !byHand && (this.state.story?.level || this.storyAfter()) ? 'story' : 'play-on';
   }
 
   /** Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again. */

@@ -44,6 +44,10 @@ export interface StoryHead {
   name: string | null;
   title: string;
   summary: string;
+  /** The name of the course's level that it is. */
+  level?: string;
+  /** The run plays a challenge's solution, so reaching the goal in it does not count. */
+  showsSolution?: boolean;
 }
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
@@ -163,6 +167,8 @@ export interface State {
   metricsOpen: boolean;
   /** The story finder is open. */
   finding: boolean;
+  /** The course is open: empty for its list, or the name of a level that is no story. */
+  learn: string | null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen: boolean;
   brought: Brought | null;
@@ -230,6 +236,7 @@ export const initialState: State = {
   helpOpen: false,
   metricsOpen: false,
   finding: false,
+  learn: null,
   clusterOpen: false,
   brought: null,
   whatIf: null,

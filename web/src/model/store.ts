@@ -31,6 +31,8 @@ export class Store {
   readonly download: Download;
   /** Set while two runs are side by side. It then takes the intents that move in time. */
   comparison: Comparison | null = null;
+  /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
+  intercept: ((intent: Intent) => boolean) | undefined;
   readonly #downloads: Downloads;
   readonly #presenter: Presenter;
   readonly #playing: Playing;
@@ -195,8 +197,13 @@ export class Store {
     return this.#presenter.room.engine;
   }
 
+  /** Runs a part of the store that is loaded on demand. */
+  drive(work: (presenter: Presenter, playing: Playing) => void): void {
+    this.#guarded(() => work(this.#presenter, this.#playing));
+  }
+
   send(intent: Intent): void {
-    if (this.comparison?.handle(intent)) return;
+    if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
     if (intent.want === 'way-on' && this.#downloads.retry()) return;
     const recorded = this.#placeOfRecorded(intent);
     if (recorded !== null) this.#guarded(() => this.#actOnReel(intent, recorded));
@@ -408,6 +415,9 @@ export class Store {
         return;
       case 'find-story':
         presenter.set({ finding: intent.open });
+        return;
+      case 'learn':
+        presenter.set({ learn: intent.page });
         return;
       case 'your-cluster':
         if (intent.open) this.#playing.pause();

@@ -11,12 +11,12 @@ export interface TabStorage {
 export const noStorage: TabStorage = { read: () => null, write: () => true };
 
 /** Several copies of the playground may be served from one origin. */
-const nameOf = (key: string) => `highwater ${location.pathname.replace(/index\.html$/, '')} ${key}`;
+export const storageKey = (key: string) => `highwater ${location.pathname.replace(/index\.html$/, '')} ${key}`;
 
 export const tabStorage: TabStorage = {
   read(key) {
     try {
-      return JSON.parse(sessionStorage.getItem(nameOf(key)) ?? 'null');
+      return JSON.parse(sessionStorage.getItem(storageKey(key)) ?? 'null');
     } catch {
       return null;
     }
@@ -24,8 +24,8 @@ export const tabStorage: TabStorage = {
   write(key, value) {
     try {
       // An old value must not stand in for one that does not fit.
-      sessionStorage.removeItem(nameOf(key));
-      if (value !== null) sessionStorage.setItem(nameOf(key), JSON.stringify(value));
+      sessionStorage.removeItem(storageKey(key));
+      if (value !== null) sessionStorage.setItem(storageKey(key), JSON.stringify(value));
       return true;
     } catch {
       // Storage is forbidden or full.

@@ -27,8 +27,8 @@ export function caption(state: State, send: Send): TemplateResult {
   </section>`;
 }
 
-export function primaryButton({ shown }: State, send: Send): TemplateResult | typeof nothing {
-  const words = shown === null ? null : nextWords(shown);
+export function primaryButton({ shown, story }: State, send: Send): TemplateResult | typeof nothing {
+  const words = shown && (shown.next === 'story' && story?.level ? frameWords.nextLevel : nextWords(shown));
   if (words === null) return nothing;
   return html`<button type="button" class="primary ${shown?.live ? 'try' : ''}" @click=${() => send({ want: 'next' })}>${words}</button>`;
 }

@@ -1,4 +1,4 @@
-// The header: the three ways in, the Tools menu and Share.
+// The header: the ways in, the Tools menu and Share.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -16,24 +16,41 @@ import { pictureSwitches } from './picture_switches';
 /** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
-  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer, panelsStyle()];
+  const inputs = [
+    clusterOpen,
+    story,
+    shown?.live,
+    shown?.lesson,
+    console,
+    ledger,
+    idleMessages,
+    diskLayer,
+    panelsStyle(),
+  ];
   return guard([...inputs, state.internals, hasOverview(state), offersOverview(state)], () => content(state, send));
 }
 
 function content(state: State, send: Send): TemplateResult {
   const isOwnCluster = state.clusterOpen || state.story?.title === frameWords.yourCluster;
-  const current = isOwnCluster ? 'yourCluster' : state.shown?.live ? 'freePlay' : 'stories';
-  const way = (name: 'freePlay' | 'stories' | 'yourCluster', intent: Intent) =>
+  const current = isOwnCluster
+    ? 'yourCluster'
+    : state.shown?.live
+      ? 'freePlay'
+      : state.story?.level
+        ? 'learn'
+        : 'stories';
+  const way = (name: 'freePlay' | 'learn' | 'stories' | 'yourCluster', intent: Intent) =>
     html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
       @click=${() => send(intent)}>${frameWords[name]}</button>`;
   return html`<div class="header" part="header">
     <h1>${page.name}</h1>
     <div class="ways-in" role="group" aria-label=${frameWords.ways}>
       ${way('freePlay', state.shown?.live ? { want: 'your-cluster', open: false } : { want: 'free-play' })}
+      ${way('learn', { want: 'learn', page: '' })}
       ${way('stories', { want: 'find-story', open: true })}
       ${way('yourCluster', { want: 'your-cluster', open: true })}
     </div>
-    <span class="story-title">${current === 'stories' ? state.story?.title : nothing}</span>
+    <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : nothing}</span>
     <button type="button" class="way tools-button" popovertarget="tools">${frameWords.tools}</button>
     <div id="tools" class="tools" popover @beforetoggle=${placeTools} @click=${closeTools}>
       ${state.shown === null ? nothing : tools(state, send)}
@@ -56,12 +73,12 @@ function tools(state: State, send: Send): TemplateResult {
   const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
   return html`${tool(page.share, { want: 'share', open: true }, 'narrow-only')}
     ${pictureSwitches(state, 'narrow-only', send)}
-    ${tool(page.produce, { want: 'tab', tab: 'produce' })}
+    ${tool(page.produce, { want: 'tab', tab: 'produce' }, 'acts')}
     <button type="button" class="cluster-button" aria-haspopup="dialog" title=${page.openCluster} @click=${openClusterMenu}>${page.cluster}</button>
-    ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } })}
+    ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } }, 'acts')}
     ${tool(page.console, hasConsole ? { want: 'close-console' } : { want: 'console', of: closedBefore }, 'console-button', hasConsole)}
     ${tool(page.ledger, { want: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
-    ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } })}
+    ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } }, 'acts')}
     ${tool(page.metrics, { want: 'metrics', open: true })}
     ${tool(page.storyText, { want: 'edit', editing: { tab: 'story', of: null } })}`;
 }

@@ -88,7 +88,7 @@ function side(state: State, send: Send): TemplateResult {
   const { shown, tab, selected } = state;
   if (shown === null) return html``;
   const tabs = (['happened', 'why', 'inspector', 'produce'] as const).filter(
-    (one) => one !== 'inspector' || selected !== null,
+    (one) => (one !== 'inspector' || selected !== null) && (one !== 'produce' || shown.lesson !== 'challenge'),
   );
   const off = (name: Tab) => (name === tab ? '' : 'off');
   return html`<section class="side on-${tab}" part="side" aria-label=${page.side}>

@@ -29,8 +29,8 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
     <p class="fold-note">${passing(state)}</p>
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
-      ${bare || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
-      ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
+      ${bare || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
+      ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
       ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       ${pictureSwitches(state, 'way roomy', send)}
       ${guard([], legend)}

@@ -10,7 +10,7 @@ export function pageAddress(host: HTMLElement): string {
   const address = new URL(location.href);
   address.hash = '';
   // The link replaces these parameters.
-  for (const name of ['story', 'at', 'controls', 'theme']) address.searchParams.delete(name);
+  for (const name of ['story', 'at', 'controls', 'theme', 'learn']) address.searchParams.delete(name);
   return address.href;
 }
 

@@ -3,6 +3,8 @@
 export const frameWords = {
   ways: 'Ways in',
   freePlay: 'Free play',
+  learn: 'Learn',
+  nextLevel: 'Next level',
   stories: 'Stories',
   yourCluster: 'Your cluster',
   untitled: 'A simulated Kafka cluster.',

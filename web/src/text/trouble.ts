@@ -27,6 +27,7 @@ const partNames = {
   editor: 'the editor',
   share: 'the Share dialog',
   finder: 'the story finder',
+  course: 'the course',
   metrics: 'the metric charts',
   cluster: 'Your cluster',
   planner: 'the planner',

@@ -74,6 +74,7 @@ const onDemand = [
     isDone: sees((page) => page.getByText(/Downloaded .*\.png/)),
     retry: (page) => control(page, 'Download PNG').click(),
   },
+  { start: (page) => control(page, 'Learn').click(), isDone: sees((page) => page.locator('.course [data-level]')) },
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),
   tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),

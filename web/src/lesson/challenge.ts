@@ -1,0 +1,135 @@
+// A challenge being played: the player's moves, the passing of time, and the engine's verdict at the position on screen.
+
+import type { Challenge, Verdict } from '../engine/view';
+import { letItRun, oneStep, wait } from '../model/challenge_time';
+import type { Intent } from '../model/intent';
+import type { Shown } from '../model/state';
+import { challengeWords as words } from '../text/learn';
+import type { LessonContext } from './lesson_context';
+
+export class ChallengePlay {
+  readonly context: LessonContext;
+  readonly challenge: Challenge;
+  verdict: Verdict | null = null;
+  /** Why the last press did nothing. */
+  notice = '';
+  #judged: Pick<Shown, 'timeline' | 'position'> | null = null;
+  /** The model time at which the wait that is being played ends. */
+  #waitEnd: number | null = null;
+  /** The solutions that have been reported. */
+  readonly #reported = new Set<string>();
+
+  constructor(context: LessonContext, challenge: Challenge) {
+    this.context = context;
+    this.challenge = challenge;
+  }
+
+  update({ timeline, position }: Shown): void {
+    const { store } = this.context;
+    if (store.state.playing === null) this.#waitEnd = null;
+    if (this.#judged?.timeline === timeline && this.#judged.position === position) return;
+    if (this.#judged?.position !== position) this.notice = '';
+    this.#judged = { timeline, position };
+    const before = this.verdict;
+    this.verdict = store.read((run) => run.withSession((session) => session.judge(position)));
+    if (!isDecided(this.verdict) || isDecided(before)) return;
+    if (store.state.playing === 'forwards') queueMicrotask(() => store.send({ want: 'pause' }));
+    if (this.verdict?.solvedAt && this.isOwnWork) this.#report(this.verdict.moves);
+  }
+
+  /** False for a solution that is shown, and for somebody's link until the player has made a move in it. */
+  get isOwnWork(): boolean {
+    const isOwn = this.context.store.read(
+      ({ acts }, { story, fromLink }) => !story?.showsSolution && (!fromLink || acts.length > 0),
+    );
+    return isOwn ?? false;
+  }
+
+  #report(moves: number): void {
+    const { store } = this.context;
+    const text = store.read((run) => run.byHand()) ?? '';
+    if (this.#reported.has(text)) return;
+    this.#reported.add(text);
+    this.context.record({ done: true, solutions: [{ text, moves }] });
+    const detail = { moves, fewest: this.challenge.fewest, solution: text };
+    // A listener may call the element, so it waits until the store has drawn.
+    queueMicrotask(() => this.context.tell('highwater-solved', detail));
+  }
+
+  /** Gives the page's own controls of time their meaning in a challenge. Returns whether the intent is dealt with. */
+  intercept(intent: Intent): boolean {
+    if (intent.want === 'next') this.step();
+    else if (intent.want === 'play' && intent.direction === 'forwards') this.run();
+    else return intent.want === 'menu' && intent.target !== null;
+    return true;
+  }
+
+  /** Acts at the moment shown, and leaves time standing. */
+  move(line: string): boolean {
+    const { store } = this.context;
+    store.send({ want: 'pause' });
+    const error = store.act(line);
+    this.#say(error?.reason ?? '');
+    return error === null;
+  }
+
+  /** Whether the ending has been started. */
+  get isFinishing(): boolean {
+    const acts = this.context.store.state.shown?.timeline.acts ?? [];
+    return acts.some(({ line }) => line === this.challenge.ending);
+  }
+
+  /** Runs lines that let time pass, as an ending or a solution does, and plays them from their start. */
+  play(lines: string): void {
+    const { store } = this.context;
+    const from = store.state.shown;
+    if (from === null || !this.move(lines)) return;
+    store.send({ want: 'go', position: from.position, time: from.time });
+    this.run();
+  }
+
+  run(): void {
+    this.#waitEnd = null;
+    this.context.store.drive(letItRun);
+  }
+
+  step(): void {
+    this.#waitEnd = null;
+    this.context.store.drive((presenter, playing) => oneStep(presenter, playing) || this.#say(words.nothingHappens));
+  }
+
+  /** Presses during a wait add up. */
+  wait(micros: number): void {
+    const { store } = this.context;
+    const now = store.state.shown?.time ?? 0;
+    const end = (this.#waitEnd ?? now) + micros;
+    store.drive((presenter, playing) => wait(presenter, playing, Math.round(end - now), store.state.reducedMotion));
+    this.#waitEnd = store.state.playing === null ? null : end;
+  }
+
+  async showSolution(): Promise<void> {
+    if (await this.restart(true)) this.play(this.challenge.solution);
+  }
+
+  /** `byHand` is one of the player's own solutions. */
+  async replay(byHand: string): Promise<void> {
+    if (await this.restart(true, byHand)) this.run();
+  }
+
+  /** Starts over, and keeps the run on screen as a branch. Resolves to whether it could. */
+  async restart(showsSolution = false, byHand = ''): Promise<boolean> {
+    const { store } = this.context;
+    const [text, { story }] = [store.read((run) => run.story), store.state];
+    if (text === null || story === null) return false;
+    const error = await store.rerun({ text, byHand }, { ...story, showsSolution }, 'begin');
+    this.#say(error?.reason ?? '');
+    return error === null;
+  }
+
+  #say(notice: string): void {
+    this.notice = notice;
+    this.context.note({});
+  }
+}
+
+const isDecided = (verdict: Verdict | null) => verdict !== null && (verdict.solvedAt !== null || verdict.failed);

@@ -1,0 +1,130 @@
+// A challenge around the stage: the task above it, and beside it the goal, the moves, the controls of time and the hints.
+
+import { guard } from 'lit/directives/guard.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Challenge, Verdict } from '../engine/view';
+import type { Shown, State } from '../model/state';
+import { withTerms } from '../panel/terms';
+import { frameWords } from '../text/frame';
+import { challengeWords as words } from '../text/learn';
+import { duration } from '../text/quantity';
+import type { ChallengePlay } from './challenge';
+
+/** µs. */
+const WAITS = [100_000, 1_000_000, 10_000_000];
+
+/** A button that is off stays focusable, so that the keyboard does not lose its place. */
+const action = (label: unknown, look: string, press: () => unknown, isOn = true) =>
+  html`<button type="button" class=${look} aria-disabled=${!isOn} @click=${() => isOn && press()}>${label}</button>`;
+
+/** A label does not wrap between "broker" and its number. */
+const keepingNumbers = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0');
+
+const explained = (text: string) => guard([text], () => withTerms(text));
+
+export function challengeView(play: ChallengePlay, state: State, shown: Shown, navigation: unknown): unknown {
+  const { challenge, verdict, notice } = play;
+  if (verdict === null) return nothing;
+  const { caption } = shown;
+  const now = notice || (caption && html`<b>${caption.headline}</b> ${explained(caption.text)}`);
+  return html`<section class="task" aria-labelledby="task" ?data-told=${Boolean(now)}>
+      <h2 id="task">${challenge.title}</h2>
+      <p class="situation">${explained(challenge.text)}</p>
+      <p class="now">${now || words.standsStill}</p>
+    </section>
+    <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
+      ${goal(play, verdict)} ${moves(play, verdict)}
+      <div class="lesson-help">${help(play, state, verdict)}${navigation}</div>
+    </section>
+    ${timeControls(play, state, shown)}`;
+}
+
+function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict): TemplateResult {
+  const { goals, closing } = play.challenge;
+  const isSolved = solvedAt !== null;
+  const next = isSolved ? play.context.nextLevel() : null;
+  const part = (text: string, index: number) => {
+    const state = isSolved ? 'holds' : (parts[index] ?? 'open');
+    return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.states[state]} </span>${text}</span></li>`;
+  };
+  const solved = () => (play.isOwnWork ? `${words.solvedIn(moves)} ${par(play.challenge, moves)}`.trim() : words.shown);
+  const outcome = isSolved ? solved() : failed ? words.failed : '';
+  return html`<div class="goal" data-news=${isSolved ? 'solved' : failed ? 'failed' : nothing}>
+    <h3>${words.goal}</h3>
+    <div role="status" aria-atomic="false">
+      <ul>${goals.map(part)}</ul>
+      ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
+      ${isSolved && closing ? html`<p class="closing">${explained(closing)}</p>` : nothing}
+    </div>
+    ${next === null ? nothing : action(frameWords.nextLevel, 'primary', next)}
+  </div>`;
+}
+
+/** How a number of moves compares with the shortest solution. `moves` is null while the player is still at it. */
+function par({ fewest, isShortest }: Challenge, moves: number | null): string {
+  if (fewest === null) return '';
+  if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';
+  return isShortest ? words.fewest(fewest) : words.bestKnown(fewest);
+}
+
+function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verdict): TemplateResult {
+  const { challenge } = play;
+  const { ending } = challenge;
+  const isOver = solvedAt !== null || failed;
+  const move = ({ label, line }: Challenge['moves'][number], index: number) =>
+    action(keepingNumbers(label), 'move', () => play.move(line), !isOver && available[index] === true);
+  return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
+    <h3>${words.moves}</h3>
+    <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.test, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
+    <p class="quiet">${words.count(moves)} ${par(challenge, null)}</p>
+  </div>`;
+}
+
+function timeControls(play: ChallengePlay, { playing }: State, { time, timeline }: Shown): TemplateResult {
+  const pause = () => play.context.store.send({ want: 'pause' });
+  const waitButton = (micros: number) =>
+    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)} @click=${() => play.wait(micros)}>${duration(micros)}</button>`;
+  return html`<div class="challenge-time" role="group" aria-label=${words.time}>
+    ${action(words.oneStep, 'primary try', () => play.step())}
+    ${playing === null ? action(words.letItRun, 'primary', () => play.run()) : action(words.pause, 'primary', pause)}
+    <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAITS.map(waitButton)}
+      <span class="elapsed">${words.elapsed(((time - timeline.begin.time) / 1_000_000).toFixed(1))}</span></div>
+  </div>`;
+}
+
+function help(play: ChallengePlay, { undoes, story }: State, { solvedAt }: Verdict): TemplateResult {
+  const { challenge, context } = play;
+  const { hints } = context.notes();
+  const own = context.progress()?.solutions[0];
+  const showSolution = () => {
+    context.note({ hints: challenge.hints.length + 1 });
+    void play.showSolution();
+  };
+  const hint = () =>
+    action(hints === 0 ? words.hint : words.anotherHint, 'plain', () => context.note({ hints: hints + 1 }));
+  const offer =
+    hints < challenge.hints.length && solvedAt === null
+      ? hint()
+      : challenge.solution && action(words.showSolution, 'plain', showSolution);
+  const isSolutionListed = hints > challenge.hints.length && challenge.solution !== '';
+  return html`<div class="hints" data-news=${hints > 0 ? `hint ${hints}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !story?.showsSolution}>
+      ${challenge.hints.slice(0, isSolutionListed ? 0 : hints).map((text) => html`<p>${explained(text)}</p>`)}
+      ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(challenge)}</ol>` : nothing}
+    </div>
+    <div class="help-buttons">
+      ${offer}
+      ${action(frameWords.undo, 'plain', () => context.store.send({ want: 'undo' }), undoes !== null)}
+      ${action(frameWords.startOver, 'plain', () => play.restart())}
+      ${own?.text ? action(words.showOwn, 'plain', () => play.replay(own.text)) : nothing}
+    </div>`;
+}
+
+/** The solution in the words of the buttons. A line that has no button stands as it is. */
+function solutionSteps({ solution, moves, ending }: Challenge): TemplateResult[] {
+  const inWords = (line: string) => {
+    const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
+    if (count !== undefined) return words.waitFor(Number(count) * (unit === 's' ? 1_000_000 : 1_000));
+    return line === ending ? words.test : (moves.find((move) => move.line === line)?.label ?? line);
+  };
+  return solution.split('\n').flatMap((line) => (line === '' ? [] : html`<li>${inWords(line)}</li>`));
+}

@@ -1,0 +1,245 @@
+// Everything of learning on the page: it follows the state, and shows the course's list, a challenge or a story's questions.
+// The course itself is a further download, which a trainer's own story does not need.
+
+import { html, nothing, render } from 'lit/html.js';
+import type { Chapter, Level } from '../engine/course';
+import type { Intent } from '../model/intent';
+import { progressOf, SavedProgress } from '../model/progress';
+import type { Store } from '../model/store';
+import { noStorage, storageKey } from '../model/tab_storage';
+import { icon } from '../panel/icon';
+import { isTyping } from '../panel/keys';
+import { sheet } from '../render/sheet';
+import { pageAddress } from '../share/address';
+import { hash } from '../share/hash';
+import { courseWords as words } from '../text/learn';
+import { ChallengePlay } from './challenge';
+import { challengeView } from './challenge_view';
+import { CourseDialog, type CourseHost, levelList, PROGRESS_LINK, storageProblem } from './course_dialog';
+import style from './learn.css?inline';
+import type { LessonContext, Notes } from './lesson_context';
+import { Questions } from './questions';
+
+const NO_NOTES: Notes = { hints: 0, answers: {} };
+const notesKey = (story: string) => `lesson ${hash(story)}`;
+
+export class Learn {
+  readonly #host: HTMLElement;
+  readonly #root: ShadowRoot;
+  readonly #store: Store;
+  readonly #place = Object.assign(document.createElement('div'), { className: 'lesson' });
+  readonly #progress: SavedProgress;
+  readonly #course: CourseHost;
+  readonly #dialog: CourseDialog;
+  readonly #listening = new AbortController();
+  #chapters: readonly Chapter[] | null = null;
+  #isCourseRequested = false;
+  /** What `state.learn` was when it was last acted on. */
+  #page: string | null = null;
+  /** The text of the story on screen, if it is a lesson. */
+  #story: string | null = null;
+  #lesson: ChallengePlay | Questions | null = null;
+  #notes = NO_NOTES;
+  #news: string | undefined;
+
+  constructor(host: HTMLElement, root: ShadowRoot, store: Store) {
+    [this.#host, this.#root, this.#store] = [host, root, store];
+    root.adoptedStyleSheets.push(sheet(style));
+    const isStored = store.storage !== noStorage;
+    this.#progress = new SavedProgress(isStored ? () => localStorage : null, storageKey('progress'));
+    this.#course = {
+      progress: this.#progress,
+      isStored,
+      addressOf: (name) => {
+        const address = new URL(pageAddress(host));
+        address.searchParams.set('learn', name);
+        return address.href;
+      },
+      choose: (level) => this.#choose(level),
+      dismiss: () => store.state.learn === '' && store.send({ want: 'learn', page: null }),
+    };
+    this.#dialog = new CourseDialog(root, this.#course);
+    store.intercept = (intent) => this.#intercept(intent);
+    const { signal } = this.#listening;
+    root.addEventListener('keydown', (event) => this.#key(event as KeyboardEvent), { signal });
+    if (!host.hasAttribute('fragment')) return;
+    addEventListener('keydown', (event) => event.target === document.body && this.#key(event), { signal });
+    addEventListener('hashchange', () => this.#receiveProgress(), { signal });
+  }
+
+  open(): void {
+    this.update();
+  }
+
+  /** `update` has seen to it. */
+  close(): void {}
+
+  end(): void {
+    this.#listening.abort();
+    this.#dialog.end();
+    this.#place.remove();
+  }
+
+  update(): void {
+    const { learn, story, shown } = this.#store.state;
+    if (learn !== null || story?.level) void this.#fetchCourse();
+    if (learn !== this.#page && this.#chapters !== null) this.#turnTo(learn, this.#chapters);
+    const isLesson = story?.name === null && Boolean(story.level || shown?.lesson);
+    const text = isLesson ? this.#store.read((run) => run.story) : null;
+    if (text !== this.#story) this.#begin(text);
+    if (shown !== null) this.#lesson?.update(shown);
+    this.#draw();
+  }
+
+  async #fetchCourse(): Promise<void> {
+    if (this.#isCourseRequested) return;
+    this.#isCourseRequested = true;
+    const retry = () => {
+      this.#isCourseRequested = false;
+      this.#store.send({ want: 'learn', page });
+    };
+    const page = this.#store.state.learn;
+    const course = await this.#store.download('course', import('../engine/course'), retry);
+    if (this.#listening.signal.aborted) return;
+    if (course === null) return this.#store.send({ want: 'learn', page: null });
+    this.#chapters = course.chapters;
+    this.update();
+  }
+
+  get #levels(): Level[] {
+    return this.#chapters?.flatMap(({ levels }) => levels) ?? [];
+  }
+
+  /** The level on screen. A story that was edited is no longer the level that it came from. */
+  get #level(): Level | undefined {
+    return this.#levels.find(({ name, text }) => name === this.#store.state.story?.level && text === this.#story);
+  }
+
+  #turnTo(page: string | null, chapters: readonly Chapter[]): void {
+    this.#page = page;
+    const level = this.#levels.find(({ name }) => name === page);
+    if (page === null) this.#dialog.close();
+    else if (level !== undefined) queueMicrotask(() => this.#choose(level));
+    else {
+      this.#dialog.open(chapters, this.#store.state.story?.level, page && words.unknown(page));
+      this.#page = '';
+      this.#receiveProgress();
+      queueMicrotask(() => {
+        this.#store.send({ want: 'learn', page: '' });
+        if (this.#lesson !== null) this.#store.send({ want: 'pause' });
+      });
+    }
+  }
+
+  /** The link leaves the address, so that it is not passed on by accident. */
+  #receiveProgress(): void {
+    const fragment = location.hash;
+    if (!this.#host.hasAttribute('fragment') || !fragment.startsWith(PROGRESS_LINK)) return;
+    if (this.#page === null) this.#store.send({ want: 'learn', page: '' });
+    else {
+      history.replaceState(history.state, '', location.pathname + location.search);
+      void this.#dialog.receive(fragment);
+    }
+  }
+
+  #choose({ name, title, text }: Level): void {
+    this.#store.send({ want: 'learn', page: null });
+    if (text === null) return;
+    // A level that is opened again asks its questions again.
+    this.#store.storage.write(notesKey(text), null);
+    this.#begin(null);
+    this.#store.send({ want: 'own-story', text, title, level: name });
+    this.#root.querySelector('.playground')?.scrollTo(0, 0);
+  }
+
+  /** Goes to a neighbour of the level on screen, or where there is none to the list. */
+  #goBy(step: 1 | -1): void {
+    const level = this.#level && this.#levels[this.#levels.indexOf(this.#level) + step];
+    if (level === undefined) this.#store.send({ want: 'learn', page: '' });
+    else this.#choose(level);
+  }
+
+  #begin(text: string | null): void {
+    this.#story = text;
+    this.#lesson = null;
+    if (text === null) return;
+    const store = this.#store;
+    this.#notes = { ...NO_NOTES, ...(store.storage.read(notesKey(text)) as Notes | null) };
+    const context: LessonContext = {
+      store,
+      notes: () => this.#notes,
+      note: (change) => {
+        this.#notes = { ...this.#notes, ...change };
+        store.storage.write(notesKey(text), this.#notes);
+        this.#draw();
+      },
+      progress: () => (this.#level ? progressOf(this.#progress.all, this.#level.name) : null),
+      record: (change) => this.#level && this.#progress.record(this.#level.name, change),
+      tell: (name, detail) =>
+        this.#host.dispatchEvent(new CustomEvent(name, { detail: { level: this.#level?.name ?? null, ...detail } })),
+      nextLevel: () => (this.#level ? () => this.#goBy(1) : null),
+    };
+    const challenge = store.read((run) => run.withSession((session) => session.challenge()));
+    this.#lesson = challenge ? new ChallengePlay(context, challenge) : new Questions(context);
+  }
+
+  #intercept(intent: Intent): boolean {
+    const { shown, story } = this.#store.state;
+    // After a failed download, pressing Learn is another try.
+    if (intent.want === 'learn' && intent.page !== null && this.#chapters === null) this.#isCourseRequested = false;
+    if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
+    if (intent.want === 'next' && this.#lesson?.turnToWaiting()) return true;
+    const isLevelOver = intent.want === 'next' && shown?.next === 'story' && story?.level !== undefined;
+    if (isLevelOver) this.#goBy(1);
+    return isLevelOver;
+  }
+
+  /** The keys 1 to 9 answer a question. */
+  #key(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, altKey, metaKey } = event;
+    if (!/^[1-9]$/.test(key) || ctrlKey || altKey || metaKey || isTyping(target) || this.#root.querySelector(':modal'))
+      return;
+    if (this.#lesson instanceof Questions && this.#lesson.answer(Number(key) - 1)) event.preventDefault();
+  }
+
+  #draw(): void {
+    const { state } = this.#store;
+    const [lesson, { shown }] = [this.#lesson, state];
+    if (lesson === null || shown === null || state.whatIf !== null) {
+      this.#place.remove();
+      return;
+    }
+    if (!this.#place.isConnected) this.#root.querySelector('.playground > .main')?.before(this.#place);
+    const navigation = this.#navigation();
+    const isChallenge = lesson instanceof ChallengePlay;
+    this.#place.dataset.kind = isChallenge ? 'challenge' : 'questions';
+    render(isChallenge ? challengeView(lesson, state, shown, navigation) : lesson.view(shown, navigation), this.#place);
+    this.#bringNewsIntoView();
+  }
+
+  /** On a phone a question, its outcome or a verdict may appear outside the window. An embed does not scroll its host. */
+  #bringNewsIntoView(): void {
+    const news = this.#place.querySelector<HTMLElement>('[data-news]');
+    const key = news?.dataset.news;
+    if (key !== this.#news && this.#host.hasAttribute('fragment')) news?.scrollIntoView({ block: 'nearest' });
+    this.#news = key;
+  }
+
+  #navigation(): unknown {
+    const level = this.#level;
+    const chapter = level && this.#chapters?.find(({ levels }) => levels.includes(level));
+    if (!level || !chapter) return nothing;
+    const { levels } = chapter;
+    const place = words.place((this.#chapters?.indexOf(chapter) ?? 0) + 1, levels.indexOf(level) + 1, levels.length);
+    const neighbour = (step: 1 | -1, label: string) =>
+      html`<button type="button" class="plain icon-button" aria-label=${label} title=${label} @click=${() => this.#goBy(step)}>${icon(step > 0 ? 'step' : 'stepBack')}</button>`;
+    // The chapter's levels fill the column until a story has a question to show.
+    const outline = html`<div class="outline"><h3>${chapter.title}</h3>${levelList(levels, level.name, this.#course)}</div>`;
+    return html`${this.#lesson instanceof Questions ? outline : nothing}${storageProblem(this.#progress, () => this.#draw())}
+      <div class="level-nav" role="group" aria-label=${words.levels}>
+        ${neighbour(-1, words.previous)}
+        <button type="button" class="plain" aria-haspopup="dialog" @click=${() => this.#store.send({ want: 'learn', page: '' })}>${place}</button>
+        ${neighbour(1, words.skip)}
+      </div>`;
+  }
+}

@@ -1,0 +1,59 @@
+// How the player of a challenge lets time pass. The run ends at the last move, so each way first computes what lies ahead.
+
+import type { Mark } from '../engine/view';
+import { nextStop } from './playback_plan';
+import type { Playing } from './playing';
+import type { Presenter } from './presenter';
+
+const SECOND = 1_000_000;
+/** *Let it run* plays at least this far (µs), even if nothing happens: a goal may have to hold for a while. */
+const LEAST_RUN = 30 * SECOND;
+/** *One step* looks for the next moment this far ahead (µs), one after the other. The longest covers a shrinking ISR. */
+const STEP_SEARCH = [SECOND, 15 * SECOND, 60 * SECOND];
+
+/** Plays so much model time (µs) and stops. With `jumps` it goes there at once. */
+export function wait(presenter: Presenter, playing: Playing, micros: number, jumps: boolean): void {
+  const target = planAhead(presenter, micros);
+  if (target === null) return;
+  if (jumps) playing.go(target);
+  else playing.play('forwards', target);
+}
+
+export function letItRun(presenter: Presenter, playing: Playing): void {
+  planAhead(presenter, LEAST_RUN);
+  playing.play('forwards');
+}
+
+/** Plays to the next moment. Returns false, and stays, if none comes soon. */
+export function oneStep(presenter: Presenter, playing: Playing): boolean {
+  const { run, state } = presenter;
+  const { shown } = state;
+  if (run === null || shown === null) return false;
+  for (const micros of STEP_SEARCH) {
+    run.reachTime(shown.time + micros);
+    presenter.replan();
+    if (presenter.plan === null || nextStop(presenter.plan, shown.position) === null) continue;
+    presenter.refresh();
+    playing.next();
+    return true;
+  }
+  presenter.refresh();
+  return false;
+}
+
+/** Extends the run and its plan to a place ahead, and returns that place. */
+function planAhead(presenter: Presenter, micros: number): Mark | null {
+  const { run } = presenter;
+  const { shown } = presenter.state;
+  if (run === null || shown === null) return null;
+  const wanted = Math.round(shown.time) + micros;
+  // A run ends at its last step, and an idle cluster takes one at least every second.
+  run.reachTime(wanted + SECOND);
+  const { end } = run.timeline;
+  const time = Math.max(shown.time, Math.min(wanted, end.time));
+  const target = { position: run.positionAt(time, shown.position, end.position), time };
+  presenter.visited = target;
+  presenter.replan();
+  presenter.refresh();
+  return target;
+}

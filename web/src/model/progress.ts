@@ -1,0 +1,122 @@
+// A learner's progress in the course: its stored format, and how two records of it are merged.
+//
+// Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each other.
+
+export interface Solution {
+  /** The player's lines, as `Session.byHand` writes them. */
+  text: string;
+  moves: number;
+}
+
+export interface LevelProgress {
+  done: boolean;
+  /** The player's own, the shortest first. */
+  solutions: Solution[];
+  /** By the id of a question: whether it was ever answered right. */
+  answers: Record<string, boolean>;
+}
+
+/** By the name of a level. Names that this version's course lacks are kept. */
+export type Progress = Record<string, LevelProgress>;
+
+export type Unreadable = 'damaged' | 'newer';
+
+const VERSION = 1;
+const NOT_BEGUN: LevelProgress = { done: false, solutions: [], answers: {} };
+
+export const progressOf = (progress: Progress, level: string): LevelProgress =>
+  (Object.hasOwn(progress, level) && progress[level]) || NOT_BEGUN;
+
+export const writeProgress = (levels: Progress): string => JSON.stringify({ version: VERSION, levels });
+
+export function readProgress(text: string): Progress | Unreadable {
+  try {
+    const { version, levels } = JSON.parse(text);
+    if (Number.isInteger(version) && version > VERSION) return 'newer';
+    return version === VERSION && isRecordOf(levels, isLevel) ? (levels as Progress) : 'damaged';
+  } catch {
+    return 'damaged';
+  }
+}
+
+function isRecordOf(value: unknown, isEntry: (entry: never) => boolean): boolean {
+  return (
+    Object.getPrototypeOf(value) === Object.prototype && Object.values(value as Record<string, never>).every(isEntry)
+  );
+}
+
+/** Throws on some malformed values, which `readProgress` takes as damage too. */
+function isLevel({ done, solutions, answers }: LevelProgress): boolean {
+  const isSolution = ({ text, moves }: Solution) => typeof text === 'string' && Number.isInteger(moves);
+  const isBoolean = (value: unknown) => typeof value === 'boolean';
+  return isBoolean(done) && solutions.every(isSolution) && isRecordOf(answers, isBoolean);
+}
+
+export function mergeProgress(one: Progress, other: Progress): Progress {
+  const merged = (name: string): LevelProgress => {
+    const [a, b] = [progressOf(one, name), progressOf(other, name)];
+    const solutions = new Map([...a.solutions, ...b.solutions].map((solution) => [solution.text, solution]));
+    const right = Object.entries(a.answers).filter(([, isRight]) => isRight);
+    return {
+      done: a.done || b.done,
+      solutions: [...solutions.values()].sort((x, y) => x.moves - y.moves),
+      answers: { ...a.answers, ...b.answers, ...Object.fromEntries(right) },
+    };
+  };
+  return Object.fromEntries(Object.keys({ ...one, ...other }).map((name) => [name, merged(name)]));
+}
+
+export type ProgressStorage = () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+
+/** The progress of this browser. Whatever cannot be stored is kept until the page is left, and `problem` says why. */
+export class SavedProgress {
+  problem: Unreadable | 'refused' | null = null;
+  #progress: Progress = {};
+  readonly #storage: ProgressStorage | null;
+  readonly #key: string;
+
+  /** `storage` is a function because a browser may throw when it is merely looked at. An embed has none. */
+  constructor(storage: ProgressStorage | null, key: string) {
+    this.#storage = storage;
+    this.#key = key;
+    this.add({});
+  }
+
+  get all(): Progress {
+    return this.#progress;
+  }
+
+  record(level: string, change: Partial<LevelProgress>): void {
+    this.add({ [level]: { ...NOT_BEGUN, ...change } });
+  }
+
+  /** Merges with what is stored by now, and stores the result unless that would overwrite something unreadable. */
+  add(more: Progress): void {
+    this.#progress = mergeProgress(this.#progress, more);
+    this.#withStorage((storage) => {
+      const text = storage.getItem(this.#key);
+      const stored = text === null ? {} : readProgress(text);
+      this.problem = typeof stored === 'string' ? stored : null;
+      if (typeof stored === 'string') return;
+      this.#progress = mergeProgress(stored, this.#progress);
+      if (Object.keys(this.#progress).length > 0) storage.setItem(this.#key, writeProgress(this.#progress));
+    });
+  }
+
+  /** Moves unreadable progress to a key of its own, so that saving works again. */
+  setAside(): void {
+    this.#withStorage((storage) => {
+      storage.setItem(`${this.#key} set aside ${new Date().toISOString()}`, storage.getItem(this.#key) ?? '');
+      storage.removeItem(this.#key);
+      this.add({});
+    });
+  }
+
+  #withStorage(work: (storage: ReturnType<ProgressStorage>) => void): void {
+    try {
+      if (this.#storage !== null) work(this.#storage());
+    } catch {
+      this.problem = 'refused';
+    }
+  }
+}

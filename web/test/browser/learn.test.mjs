@@ -1,0 +1,324 @@
+// @ts-check
+// The course, its questions and its challenges, played with the controls that are in sight.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { course } from '../../../tools/course.mjs';
+import { seriousViolations } from './accessibility.mjs';
+import { playUntil } from './clock.mjs';
+import { control, desktop, openTool, phone, runText } from './controls.mjs';
+import { tap, type } from './input_devices.mjs';
+import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+
+/** @import { Locator, Page } from 'playwright-core' */
+/** @import { Level } from '../../src/engine/course' */
+
+const site = await openSite();
+after(() => site.close());
+
+const chapters = course();
+const challenges = chapters.flatMap(({ levels }) => levels).filter(({ kind }) => kind === 'challenge');
+const firstChapter = chapters[0]?.levels ?? [];
+
+const OWN_CHALLENGE = `cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+settle
+begin
+challenge "Make broker 2 the leader." "Broker 1 leads now." shortest=true
+move "crash b1" "Crash broker 1"
+move "crash b3" "Crash broker 3"
+goal "Broker 1 is down" "b1 state=down"
+goal "Broker 2 leads" "orders-0 leader=2"
+goal never "Broker 3 stays up" "b3 state=down"
+hint "A leader is replaced only when it fails."
+hint "The controller needs time."
+solution "crash b1; run 15s"
+closing "The first live replica in sync took over."`;
+
+const OWN_QUESTION = `cluster brokers=3
+topic orders assignment=1,2,3
+settle
+begin
+say start "Broker 1 leads." ""
+crash b1
+say crashed "Broker 1 is gone." ""
+ask next "Who leads next?"
+answer wrong "Broker 3" "orders-0 leader=3" "It would, if it stood before broker 2."
+answer right "Broker 2" "orders-0 leader=2" "It is the first live replica in sync."
+run until orders-0 leader=2
+reveal
+say elected "Broker 2 leads." ""`;
+
+/**
+ * The names of the buttons that play a challenge's solution, read from its text.
+ * @param {string | null} text
+ */
+function buttonsOfSolution(text) {
+  const moves = [...(text ?? '').matchAll(/^move "(.*?)" "(.*?)"/gm)];
+  const lines = [...(text ?? '').matchAll(/^solution "(.*)"/gm)].flatMap(([, part = '']) => part.split('; '));
+  const buttons = lines.flatMap((line) => {
+    const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
+    if (count === undefined) return moves.find((move) => move[1] === line)?.[2] ?? line;
+    const tenths = unit === 's' ? 10 * Number(count) : Number(count) / 100;
+    return [
+      ...Array(Math.floor(tenths / 100)).fill('Wait 10 s'),
+      ...Array(Math.floor(tenths / 10) % 10).fill('Wait 1 s'),
+      ...Array(tenths % 10).fill('Wait 100 ms'),
+    ];
+  });
+  return /^ending /m.test(text ?? '') ? [...buttons, 'Put it to the test'] : buttons;
+}
+
+/** @param {Page} page */
+const verdict = (page) => page.locator('.lesson .verdict');
+/** @param {Page} page */
+const goalStates = (page) =>
+  page.locator('.goal li').evaluateAll((all) => all.map((one) => one.getAttribute('data-state')));
+/** @param {Page} page */
+const stored = (page) => page.evaluate(() => JSON.parse(Object.values(localStorage)[0] ?? '{}').levels ?? {});
+/** @param {Page} page @param {string} name */
+const levelShown = (page, name) =>
+  Promise.all([page.waitForURL((url) => url.searchParams.get('learn') === name), page.locator('.level-nav').waitFor()]);
+/** @param {Page} page @param {string[]} names */
+async function pressAll(page, names) {
+  for (const name of names) await control(page, name).click();
+}
+
+/**
+ * @param {object} options
+ * @param {string} query
+ * @param {(page: Page) => Promise<void>} work
+ */
+async function visit(options, query, work) {
+  const { page, problems } = await openPage(site, { ...options });
+  try {
+    await page.goto(site.address + query);
+    await shown(page);
+    await work(page);
+    assert.deepEqual(problems, []);
+  } finally {
+    await page.close();
+  }
+}
+
+/**
+ * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the window.
+ * @param {Page} page @param {string[]} names
+ */
+function pressInSight(page, names) {
+  return page.locator('.lesson').evaluate(async (lesson, names) => {
+    const root = /** @type {ShadowRoot} */ (lesson.getRootNode());
+    const buttonNamed = (/** @type {string} */ name) =>
+      [...lesson.querySelectorAll('button')].find(
+        (one) => (one.ariaLabel ?? one.textContent)?.replace(/\s/g, ' ') === name,
+      );
+    const isOver = () => lesson.querySelector('.verdict') !== null;
+    const afterEnding = names.includes('Put it to the test') ? Array(30).fill('Wait 10 s') : [];
+    for (const name of [...names, ...afterEnding]) {
+      if (isOver()) break;
+      const button = buttonNamed(name);
+      if (button === undefined || button.ariaDisabled === 'true') return `${name} cannot be pressed`;
+      const { x, y, width, height } = button.getBoundingClientRect();
+      if (root.elementFromPoint(x + width / 2, y + height / 2) !== button) return `${name} is not in sight`;
+      button.click();
+      await Promise.resolve();
+    }
+    return lesson.querySelector('.verdict')?.textContent ?? 'not solved';
+  }, names);
+}
+
+test('every challenge is solved with the controls in sight', () =>
+  visit(desktop, '?learn', async (page) => {
+    assert.ok(challenges.length >= 24);
+    const unsolved = [];
+    for (const { name, text } of challenges) {
+      await page.locator(`.course [data-level="${name}"]`).dispatchEvent('click');
+      await levelShown(page, name);
+      const outcome = await pressInSight(page, buttonsOfSolution(text));
+      if (!outcome.startsWith('Solved in')) unsolved.push(`${name}: ${outcome}`);
+      await page.locator('.level-nav [aria-haspopup]').dispatchEvent('click');
+    }
+    assert.deepEqual(unsolved, []);
+    assert.equal(await page.locator('.course [data-state=holds]').count(), challenges.length);
+  }));
+
+/**
+ * Goes through a story, and gives the first answer to each question.
+ * @param {Page} page @param {(target: Locator) => Promise<unknown>} press
+ */
+async function watchStory(page, press) {
+  const next = page.locator('.primary').filter({ visible: true });
+  const open = page.locator('[data-phase=open]:not(:has([aria-pressed=true])) .answer').first();
+  while ((await next.textContent()) !== 'Next level') {
+    await press((await open.isVisible()) ? open : next);
+    await playUntil(page, async () => (await of(page, 'playing')) === undefined);
+  }
+}
+
+for (const [device, options, press] of /** @type {const} */ ([
+  ['touch', phone, tap],
+  ['keyboard', desktop, type],
+])) {
+  test(`the first chapter by ${device}`, () =>
+    visit(options, '', async (page) => {
+      await press(control(page, 'Learn'));
+      await control(page, /^Start: /).waitFor();
+      await press(control(page, /^Start: /));
+      for (const { kind, name, text } of firstChapter) {
+        await levelShown(page, name);
+        if (kind === 'story') await watchStory(page, press);
+        else {
+          // The last wait is left to Let it run.
+          const buttons = buttonsOfSolution(text);
+          const lastMove = buttons.findLastIndex((button) => !button.startsWith('Wait'));
+          for (const button of buttons.slice(0, lastMove + 1)) await press(control(page, button));
+          if (await control(page, 'Let it run').isVisible()) await press(control(page, 'Let it run'));
+          await playUntil(page, verdict(page));
+        }
+        await press(control(page, 'Next level'));
+      }
+      const progress = await stored(page);
+      for (const { name, text } of firstChapter) {
+        assert.equal(progress[name]?.done, true, name);
+        assert.equal(Object.keys(progress[name].answers).length, text?.match(/^ask /gm)?.length ?? 0, name);
+      }
+    }));
+}
+
+test('a shown solution does not count; a try outlives a reload; progress moves by a link and is merged', async () => {
+  const [one, other] = /** @type {[Level, Level]} */ (challenges);
+  let link = '';
+  await visit(desktop, `?learn=${one.name}`, async (page) => {
+    await levelShown(page, one.name);
+    for (const _ of one.text?.match(/^hint /gm) ?? []) await control(page, /hint$/).click();
+    await control(page, 'Show me a solution').click();
+    await playUntil(page, verdict(page).getByText('does not count'));
+    assert.deepEqual(await stored(page), {});
+
+    await control(page, 'Start over').click();
+    const [first = '', ...rest] = buttonsOfSolution(one.text);
+    await control(page, first).click();
+    await page.reload();
+    await levelShown(page, one.name);
+    await page.getByText('1 move so far.').waitFor();
+    await page.locator('.hints').getByText('A solution').waitFor();
+    assert.match(await pressInSight(page, rest), /^Solved in/);
+
+    await control(page, 'Replay my solution').click();
+    await playUntil(page, verdict(page).getByText('does not count'));
+
+    await control(page, 'Learn').click();
+    assert.equal(await seriousViolations(page), '');
+    await control(page, 'Move to another browser').click();
+    link = await page.locator('.course input').inputValue();
+  });
+  await visit(desktop, `?learn=${other.name}`, async (page) => {
+    await levelShown(page, other.name);
+    assert.match(await pressInSight(page, buttonsOfSolution(other.text)), /^Solved in/);
+    await page.goto(link.slice(0, -5));
+    await page.getByText('The link with your progress is damaged').waitFor();
+    assert.deepEqual(Object.keys(await stored(page)), [other.name]);
+    await page.goto(link);
+    await page.getByText('1 more level is done').waitFor();
+    assert.deepEqual(Object.keys(await stored(page)), [other.name, one.name]);
+
+    await page.evaluate(() => localStorage.setItem(Object.keys(localStorage)[0] ?? '', '{"version":2}'));
+    await page.goto(`${site.address}?learn=nowhere`);
+    await page.getByText('no level called nowhere').waitFor();
+    await page.getByText('stored by a newer Highwater').waitFor();
+    assert.deepEqual(await page.evaluate(() => Object.values(localStorage)), ['{"version":2}']);
+  });
+});
+
+test("a trainer's challenge and question, from the editor and as a link", async () => {
+  await visit(desktop, '?story=replication_factor_one', async (page) => {
+    await runText(page, OWN_QUESTION);
+    // A clicker stops at the question however often it was pressed on the way, and then goes on without an answer.
+    await page.locator('.questions').waitFor();
+    await control(page, 'Play').click();
+    await playUntil(page, async () => (await of(page, 'playing')) === undefined);
+    await page.locator('[data-phase=open]').getByText('Who leads next?').waitFor();
+    assert.equal(await seriousViolations(page), '');
+    for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+    await page.locator('.lesson').getByText('It would, if it stood before broker 2.').waitFor();
+    await page.getByText('It is the first live replica in sync.').waitFor();
+
+    await runText(page, OWN_CHALLENGE);
+    await control(page, 'Crash broker 3').click();
+    assert.deepEqual(await goalStates(page), ['open', 'open', 'broken']);
+    await verdict(page).getByText('can no longer reach the goal').waitFor();
+    await control(page, 'Undo').click();
+    assert.deepEqual(await goalStates(page), ['open', 'open', 'holds']);
+
+    assert.equal(await page.locator('.st-verb, .st-send, .st-others').count(), 0);
+    await openTool(page, 'Console');
+    await page.getByLabel('Kafka command').fill('kafka-topics.sh --bootstrap-server b1:9092 --delete --topic orders');
+    await page.keyboard.press('Enter');
+    await page.locator('.console').getByText(/move/).waitFor();
+    assert.doesNotMatch(await of(page, 'text'), /delete/);
+    await page.keyboard.press('Escape');
+
+    await control(page, 'Crash broker 1').click();
+    assert.deepEqual(await goalStates(page), ['holds', 'open', 'holds']);
+    assert.equal(await of(page, 'playing'), undefined);
+    assert.equal(await seriousViolations(page), '');
+    await page.evaluate(() => history.replaceState(history.state, '', '#'));
+    await control(page, 'Wait 1 s').click();
+    await page.waitForURL(/#v1/);
+    const link = page.url();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await pressAll(page, ['Wait 10 s']);
+    await page.getByText('The first live replica in sync took over.').waitFor();
+  });
+});
+
+test('embeds report answers and solved goals, and download nothing of this before it is used', async () => {
+  const asking = chapters
+    .flatMap(({ levels }) => levels)
+    .find(({ name }) => name === 'acks_1_record_is_lost_when_its_leader_dies');
+  assert.match(asking?.text ?? '', /^ask /m);
+  const { page, problems, asked } = await openEmbed(
+    site,
+    '<highwater-playground story="acks_1_record_is_lost_when_its_leader_dies">',
+    desktop,
+  );
+  const ofLearning = () => asked.filter((file) => /learn|course/.test(file));
+  await engineThere(page);
+  await page.evaluate(() => document.querySelector('highwater-playground')?.seek('1000s'));
+  assert.deepEqual([ofLearning(), await page.locator('.lesson').count()], [[], 0]);
+
+  /** @param {string} text */
+  const embed = (text) =>
+    page.evaluate((text) => {
+      document.body.innerHTML = `<highwater-playground controls="minimal"><pre class="language-highwater">${text}</pre>`;
+      const heard = /** @type {unknown[]} */ ([]);
+      Object.assign(globalThis, { heard });
+      for (const name of ['highwater-answer', 'highwater-solved'])
+        document.body.firstChild?.addEventListener(name, (event) => heard.push(Reflect.get(event, 'detail')));
+    }, text);
+  const heard = () => page.evaluate(() => Reflect.get(globalThis, 'heard'));
+
+  await embed(OWN_QUESTION);
+  await page.locator('.questions').waitFor();
+  await control(page, 'Play').click();
+  await playUntil(page, control(page, 'Broker 3'));
+  assert.equal(await page.locator('.lesson').getByText('It would, if').count(), 0);
+  await page.keyboard.press('1');
+  await playUntil(page, page.locator('.lesson').getByText('It would, if it stood before broker 2.'));
+  assert.deepEqual(await heard(), [{ level: null, question: 'next', index: 0, text: 'Broker 3', isRight: false }]);
+
+  await embed(OWN_CHALLENGE);
+  await pressAll(page, ['Give me a hint', 'Another hint', 'Show me a solution']);
+  await playUntil(page, verdict(page));
+  assert.deepEqual(await heard(), []);
+  await pressAll(page, ['Start over', 'Crash broker 1', 'Let it run']);
+  await playUntil(page, verdict(page).getByText('Solved in 1 move. There is no shorter way.'));
+  const [{ solution, ...solved }, ...more] = await heard();
+  assert.deepEqual([solved, more], [{ level: null, moves: 1, fewest: 1 }, []]);
+  assert.match(solution, /^crash b1$/m);
+  assert.equal(await seriousViolations(page), '');
+  assert.deepEqual(ofLearning(), ['highwater-playground.learn.js']);
+  assert.deepEqual([await stored(page), problems], [{}, []]);
+  await page.close();
+});
