@@ -229,7 +229,10 @@ fn note(happened: &Happened, actors: &[(u64, String)]) -> Option<Row> {
     let processes = match &happened.event {
         Event::ProduceSent { .. } | Event::Fetched { .. } | Event::FetchAnswered { .. } => return None,
         Event::Acknowledged { .. } | Event::Refused { .. } | Event::Answered { .. } => return None,
-        Event::Acted { given, .. } => Vec::from_iter(subject.filter(|_| given.is_some())),
+        Event::Acted { given: Some(_), .. } => Vec::from_iter(subject),
+        // A note can stand over one process or span two. An act on more spans the whole diagram.
+        Event::Acted { processes, .. } if processes.len() <= 2 => processes.clone(),
+        Event::Acted { .. } => Vec::new(),
         Event::LinkCut { from, to }
         | Event::LinkHealed { from, to }
         | Event::LinkHeld { from, to }

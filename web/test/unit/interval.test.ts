@@ -9,7 +9,7 @@ import { plain } from '../../src/share/picture/markup';
 import { loadMessages, say } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
-import { readMermaid } from '../fixtures/mermaid';
+import { type Diagram, readMermaid } from '../fixtures/mermaid';
 
 await loadMessages();
 
@@ -80,12 +80,28 @@ describe('an interval of the first story', () => {
   });
 });
 
+/** Notes over one process other than the one that they begin with, deliveries to a crashed one, and routine requests. */
+function faultsOf(rows: Diagram['rows']): Diagram['rows'] {
+  const down = new Set<string>();
+  return rows.filter((row) => {
+    if ('line' in row)
+      return /^(Metadata|ApiVersions)/.test(row.text) || (/^(solid|dotted)$/.test(row.line) && down.has(row.to));
+    const [, named, verb] = row.text.match(/^[\d.]+ (?:\S+: )?((?:Broker|Controller) \d+) (\w+)/) ?? [];
+    if (named === undefined) return false;
+    const process = named.toLowerCase();
+    if (verb === 'crashed') down.add(process);
+    if (verb === 'started') down.delete(process);
+    return row.over.length === 1 && row.over[0] !== process;
+  });
+}
+
 describe('every story', () => {
   it('can be drawn and told', async () => {
     for (const { name } of engine.stories()) {
       const run = open(name);
       for (const routine of [false, true]) {
-        const { arrows } = await readMermaid(diagramOf(run, routine));
+        const { arrows, rows } = await readMermaid(diagramOf(run, routine));
+        if (!routine) expect(faultsOf(rows), name).toEqual([]);
         expect(arrows.length, name).toBeGreaterThan(0);
         expect(arrows.length, name).toBeLessThanOrEqual(300);
       }
