@@ -40,9 +40,9 @@ export class PictureTab {
   }
 
   open(subject: Subject, theme: Theme): void {
-    const { caption, now, endOfPlay } = subject;
+    const { caption, now, end } = subject.pictured;
     this.#subject = subject;
-    this.#choices = { ...this.#choices, theme, from: caption, to: caption < now ? now : endOfPlay };
+    this.#choices = { ...this.#choices, theme, from: caption, to: caption < now ? now : end };
   }
 
   close(): void {
@@ -67,13 +67,13 @@ export class PictureTab {
     if (subject === null || (isInterval && from > to)) return { still: words.backwards, film: null };
     const attempt = <T>(work: (camera: Camera) => T): T | string =>
       subject.withCamera((camera) => withinLimits(() => work(camera))) ?? words.failed;
+    const { now, place } = subject.pictured;
     const interval = (camera: Camera) => {
       const marks = camera.interval(from, to);
       // Other steps may follow the one on screen at the same time.
-      return to === subject.now ? { ...marks, to: subject.place } : marks;
+      return to === now ? { ...marks, to: place } : marks;
     };
-    const shots = (camera: Camera) =>
-      isInterval ? storyboard(camera, interval(camera)) : [camera.shot(subject.place)];
+    const shots = (camera: Camera) => (isInterval ? storyboard(camera, interval(camera)) : [camera.shot(place)]);
     this.#cached ??= {
       still: attempt((camera) => picture(shots(camera), theme)),
       film: isInterval ? attempt((camera) => film(camera, interval(camera), speed)) : null,
@@ -90,11 +90,11 @@ export class PictureTab {
   choices(): TemplateResult {
     const { isInterval, theme, speed } = this.#choices;
     const { film } = this.#made;
-    const { begin, endOfPlay: end, caption, now } = this.#subject as Subject;
+    const { pictured } = this.#subject as Subject;
     const radio = (name: string, label: string, isChecked: boolean, change: Partial<Choices>) =>
       html`<label class="share-check"><input type="radio" name=${name} .checked=${isChecked} @change=${() => this.#choose(change)} /> ${label}</label>`;
     const ofInterval = () => html`<div class="share-choices">
-        ${intervalFields(this.#choices, { begin, end, caption, now }, (times) => this.#choose(times))}
+        ${intervalFields(this.#choices, pictured, (times) => this.#choose(times))}
       </div>
       <div class="share-choices" role="radiogroup" aria-label=${words.speed}><span class="quiet">${words.speed}</span>
         ${SPEEDS.map((one) => radio('speed', `${one}×`, one === speed, { speed: one }))}

@@ -12,6 +12,7 @@ import { placeOf } from './address';
 import { asMermaid, asText } from './exports';
 import { makeLink } from './make';
 import { type Camera, RunCamera } from './picture/camera';
+import { ComparisonCamera } from './picture/comparison_camera';
 import { picture, sizesOf } from './picture/picture';
 
 /** px. An embed's picture is scaled to a column of text, so its stage is a narrow one. */
@@ -30,8 +31,6 @@ export class Subject {
   /** Times (µs) of the run that can be asked about, and where the caption or the act on screen began. */
   readonly begin: number;
   readonly end: number;
-  /** Where the time bar ends. Free play is computed further than that. */
-  readonly endOfPlay: number;
   readonly now: number;
   readonly caption: number;
 
@@ -46,7 +45,6 @@ export class Subject {
     this.begin = timeline.begin.time;
     this.now = Math.floor(shown.time);
     this.end = Math.max(timeline.end.time, this.now);
-    this.endOfPlay = Math.max(shown.end.time, this.now);
     const began = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const before = began.filter((mark) => mark.position < position && mark.time < board.time);
     this.caption = Math.max(this.begin, ...before.map(({ time }) => time));
@@ -61,22 +59,40 @@ export class Subject {
     return placeOf(this.#shown);
   }
 
-  get place(): Mark {
-    return { position: this.#shown.position, time: this.#shown.time };
+  /** The times (µs) that a picture can show, and the place on screen. Two runs side by side have a time line of their own. */
+  get pictured(): Pick<Subject, 'begin' | 'end' | 'caption' | 'now'> & { place: Mark } {
+    const { comparison } = this.#store;
+    if (comparison !== null) {
+      const { end, time } = comparison;
+      return { begin: 0, end, caption: 0, now: time, place: { position: time, time } };
+    }
+    const { begin, caption, now } = this;
+    const { position, time, end } = this.#shown;
+    // Free play is computed further than its time bar goes.
+    return { begin, end: Math.max(end.time, now), caption, now, place: { position, time } };
   }
 
   /** Null if the engine has stopped. */
   withCamera<T>(work: (camera: Camera) => T): T | null {
-    return this.#store.read((run, { openPartition, overview, idleMessages, diskLayer }) => {
-      const options = { openPartition, overview, idleMessages, diskLayer };
-      this.#fork ??= run.fork();
-      this.#camera ??= new RunCamera(this.#store.engine, this.#fork, this.title, options);
+    return this.#store.read((run, state) => {
+      const { comparison, engine } = this.#store;
+      if (comparison !== null) this.#camera ??= new ComparisonCamera(comparison, state, this.title);
+      if (this.#camera === null) {
+        const { openPartition, overview, idleMessages, diskLayer } = state;
+        this.#fork = run.fork();
+        this.#camera = new RunCamera(engine, this.#fork, this.title, {
+          openPartition,
+          overview,
+          idleMessages,
+          diskLayer,
+        });
+      }
       return work(this.#camera);
     });
   }
 
   get embedPicture(): string {
-    const shots = this.withCamera((camera) => [camera.shot(this.place)]);
+    const shots = this.withCamera((camera) => [camera.shot(this.pictured.place)]);
     return shots === null ? '' : picture(shots, 'light', sizesOf(shots, EMBED_WIDTH)).svg;
   }
 
@@ -86,6 +102,8 @@ export class Subject {
 
   /** A sentence or two on this moment: its caption, else what happened last. */
   get words(): string {
+    const { comparison } = this.#store;
+    if (comparison !== null) return say(comparison.report.headline);
     const { caption, position } = this.#shown;
     if (caption !== null) return `${caption.headline} ${caption.text}`;
     const last = this.#store.read((run) => run.log(position, 1).at(-1));

@@ -6,6 +6,7 @@ export const pictureWords = {
   foot: (story: string, time: number) => `${story} · at ${clock(time)} s · Highwater`,
   title: (story: string, time: number, headline: string | null) =>
     headline === null ? `${story}, at ${clock(time)} s` : `${story}, at ${clock(time)} s: ${headline}`,
+  atTheEnd: (outcome: string) => `In the end: ${outcome}`,
   many: (partitions: number, brokers: number) => `${partitions} partitions on ${plural(brokers, 'broker')}.`,
 } as const;
 

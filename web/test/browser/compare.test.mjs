@@ -65,6 +65,10 @@ test('a change is chosen from the menu, and its link and embeds show the same co
   const content = page.locator('dialog.share textarea');
   await page.locator('.share-length').waitFor();
   const link = await content.inputValue();
+  await page.getByRole('tab', { name: 'Picture' }).click();
+  const pictured = await page.locator('.share-preview text').allTextContents();
+  for (const outcome of OUTCOMES) assert.ok(pictured.includes(`In the end: ${outcome}`), outcome);
+  assert.equal(pictured.filter((words) => words === 'broker 2').length, 2);
   await page.getByRole('tab', { name: 'Embed' }).click();
   assert.ok((await content.inputValue()).includes(`link="${new URL(link).hash}"`));
   assert.deepEqual(await outcomes(page.locator('.share-preview')), OUTCOMES);

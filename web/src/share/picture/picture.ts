@@ -13,7 +13,7 @@ import { font, type Palette, palette, type Theme } from './palette';
 import { stageDrawing, stageHeight, stageWidth } from './stage';
 import { cut, lines, textElement, type Word } from './words';
 
-type Words = Pick<Caption, 'headline' | 'text'>;
+type Words = Pick<Caption, 'headline' | 'text'> & { warns?: boolean };
 
 /** One run at one moment. */
 export interface Pane {
@@ -123,7 +123,7 @@ function paragraph(said: Words | null, width: number, sizes: typeof CAPTION): { 
   for (const part of ['headline', 'text'] as const) {
     const [size, bold] = [sizes[part], part === 'headline'];
     for (const text of lines(said[part], Math.min(width, 70 * size), size, { bold })) {
-      words.push({ x: 0, y: y + 0.67 * size, text, size, bold, fill: bold ? 'ink' : 'quiet' });
+      words.push({ x: 0, y: y + 0.67 * size, text, size, bold, fill: bold ? 'ink' : said.warns ? 'error' : 'quiet' });
       y += 1.35 * size;
     }
   }
