@@ -23,6 +23,7 @@ const sections = [
   'idle',
   'opening',
   'planner',
+  'loss',
   'memory',
 ];
 /** These come out the same every time, so one round is enough. */

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
+import { frameWords } from '../text/frame';
 import { button, errorNote } from './controls';
 import { details } from './details';
 import { grid } from './grid';
@@ -11,7 +12,7 @@ import { lagTable } from './lag';
 
 type ToStage = (story: string, share: boolean) => void;
 
-export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): TemplateResult {
+export function answers(inquiry: Inquiry, result: Result, toStage: ToStage, findLoss: () => void): TemplateResult {
   const { answer, setup, play } = result;
   const { error, builderOpen } = inquiry.state;
   return html`<div class="headline">
@@ -25,7 +26,7 @@ export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): Tem
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questions(inquiry, result)}</div>
+    <div class="row questions" role="group" aria-label=${words.questions}>${questions(inquiry, result)} ${button(frameWords.findLoss, findLoss)}</div>
     ${source(inquiry, result, toStage)}
     <div class="body">${details(inquiry, result)} ${result.question.kind === 'lag' ? lagTable(inquiry, result, result.question.group) : grid(inquiry, result)}</div>`;
 }

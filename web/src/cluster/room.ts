@@ -84,10 +84,13 @@ export class ClusterRoom {
     const { result, draft, isBusy, builderOpen } = inquiry.state;
     const onStage = this.#store?.read(({ story }) => (this.#store?.engine.isImported(story) ? story : null)) ?? null;
     const shown = draft === null ? result : null;
+    // A cluster that was built by clicking has no text.
+    const findLoss = () =>
+      this.#store?.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="room" aria-label=${words.name} aria-busy=${isBusy}>
-          ${shown === null ? entry(inquiry, onStage) : answers(inquiry, shown, this.#toStage)}
+          ${shown === null ? entry(inquiry, onStage) : answers(inquiry, shown, this.#toStage, findLoss)}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#working()}</p>` : nothing}</div>
         <dialog aria-label=${words.edit} @close=${() => inquiry.set({ builderOpen: false, error: null })}>

@@ -57,6 +57,12 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root),
       intent: (request) => ({ want: 'metrics', open: request !== null }),
     }),
+    new LazyDialog({
+      part: 'loss',
+      request: ({ findingLoss }) => findingLoss,
+      load: async () => new (await import('../lesson/find_loss')).FindLossDialog(root),
+      intent: (request) => ({ want: 'find-loss', request }),
+    }),
     new LazyDialog<Brought | true>({
       part: 'cluster',
       request: ({ clusterOpen, brought }) => (clusterOpen ? (brought ?? true) : null),

@@ -1,7 +1,7 @@
 // The planner as the page calls it. The worker's script is inlined and started from a blob, because a browser starts no
 // worker from another origin, and the one-file build has no second file.
 
-import type { AnswerView, Columns, Overview, Question } from './plan';
+import type { AnswerView, Choices, Columns, LossReport, LossRequest, Overview, Question } from './plan';
 import { plannerModule } from './planner_module';
 import { type PlannerCall, type PlannerInput, type PlannerReply, type PlannerRequest, serve } from './planner_service';
 import PlannerWorker from './planner_worker?worker&inline';
@@ -52,6 +52,18 @@ export class PlannerClient {
   /** The partitions to show beside an answer. */
   columns(input: PlannerInput, question: Question, filter: string, limit: number): Promise<Columns> {
     return this.#call(input, { want: 'columns', question, filter, limit });
+  }
+
+  /** Reports after each slice of a search for a lost record. The next slice is computed when its report is asked for. */
+  async *findLoss(text: string, request: LossRequest): AsyncGenerator<LossReport> {
+    // The search takes no choices.
+    const input = { text, choices: {} as Choices };
+    for (;;) {
+      const report = await this.#call<LossReport>(input, { want: 'find-loss', request });
+      yield report;
+      if (report.outcome.kind !== 'searching') return;
+      if (this.#workersFail) await new Promise((resume) => setTimeout(resume));
+    }
   }
 
   stop(): void {

@@ -105,6 +105,8 @@ export type Intent =
   | { want: 'tab'; tab: Tab }
   | { want: 'help'; open: boolean }
   | { want: 'metrics'; open: boolean }
+  /** Opens "Can my settings lose a record?"; null closes it. */
+  | { want: 'find-loss'; request: { paste?: string } | null }
   | { want: 'find-story'; open: boolean }
   | { want: 'your-cluster'; open: boolean; brought?: Brought }
   | { want: 'learn'; page: string | null }

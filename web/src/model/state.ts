@@ -165,6 +165,7 @@ export interface State {
   tab: Tab;
   helpOpen: boolean;
   metricsOpen: boolean;
+  findingLoss: { paste?: string } | null;
   /** The story finder is open. */
   finding: boolean;
   /** The course is open: empty for its list, or the name of a level that is no story. */
@@ -235,6 +236,7 @@ export const initialState: State = {
   tab: 'happened',
   helpOpen: false,
   metricsOpen: false,
+  findingLoss: null,
   finding: false,
   learn: null,
   clusterOpen: false,

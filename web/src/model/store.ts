@@ -413,6 +413,10 @@ export class Store {
         if (intent.open) this.#playing.pause();
         presenter.set({ metricsOpen: intent.open });
         return;
+      case 'find-loss':
+        if (intent.request !== null) this.#playing.pause();
+        presenter.set({ findingLoss: intent.request });
+        return;
       case 'find-story':
         presenter.set({ finding: intent.open });
         return;

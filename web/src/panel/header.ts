@@ -80,6 +80,7 @@ function tools(state: State, send: Send): TemplateResult {
     ${tool(page.ledger, { want: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
     ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } }, 'acts')}
     ${tool(page.metrics, { want: 'metrics', open: true })}
+    ${tool(frameWords.findLoss, { want: 'find-loss', request: {} })}
     ${tool(page.storyText, { want: 'edit', editing: { tab: 'story', of: null } })}`;
 }
 

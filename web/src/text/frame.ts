@@ -10,6 +10,7 @@ export const frameWords = {
   untitled: 'A simulated Kafka cluster.',
   tools: 'Tools',
   settings: 'Settings',
+  findLoss: 'Can my settings lose a record?',
   details: 'Details',
   closeDetails: 'Close the details',
   pictures: { overview: 'All partitions', internals: 'Internals' },

@@ -29,6 +29,7 @@ const partNames = {
   finder: 'the story finder',
   course: 'the course',
   metrics: 'the metric charts',
+  loss: 'the search for a lost record',
   cluster: 'Your cluster',
   planner: 'the planner',
   console: 'the console',

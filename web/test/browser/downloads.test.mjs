@@ -91,6 +91,7 @@ const onDemand = [
     isDone: sees((page) => page.getByText(/partitions lack a copy/)),
     retry: (page) => control(page, 'Try an example').click(),
   },
+  tool('Can my settings lose a record?', (page) => control(page, 'Search')),
   {
     start: (page) =>
       page.locator('highwater-playground').evaluate((one, name) => one.setAttribute('link', name), '#v1.x'),

@@ -124,7 +124,8 @@ impl Configuration {
         });
         lines.extend(self.rules_off.iter().map(|rule| format!("rule {rule} off")));
         lines.extend(self.producers.iter().map(|(name, settings)| format!("producer {name}{}", arguments(settings))));
-        lines.join("\n") + "\n"
+        // The followers of a new topic take a moment to begin fetching.
+        lines.join("\n") + "\nrun 2s\n"
     }
 }
 

@@ -1,0 +1,114 @@
+// The dialog "Can my settings lose a record?", for the cluster on the stage or for pasted settings.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { FaultKind, LossSource } from '../engine/plan';
+import type { Store } from '../model/store';
+import { asOptions, choices, inputValue, type Options } from '../panel/controls';
+import { TabbedDialog } from '../panel/tabbed_dialog';
+import { fileText } from '../text/file_text';
+import { lossWords as words } from '../text/find_loss';
+import style from './find_loss.css?inline';
+import { field, LossSearch, revealResult } from './loss_search';
+
+export { openLevel } from './loss_level';
+
+const tabs = ['stage', 'paste'] as const;
+const KINDS = ['isolate', 'crash', 'power-loss', 'lose-disk'] as const;
+const EXAMPLE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
+
+interface Form {
+  tab: (typeof tabs)[number];
+  paste: string;
+  /** For each tab. Empty means as configured. */
+  acks: Record<Form['tab'], string>;
+  allow: FaultKind[];
+  faults: string;
+}
+
+export class FindLossDialog {
+  readonly #root: ShadowRoot;
+  readonly #dialog: TabbedDialog<Form['tab']>;
+  readonly #search = new LossSearch(() => this.#dialog.draw(this.#store === null ? null : this.#form.tab));
+  #form: Form = { tab: 'stage', paste: '', acks: { stage: '', paste: '' }, allow: [...KINDS], faults: '3' };
+  /** Null while the dialog is closed. */
+  #store: Store | null = null;
+
+  constructor(root: ShadowRoot) {
+    this.#root = root;
+    this.#dialog = new TabbedDialog(root, {
+      ...{ name: 'loss', tabs, words, style },
+      turn: (tab) => this.#change({ tab }),
+      closed: () => this.#store?.send({ want: 'find-loss', request: null }),
+      panel: () => this.#panel(),
+    });
+  }
+
+  open(store: Store, { paste }: { paste?: string }): void {
+    this.#store = store;
+    // Free play has a producer for each value of acks. The current one is that of the send button.
+    const acks = { ...this.#form.acks, stage: store.state.shown?.live ? store.state.draft.acks : '' };
+    this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
+  }
+
+  close(): void {
+    this.#store = null;
+    this.#search.clear();
+  }
+
+  end(): void {
+    this.close();
+    this.#dialog.end();
+  }
+
+  #change(change: Partial<Form>): void {
+    this.#form = { ...this.#form, ...change };
+    this.#search.clear();
+  }
+
+  readonly #start = async (): Promise<void> => {
+    const { tab, paste, acks, allow, faults } = this.#form;
+    const position = this.#store?.state.shown?.position ?? 0;
+    const [text, source]: [string, LossSource] =
+      tab === 'paste' ? [paste, { kind: 'paste' }] : [this.#store?.storyText ?? '', { kind: 'run', position }];
+    await this.#search.run(text, { source, allow, faults: Number(faults), diskFaults: null, acks: acks[tab] || null });
+    revealResult(this.#root);
+  };
+
+  #panel(): TemplateResult {
+    const { tab, acks, allow, faults } = this.#form;
+    const acksOptions: Options<string> = [['', words.asConfigured], ...asOptions(['0', '1', 'all'])];
+    const checkbox = (kind: FaultKind) =>
+      html`<label><input type="checkbox" .checked=${allow.includes(kind)} ?disabled=${allow.length === 1 && allow.includes(kind)}
+        @change=${() => this.#change({ allow: KINDS.filter((one) => allow.includes(one) !== (one === kind)) })} />${words.kinds[kind]}</label>`;
+    const counts = asOptions(['1', '2', '3', '4', '5', '6']);
+    const play = (text: string) => {
+      const store = this.#store;
+      store?.send({ want: 'find-loss', request: null });
+      store?.send({ want: 'own-story', text, title: words.storyTitle });
+    };
+    return html`<p>${words.about}</p>
+      ${tab === 'paste' ? this.#pasteField() : nothing}
+      ${field(words.allowed, (label) => html`<div class="loss-kinds" role="group" aria-label=${label}>${KINDS.map(checkbox)}</div>`)}
+      <div class="loss-fields">
+        ${field(words.most, (label) => choices(label, counts, [faults], (faults) => this.#change({ faults })))}
+        ${field(words.acks, (label) => choices(label, acksOptions, [acks[tab]], (value) => this.#change({ acks: { ...acks, [tab]: value } })))}
+      </div>
+      ${this.#search.view(words.search, this.#start, play)}`;
+  }
+
+  #pasteField(): TemplateResult {
+    const read = async (files: FileList | null | undefined) => {
+      const texts = [...(files ?? [])].map(async (file) => fileText(new Uint8Array(await file.arrayBuffer())));
+      if (texts.length > 0) this.#change({ paste: (await Promise.all(texts)).join('\n') });
+    };
+    const dropped = (event: DragEvent) => {
+      if (event.dataTransfer?.files.length) event.preventDefault();
+      void read(event.dataTransfer?.files);
+    };
+    return html`<label class="field"><span class="hint">${words.paste}</span>
+        <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE}
+          .value=${this.#form.paste} @input=${(event: Event) => this.#change({ paste: inputValue(event) })} @drop=${dropped}></textarea></label>
+      <label class="hint">${words.openFile}
+        <input type="file" multiple @change=${({ target }: Event) => read((target as HTMLInputElement).files)} /></label>`;
+  }
+}

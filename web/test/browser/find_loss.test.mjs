@@ -1,0 +1,84 @@
+// @ts-check
+// "Can my settings lose a record?" as a person uses it. What the search finds is tested in crates/planner.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { seriousViolations } from './accessibility.mjs';
+import { control, headline, openTool } from './controls.mjs';
+import { engineThere, of, openEmbed, openPage, openSite } from './site.mjs';
+
+/** @import { Page } from 'playwright-core' */
+
+const site = await openSite();
+after(() => site.close());
+
+const TOOL = 'Can my settings lose a record?';
+const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
+
+/** @param {Page} page @param {string} group @param {string} name */
+const choose = (page, group, name) => control(page.getByRole('group', { name: group }), name).click();
+/** @param {Page} page @param {string | RegExp} words */
+const says = (page, words) => page.locator('.loss-result').getByText(words).waitFor();
+
+test('the search says what it tried, stops, reads a paste, and plays the loss that it finds', async () => {
+  const { page, problems } = await openPage(site, still);
+  await page.goto(site.address);
+  await engineThere(page);
+  await openTool(page, TOOL);
+  await choose(page, 'Faults at most', '1');
+  await control(page, 'Search').click();
+  await says(page, 'No loss was found. That is not a proof.');
+  await says(page, 'orders: 3 copies, acks=all, min.insync.replicas=2');
+  await says(page, /Tried: \d+ runs with up to 1 fault \(Network cut, Crash, Power loss and Lost disk\)/);
+
+  await page.getByRole('tab', { name: 'My own settings' }).click();
+  const paste = page.locator('.loss textarea');
+  await paste.fill('acks=2');
+  await control(page, 'Search').click();
+  await says(page, 'The text has acks=2; expected 0, 1, all or -1.');
+
+  // The page presses Stop itself, as soon as there is progress, so the search cannot end first.
+  await paste.fill('default.replication.factor=5');
+  await choose(page, 'Faults at most', '5');
+  await page.locator('.loss-run').evaluate((run) => {
+    const observer = new MutationObserver(() => {
+      if (!run.textContent?.includes('Trying')) return;
+      observer.disconnect();
+      run.querySelector('button')?.click();
+    });
+    observer.observe(run, { subtree: true, childList: true, characterData: true });
+  });
+  await control(page, 'Search').click();
+  await says(page, /^Stopped after \d+ runs?\. The search is incomplete/);
+
+  const buffer = Buffer.from('\ufeff# producer\r\nacks = 1\r\nreplication.factor=2\r\n', 'utf16le');
+  await page.getByLabel('Open files').setInputFiles({ name: 'app.properties', mimeType: 'text/plain', buffer });
+  await page.locator('.loss-result p').waitFor({ state: 'detached' });
+  await control(page, 'Search').click();
+  await says(page, 'Yes. An acknowledged record is lost with 1 fault.');
+  await says(page, 'example: 2 copies, acks=1');
+  assert.equal(await seriousViolations(page), '');
+
+  await control(page, 'Play it').click();
+  await headline(page, 'These settings can lose a record with 1 fault.').waitFor();
+  assert.match(await of(page, 'text'), /^isolate b1$.*^expect producer acknowledged=1/ms);
+  await page.evaluate(`document.querySelector('highwater-playground').seek('step-4')`);
+  await headline(page, 'The acknowledged record is lost.').waitFor();
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
+test('where workers are forbidden, Your cluster hands its paste to the search', async () => {
+  const { page } = await openEmbed(site, '<highwater-playground></highwater-playground>', {
+    ...still,
+    policy: "worker-src 'none'",
+  });
+  await control(page, 'Your cluster').click();
+  await control(page, 'Try an example').click();
+  await control(page.locator('.room'), TOOL).click();
+  await control(page, 'Search').click();
+  await says(page, 'payments: 2 copies, acks=all, min.insync.replicas=1');
+  await control(page, 'Play it').click();
+  await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
+  await page.close();
+});
