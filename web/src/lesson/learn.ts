@@ -144,12 +144,24 @@ export class Learn {
 
   #choose({ name, title, text }: Level): void {
     this.#store.send({ want: 'learn', page: null });
-    if (text === null) return;
+    if (text === null) {
+      void this.#openSearchLevel(name);
+      return;
+    }
     // A level that is opened again asks its questions again.
     this.#store.storage.write(notesKey(text), null);
     this.#begin(null);
     this.#store.send({ want: 'own-story', text, title, level: name });
     this.#root.querySelector('.playground')?.scrollTo(0, 0);
+  }
+
+  async #openSearchLevel(name: string): Promise<void> {
+    const retry = () => this.#store.send({ want: 'learn', page: name });
+    const search = await this.#store.download('loss', import('./find_loss'), retry);
+    if (this.#listening.signal.aborted) return;
+    search?.openLevel(this.#root, this.#store, (text) =>
+      this.#progress.record(name, { done: true, solutions: [{ text, moves: 0 }] }),
+    );
   }
 
   /** Goes to a neighbour of the level on screen, or where there is none to the list. */

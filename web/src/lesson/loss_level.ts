@@ -27,6 +27,8 @@ const chosen: Record<Name, string> = {
 
 /** `solved` gets the winning settings. */
 export function openLevel(root: ShadowRoot, store: Store, solved: (solution: string) => void): void {
+  // It may have been chosen twice while this script was loading.
+  if (root.querySelector('.loss-level') !== null) return;
   let isOpen = true;
   const search = new LossSearch(() => isOpen && dialog.draw('level'));
   const close = () => {

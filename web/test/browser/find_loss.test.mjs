@@ -16,7 +16,8 @@ const TOOL = 'Can my settings lose a record?';
 const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 
 /** @param {Page} page @param {string} group @param {string} name */
-const choose = (page, group, name) => control(page.getByRole('group', { name: group }), name).click();
+const choose = (page, group, name) =>
+  control(page.locator('dialog[open]').getByRole('group', { name: group }), name).click();
 /** @param {Page} page @param {string | RegExp} words */
 const says = (page, words) => page.locator('.loss-result').getByText(words).waitFor();
 
@@ -61,7 +62,7 @@ test('the search says what it tried, stops, reads a paste, and plays the loss th
 
   await control(page, 'Play it').click();
   await headline(page, 'These settings can lose a record with 1 fault.').waitFor();
-  assert.match(await of(page, 'text'), /^isolate b1$.*^expect producer acknowledged=1/ms);
+  assert.match(await of(page, 'text'), /^isolate b1$.*^expect producer acknowledged=1 lost=1$/ms);
   await page.evaluate(`document.querySelector('highwater-playground').seek('step-4')`);
   await headline(page, 'The acknowledged record is lost.').waitFor();
   await page.close();
@@ -81,4 +82,27 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
   await control(page, 'Play it').click();
   await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
   await page.close();
+});
+
+test('the last level is won by settings that lose nothing and still accept writes', async () => {
+  const { page, problems } = await openPage(site, still);
+  await page.goto(`${site.address}?learn=unbreakable`);
+  const attack = async (/** @type {Record<string, string>} */ settings, /** @type {string} */ verdict) => {
+    for (const [name, value] of Object.entries(settings)) await choose(page, name, value);
+    await control(page, 'Try to break them').click();
+    await says(page, verdict);
+  };
+  await attack({ Copies: '3', acks: 'all', 'min.insync.replicas': '2' }, 'is lost with 3 faults');
+  await control(page, 'Play it').click();
+  await headline(page, 'These settings can lose a record with 3 faults.').waitFor();
+  const level = page.locator('[data-level=unbreakable]');
+  await control(page, 'Learn').click();
+  await level.click();
+  await attack({ 'unclean.leader.election.enable': 'false', 'min.insync.replicas': '3' }, 'Not yet.');
+  await attack({ 'min.insync.replicas': '2' }, 'Solved.');
+  await page.keyboard.press('Escape');
+  await control(page, 'Learn').click();
+  await level.getByText('replication-factor=3 min.insync.replicas=2').waitFor();
+  await page.close();
+  assert.deepEqual(problems, []);
 });

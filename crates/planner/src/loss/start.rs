@@ -82,12 +82,13 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     Ok((trials, notes))
 }
 
-/// The lines before `begin` without their captions, and the world after them.
+/// The lines before `begin` without their captions and questions, and the world after them.
 fn run_set_up(text: &str) -> Result<(String, World), String> {
     let mut story = Story::parse(text).map_err(|error| error.to_string())?;
     let begin = story.lines.iter().position(|line| line.command == Command::Begin);
     story.lines.truncate(begin.unwrap_or(usize::MAX));
-    story.lines.retain(|line| line.group != Group::Narration || matches!(line.command, Command::Label(_)));
+    let is_for_a_reader = |group| matches!(group, Group::Narration | Group::Questions | Group::Challenges);
+    story.lines.retain(|line| !is_for_a_reader(line.group) || matches!(line.command, Command::Label(_)));
     let runner = run(&story).map_err(|error| error.to_string())?;
     Ok((story.lines.iter().map(|line| format!("{}\n", line.text)).collect(), runner.history.world().clone()))
 }

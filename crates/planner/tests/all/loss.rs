@@ -30,6 +30,7 @@ fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
         played.lines().filter(|line| kinds.iter().any(|kind| line.starts_with(kind.command()))).count()
     };
     assert_eq!((lines_of(&FaultKind::ALL), lines_of(&request.allow)), (faults.len(), faults.len()), "{text}");
+    assert!(played.contains(" lost="), "{text}");
     let (world, track) = (runner.history.world(), runner.history.track());
     let ledger = Ledger::new(world, track);
     let mut newest = world.ghosts.senders.values().filter_map(|sender| sender.batches.iter().next_back());
