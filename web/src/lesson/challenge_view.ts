@@ -40,11 +40,12 @@ export function challengeView(play: ChallengePlay, state: State, shown: Shown, n
 }
 
 function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict): TemplateResult {
-  const { goals, closing } = play.challenge;
+  const { goals, closing, ending } = play.challenge;
   const isSolved = solvedAt !== null;
   const next = isSolved ? play.context.nextLevel() : null;
   const part = (text: string, index: number) => {
-    const state = isSolved ? 'holds' : (parts[index] ?? 'open');
+    const isMissed = failed && ending !== null && parts[index] === 'open';
+    const state = isSolved ? 'holds' : isMissed ? 'broken' : (parts[index] ?? 'open');
     return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.states[state]} </span>${text}</span></li>`;
   };
   const solved = () => (play.isOwnWork ? `${words.solvedIn(moves)} ${par(play.challenge, moves)}`.trim() : words.shown);

@@ -79,8 +79,10 @@ export class Questions {
     const ask = this.#askAt(shown);
     const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
     const phase = ask === undefined ? 'none' : isRevealed ? 'revealed' : 'open';
+    // The story has gone a step beyond the one that showed the outcome.
+    const isPast = isRevealed && shown.position > ask.reveal.position && stopBefore(shown, shown).position >= ask.reveal.position;
     const number = this.#asks.indexOf(ask ?? (this.#asks[0] as Ask)) + 1;
-    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} aria-label=${words.title(1, 1)}>
+    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.title(1, 1)}>
       <div class="question" ?hidden=${number === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${words.title(number, this.#asks.length)}</h3>
         <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.coming}</p>

@@ -59,7 +59,7 @@ export const challengeWords = {
   solvedIn: (moves: number) => (moves === 1 ? 'Solved in 1 move.' : `Solved in ${moves} moves.`),
   fewest: (moves: number) => `It can be done in ${moves}.`,
   bestKnown: (moves: number) => `The best known is ${moves}.`,
-  isFewest: 'There is no shorter way.',
+  isFewest: 'A search found no shorter way.',
   shown: 'The goal is reached. A solution that was shown does not count: start over to solve it yourself.',
   failed: 'This try can no longer reach the goal. Undo a move, or start over.',
   time: 'Time',

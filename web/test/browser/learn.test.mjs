@@ -313,7 +313,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await playUntil(page, verdict(page));
   assert.deepEqual(await heard(), []);
   await pressAll(page, ['Start over', 'Crash broker 1', 'Let it run']);
-  await playUntil(page, verdict(page).getByText('Solved in 1 move. There is no shorter way.'));
+  await playUntil(page, verdict(page).getByText('Solved in 1 move. A search found no shorter way.'));
   const [{ solution, ...solved }, ...more] = await heard();
   assert.deepEqual([solved, more], [{ level: null, moves: 1, fewest: 1 }, []]);
   assert.match(solution, /^crash b1$/m);
