@@ -200,7 +200,8 @@ export class Learn {
     // After a failed download, pressing Learn is another try.
     if (intent.want === 'learn' && intent.page !== null && this.#chapters === null) this.#isCourseRequested = false;
     if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
-    if (intent.want === 'next' && this.#lesson?.turnToWaiting()) return true;
+    const goesOn = intent.want === 'next' || (intent.want === 'play' && intent.direction === 'forwards');
+    if (goesOn && this.#lesson?.turnToWaiting()) return true;
     const isLevelOver = intent.want === 'next' && shown?.next === 'story' && story?.level !== undefined;
     if (isLevelOver) this.#goBy(1);
     return isLevelOver;

@@ -80,7 +80,8 @@ export class Questions {
     const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
     const phase = ask === undefined ? 'none' : isRevealed ? 'revealed' : 'open';
     // The story has gone a step beyond the one that showed the outcome.
-    const isPast = isRevealed && shown.position > ask.reveal.position && stopBefore(shown, shown).position >= ask.reveal.position;
+    const isPast =
+      isRevealed && shown.position > ask.reveal.position && stopBefore(shown, shown).position >= ask.reveal.position;
     const number = this.#asks.indexOf(ask ?? (this.#asks[0] as Ask)) + 1;
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.title(1, 1)}>
       <div class="question" ?hidden=${number === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>

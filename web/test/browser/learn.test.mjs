@@ -47,7 +47,13 @@ answer wrong "Broker 3" "orders-0 leader=3" "It would, if it stood before broker
 answer right "Broker 2" "orders-0 leader=2" "It is the first live replica in sync."
 run until orders-0 leader=2
 reveal
-say elected "Broker 2 leads." ""`;
+say elected "Broker 2 leads." ""
+ask back "Does broker 1 lead again when it returns?"
+answer wrong "Yes" "orders-0 leader=1" "It would after a preferred election."
+answer right "No" "orders-0 leader=2" "It returns as a follower."
+start b1
+run until orders-0 isr=1,2,3
+reveal`;
 
 /**
  * The names of the buttons that play a challenge's solution, read from its text.
@@ -307,6 +313,10 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await page.keyboard.press('1');
   await playUntil(page, page.locator('.lesson').getByText('It would, if it stood before broker 2.'));
   assert.deepEqual(await heard(), [{ level: null, question: 'next', index: 0, text: 'Broker 3', isRight: false }]);
+  // The next question stands at the same moment, and waits until the outcome has been read.
+  await control(page, 'Play').click();
+  await page.locator('[data-phase=open]').getByText('Does broker 1 lead again').waitFor();
+  assert.equal(await of(page, 'playing'), undefined);
 
   await embed(OWN_CHALLENGE);
   await pressAll(page, ['Give me a hint', 'Another hint', 'Show me a solution']);
