@@ -303,6 +303,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
       for (const name of ['highwater-answer', 'highwater-solved'])
         document.body.firstChild?.addEventListener(name, (event) => heard.push(Reflect.get(event, 'detail')));
     }, text);
+  /** @returns {Promise<any[]>} */
   const heard = () => page.evaluate(() => Reflect.get(globalThis, 'heard'));
 
   await embed(OWN_QUESTION);
