@@ -78,8 +78,11 @@ function storyOf(engine: Engine, story: string): { text: string; title: string }
   }
   const shipped = engine.stories().find(({ name }) => name === story.toLowerCase().replace(/[- ]/g, '_'));
   if (shipped !== undefined) return { text: engine.storyText(shipped.name), title: storyTitle(shipped.title) };
+  const words = story.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  const likeness = (name: string) => words.filter((word) => name.includes(word)).length;
   const names = engine.stories().map(({ name }) => name);
-  throw new Error(`${story} is neither a file nor a shipped story. The stories are ${names.join(', ')}.`);
+  const nearest = names.sort((a, b) => likeness(b) - likeness(a)).slice(0, 3);
+  throw new Error(`${story} is neither a file nor the name of a shipped story, such as ${nearest.join(', ')}.`);
 }
 
 /** A caption's id means the place where its step stops, because there the picture shows what the caption says. */
