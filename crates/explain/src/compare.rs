@@ -139,11 +139,16 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
 }
 
 fn problem(error: StoryError) -> Message {
-    if exceeds_limit(&error) { message!("compare-too-long") } else { cannot_compare(&error.message()) }
+    if exceeds_limit(&error) { message!("compare-too-long") } else { cannot_compare(&reason(&error)) }
 }
 
 fn cannot_compare(reason: &str) -> Message {
     message!("compare-failed", reason)
+}
+
+/// Without a full stop, which only the messages of Kafka's clients have.
+fn reason(error: &StoryError) -> String {
+    error.message().trim_end_matches('.').into()
 }
 
 fn exceeds_limit(error: &StoryError) -> bool {

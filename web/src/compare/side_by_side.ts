@@ -32,7 +32,9 @@ export class SideBySide {
     this.#root = root;
     this.#store = store;
     this.#element.addEventListener('keydown', (event) => {
-      if (event.key !== 'Escape') return;
+      // In the list of changes the arrow keys scroll. They must not move the run behind it.
+      if (store.comparison === null) event.stopPropagation();
+      if (event.key !== 'Escape' || this.#element.closest('.bare') !== null) return;
       event.preventDefault();
       this.#send({ want: 'what-if', whatIf: null });
     });

@@ -20,7 +20,7 @@ import { clock } from '../text/quantity';
 const compareWith = (change: string | null): Intent => ({ want: 'what-if', whatIf: { change, time: null } });
 
 const closeButton = (send: Send) =>
-  html`<button type="button" class="way" @click=${() => send({ want: 'what-if', whatIf: null })}>${words.close}</button>`;
+  html`<button type="button" class="way what-if-close" @click=${() => send({ want: 'what-if', whatIf: null })}>${words.close}</button>`;
 
 export function chooser({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
   const button = (change: string, label = change) =>

@@ -3,9 +3,9 @@
 import type { Engine, Seen } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
 import type { Moment, Timeline } from '../engine/timeline';
-import type { Mark } from '../engine/view';
+import type { Board, Mark } from '../engine/view';
 import { type Course, placeAt, wallOf } from './course';
-import { liveCourse } from './free_play';
+import { FREE_PLAY_PRODUCERS, liveCourse } from './free_play';
 import { ALWAYS_SEEN, groupsOf } from './grouping';
 import type { Intent } from './intent';
 import { eventCourse } from './pacing';
@@ -31,6 +31,9 @@ export class Comparison {
   /** The partition that both stages show. */
   partition: string | null;
   readonly #stops: readonly number[];
+  /** Free play has a producer for each acks. Those that the user has not used are left off the stages. */
+  readonly #unused: readonly string[];
+  readonly #boards = new WeakMap<Board, Board>();
   readonly #changed: () => void;
   readonly #playback = new Playback();
   readonly #frames = new Frames((now) => this.#advance(now));
@@ -44,6 +47,8 @@ export class Comparison {
     const [first, second] = [this.runs[0].timeline, this.runs[1].timeline];
     this.end = first.end.time;
     this.time = this.end;
+    const used = first.acts.flatMap(({ processes }) => processes);
+    this.#unused = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !used.includes(name)) : [];
     const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SEEN, partition: null });
     const moments = [...first.moments, ...second.moments]
       .map((moment) => ({ ...moment, position: moment.time }))
@@ -70,7 +75,11 @@ export class Comparison {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionOf(time);
-    const board = run.board(position, seen);
+    const whole = run.board(position, seen);
+    const producers = whole.producers.filter(({ node }) => !this.#unused.includes(node));
+    // The stage draws anew whenever the board is another object.
+    const board = this.#boards.get(whole) ?? { ...whole, producers };
+    this.#boards.set(whole, board);
     const happened = run.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
     return { ...base, timeline, position, time, board, happened, focus, caption: null, narration: null };

@@ -14,11 +14,12 @@ const CLICKER: Record<string, 'next' | 'back'> = {
 };
 
 /** The keys of a presenter's clicker, wherever they mean nothing else. */
-export function clickerKey(event: KeyboardEvent, { clusterOpen }: State, send: Send): void {
+export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const want = CLICKER[event.key];
   if (
     want === undefined ||
     clusterOpen ||
+    whatIf?.change === null ||
     event.defaultPrevented ||
     event.altKey ||
     event.ctrlKey ||

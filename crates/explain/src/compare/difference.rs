@@ -1,7 +1,7 @@
 //! Finds the first event of one run that the other lacks.
 //!
 //! Any change shifts messages by microseconds, and a long poll by up to half a second. So only events with consequences are
-//! compared, without their incidental numbers, and an event has its counterpart anywhere within `TOLERANCE`.
+//! compared, without their incidental numbers, and an event has its counterpart anywhere within a tolerance.
 
 use std::mem::discriminant;
 use std::slice;
@@ -10,10 +10,10 @@ use view::event::{Event, Happened, PlainEvent};
 use view::session_view::SessionView;
 
 use super::is_internal;
-use crate::{Message, event};
+use crate::{Arg, Message, event};
 
-/// In µs.
-const TOLERANCE: i64 = 1_000_000;
+/// In µs. The second applies if the first finds nothing: the runs may still differ in how long something takes.
+const TOLERANCES: [i64; 2] = [1_000_000, 10_000];
 /// The events that are read of each run.
 const MAX_EVENTS: usize = 10_000;
 /// The arguments of an event's message that identify it.
@@ -38,24 +38,26 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
     let mut horizon = i64::MAX;
     let entries = runs.each_mut().map(|run| {
         let events = run.happened_between(0, u64::MAX, MAX_EVENTS);
-        horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCE));
+        horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCES[0]));
         Vec::from_iter(events.into_iter().filter_map(entry))
     });
+    TOLERANCES.into_iter().find_map(|tolerance| find(&entries, horizon, tolerance)).unwrap_or_else(|| Difference {
+        time: None,
+        partition: entries[0].first().and_then(|entry| partition_of(&entry.identity)),
+        summary: message!("compare-no-difference", until = (horizon < i64::MAX).then_some(horizon.max(0))),
+        events: Vec::new(),
+    })
+}
+
+fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Difference> {
     let unmatched = |side: usize| {
-        let others = &entries[1 - side];
-        entries[side].iter().filter(move |entry| entry.happened.time < horizon && !has_counterpart(entry, others))
+        let known = entries[side].iter().take_while(move |entry| entry.happened.time < horizon);
+        known.filter(move |entry| !has_counterpart(entry, &entries[1 - side], tolerance))
     };
-    let firsts = (0..2).filter_map(|side| Some((side, &unmatched(side).next()?.happened)));
-    let Some((side, first)) = firsts.min_by_key(|(_, first)| first.time) else {
-        let until = (horizon < i64::MAX).then_some(horizon.max(0));
-        let partition = entries[0].first().and_then(|entry| partition_of(&entry.identity));
-        return Difference {
-            time: None,
-            partition,
-            summary: message!("compare-no-difference", until),
-            events: Vec::new(),
-        };
-    };
+    // An election changes the ISR in the same step, and says more.
+    let order = |(_, event): &(usize, &Happened)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
+    let firsts = (0..2).flat_map(|side| unmatched(side).take(2).map(move |entry| (side, &entry.happened)));
+    let (side, first) = firsts.min_by_key(order)?;
     let describe = |happened| event::log(slice::from_ref(happened)).remove(0).message;
     let event = describe(first);
     let partition = partition_of(&event);
@@ -63,6 +65,7 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
         discriminant(&other.happened.event) == discriminant(&first.event)
             && partition_of(&other.identity) == partition
             && other.identity.arg("producer") == event.arg("producer")
+            && other.happened.records.first() == first.records.first()
     };
     let instead = match unmatched(1 - side).find(is_alike) {
         Some(Entry { happened, .. }) => {
@@ -71,7 +74,8 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
         None => message!("compare-never"),
     };
     let events = if side == 0 { vec![event, instead] } else { vec![instead, event] };
-    Difference { time: Some(first.time), partition, summary: message!("compare-difference", time = first.time), events }
+    let summary = message!("compare-difference", time = first.time);
+    Some(Difference { time: Some(first.time), partition, summary, events })
 }
 
 fn entry(happened: Happened) -> Option<Entry> {
@@ -86,13 +90,18 @@ fn entry(happened: Happened) -> Option<Entry> {
     };
     let mut identity = has_consequences.then(|| event::message(&happened.event))?;
     identity.args.retain(|(name, _)| COMPARED.split(' ').any(|compared| compared == *name));
+    // With other copies every ISR has other members. What counts is its direction, and whether it is large enough.
+    if let IsrChanged { from, to, under_min_isr, .. } = &happened.event {
+        identity.args.retain(|(name, _)| *name == "partition");
+        identity.args.extend([("grows", Arg::Bool(to.len() > from.len())), ("small", Arg::Bool(*under_min_isr))]);
+    }
     (!identity.text_arg("partition").is_some_and(is_internal)).then_some(Entry { happened, identity })
 }
 
-fn has_counterpart(entry: &Entry, others: &[Entry]) -> bool {
+fn has_counterpart(entry: &Entry, others: &[Entry], tolerance: i64) -> bool {
     let time = entry.happened.time;
     let (earlier, later) = others.split_at(others.partition_point(|other| other.happened.time < time));
-    let is_near = |other: &&Entry| (other.happened.time - time).abs() <= TOLERANCE;
+    let is_near = |other: &&Entry| (other.happened.time - time).abs() <= tolerance;
     let mut near = later.iter().take_while(is_near).chain(earlier.iter().rev().take_while(is_near));
     near.any(|other| other.identity.id == entry.identity.id && other.identity.args == entry.identity.args)
 }

@@ -18,7 +18,7 @@ use simulation::settle::{NotSettled, settled};
 
 use super::rewrite::{Rewriter, with_explicit_producer};
 use super::setting::{Change, Setting, elects_uncleanly, sends};
-use super::{WORK_LIMIT, exceeds_limit, problem};
+use super::{WORK_LIMIT, exceeds_limit, problem, reason};
 use crate::Message;
 
 /// All times are in µs.
@@ -37,6 +37,8 @@ struct Replay<'a> {
     rewriter: Rewriter<'a>,
     runner: Runner,
     declared: Declared,
+    /// How far the second run's clock is ahead of the first's, modulo 2⁶⁴. The set-up may be quicker or slower.
+    shift: u64,
     lines: Vec<String>,
     notes: Vec<Message>,
     /// The acts that were played: each in the first run, and its index in `runner.done`.
@@ -58,6 +60,7 @@ pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Me
         rewriter: Rewriter { change, producers: producers.collect() },
         runner: Runner::new(seed.unwrap_or(1)),
         declared: Declared::default(),
+        shift: 0,
         lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],
         notes: Vec::new(),
         played: Vec::new(),
@@ -73,7 +76,7 @@ impl<'a> Replay<'a> {
         let Change { setting, value } = self.rewriter.change;
         match &done.line.command {
             Command::Begin => {
-                self.run_to(done.to.time)?;
+                self.shift = self.now().wrapping_sub(done.to.time);
                 self.attempt("begin", u64::MAX)
             }
             Command::Cluster(_) => {
@@ -108,7 +111,14 @@ impl<'a> Replay<'a> {
             _ => return Ok(()),
         };
         let is_kept = self.attempt(&done.line.text, deadline).is_ok();
-        if is_kept && self.now() + SLACK >= due { Ok(()) } else { self.run_to(due) }
+        if !is_kept || self.now() + SLACK < due {
+            return self.run_to(due);
+        }
+        // The rest of the set-up counts from here, so that the followers' long polls are in the same phase at `begin`.
+        if self.is_set_up() {
+            self.shift = self.now().wrapping_sub(done.to.time);
+        }
+        Ok(())
     }
 
     fn act(&mut self, done: &'a Done) -> Result<(), StoryError> {
@@ -140,7 +150,7 @@ impl<'a> Replay<'a> {
                     return Err(error);
                 }
                 Err(error) => {
-                    self.note(message!("compare-note-left-out", line, reason = error.message()));
+                    self.note(message!("compare-note-left-out", line, reason = reason(&error)));
                     return self.wait(done);
                 }
             }
@@ -167,7 +177,7 @@ impl<'a> Replay<'a> {
             Ok(()) => self.note(message!("compare-note-rewritten", line = text, changed)),
             Err(error) => {
                 self.attempt(text, u64::MAX)?;
-                self.note(message!("compare-note-unchanged", line = text, reason = error.message()));
+                self.note(message!("compare-note-unchanged", line = text, reason = reason(&error)));
             }
         }
         Ok(())
@@ -233,9 +243,9 @@ impl<'a> Replay<'a> {
         if time <= self.now() { Ok(()) } else { self.attempt(&run_to_line(time - self.runner.memory.zero), u64::MAX) }
     }
 
-    /// A time of the first run on the clock of the second, whose `begin` may be later.
+    /// A time of the first run on the clock of the second.
     fn own_time(&self, time: u64) -> u64 {
-        if self.runner.begin.is_some() { time - self.first.memory.zero + self.runner.memory.zero } else { time }
+        time.wrapping_add(self.shift)
     }
 
     fn now(&self) -> u64 {

@@ -3,6 +3,7 @@
 use explain::compare::{WhatIfReport, what_if};
 use explain::{Catalog, Message};
 use scenario::catalog::{STORIES, find};
+use view::event::Event;
 use view::ledger::LedgerCounts;
 use view::session_view::SessionView;
 
@@ -204,6 +205,25 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
         log
     });
     assert_eq!(first, second);
+
+    // The followers' fetches are in the same phase too, so a record that nobody waits for is copied at the same time.
+    let copied = |story: &str| {
+        let events = SessionView::open(story).unwrap().happened_between(0, u64::MAX, 100);
+        events.iter().find(|happened| matches!(happened.event, Event::Copied { .. })).unwrap().time
+    };
+    let text = format!("{FREE_PLAY}produce orders value=order from=producer-acks-1\n");
+    let sides = report(&text, "acks=all").sides;
+    assert!((copied(&sides[0].story) - copied(&sides[1].story)).abs() < 10_000);
+}
+
+#[test]
+fn runs_that_differ_only_in_time_have_a_first_difference() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nrun 1s\nslow b3-b1 by=100ms\nbegin
+produce t D\nrun 2s";
+    let report = report(story, "copies=2");
+    assert_eq!(say(&report.headline), "The same outcome, but one producer waits longer.");
+    let [slow, quick] = fact(&report, "First difference");
+    assert!(slow.contains(" ms later: ") && slow.ends_with(&quick), "{slow} / {quick}");
 }
 
 #[test]
