@@ -28,7 +28,7 @@ compare-headline = { $what ->
 }
 compare-difference = The runs first differ after { DURATION($time) }.
 compare-no-difference = { $until ->
-    [none] Both runs have the same writes, answers, reads and elections, each within 10 ms.
+    [none] Both runs have the same writes, answers, reads and elections, each within { DURATION($tolerance) }.
    *[other] In the first { DURATION($until) }, both runs have the same writes, answers, reads and elections. Later events were not compared.
 }
 compare-idempotence-follows = { $on ->

@@ -8,9 +8,12 @@ mod replay;
 mod rewrite;
 mod setting;
 
+use std::sync::Arc;
+
 use scenario::effort::Effort;
+use scenario::language::command::{Command, Line};
 use scenario::language::error::{Code, StoryError};
-use scenario::runner::{Runner, run_to_first_error};
+use scenario::runner::{Done, Runner, run_to_first_error};
 use scenario::story::{Story, split_recorded, text_lines};
 use serde::Serialize;
 use view::session_view::SessionView;
@@ -92,8 +95,29 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     let mut lines = Vec::from_iter(text_lines(split_recorded(text).0));
     while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
     let text = lines.join("\n");
-    let (runner, result) = run_to_first_error(&Story::parse(&text).map_err(problem)?, Effort::new(Some(WORK_LIMIT)));
-    result.map(|()| (text, runner)).map_err(problem)
+    let mut story = Story::parse(&text).map_err(problem)?;
+    let finish = story.lines.iter().position(|line| matches!(line.command, Command::Finish));
+    let after_finish = finish.map(|index| story.lines.drain(index..).skip(1).collect());
+    let (mut runner, result) = run_to_first_error(&story, Effort::new(Some(WORK_LIMIT)));
+    result.and_then(|()| after_finish.map_or(Ok(()), |rest| play_ending(&mut runner, rest))).map_err(problem)?;
+    Ok((text, runner))
+}
+
+/// `finish` plays the ending of a challenge as one act. Here its lines are played singly, so that each can be changed. As in
+/// the challenge, the ending goes on after a line that fails.
+fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryError> {
+    let Some(attempt) = runner.attempt.take() else { return Ok(()) };
+    for line in attempt.challenge.ending.iter().chain(&rest) {
+        let from = runner.mark();
+        match runner.line(line, false) {
+            Err(error) if exceeds_limit(&error) => return Err(error),
+            Err(_) if runner.mark() != from => {
+                runner.done.push(Done { line: line.clone(), from, to: runner.mark(), by_hand: false, printed: None });
+            }
+            _ => {}
+        }
+    }
+    Ok(())
 }
 
 fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfReport, Message> {

@@ -41,10 +41,14 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
         horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCES[0]));
         Vec::from_iter(events.into_iter().filter_map(entry))
     });
-    TOLERANCES.into_iter().find_map(|tolerance| find(&entries, horizon, tolerance)).unwrap_or_else(|| Difference {
+    // A set-up of another length shifts every heartbeat, and with it every election. That is no effect of the setting.
+    let shift = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
+    let tolerances = if shift < TOLERANCES[1] { &TOLERANCES[..] } else { &TOLERANCES[..1] };
+    let (tolerance, until) = (tolerances[tolerances.len() - 1], (horizon < i64::MAX).then_some(horizon.max(0)));
+    tolerances.iter().find_map(|tolerance| find(&entries, horizon, *tolerance)).unwrap_or_else(|| Difference {
         time: None,
         partition: entries[0].first().and_then(|entry| partition_of(&entry.identity)),
-        summary: message!("compare-no-difference", until = (horizon < i64::MAX).then_some(horizon.max(0))),
+        summary: message!("compare-no-difference", until, tolerance),
         events: Vec::new(),
     })
 }

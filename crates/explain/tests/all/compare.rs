@@ -220,10 +220,34 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
 fn runs_that_differ_only_in_time_have_a_first_difference() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nrun 1s\nslow b3-b1 by=100ms\nbegin
 produce t D\nrun 2s";
+    // Without idempotence the set-up is 100 ms shorter, and so the session of a crashed broker ends at another time.
+    let crash = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nsettle\nbegin\ncrash b1\nrun 12s";
+    assert_eq!(report(crash, "enable.idempotence=false").difference_time, None);
     let report = report(story, "copies=2");
     assert_eq!(say(&report.headline), "The same outcome, but one producer waits longer.");
     let [slow, quick] = fact(&report, "First difference");
     assert!(slow.contains(" ms later: ") && slow.ends_with(&quick), "{slow} / {quick}");
+}
+
+#[test]
+fn a_challenge_is_compared_with_its_moves_and_its_ending() {
+    let story = r#"cluster brokers=3
+topic t assignment=1,2,3
+producer app acks=1
+produce t warm from=app
+run 1s
+begin
+challenge "Lose a record." "The leader will crash."
+move "isolate b1"
+goal "A record is lost" "app lost=1.."
+ending "produce t D from=app; say sent 'D is sent.'; run 1s; crash b1; run 15s"
+isolate b1
+run 1s
+finish
+"#;
+    let report = report(story, "acks=all");
+    assert_eq!(outcomes(&report), ["Record D is lost, although its send succeeded.", NO_HARM]);
+    assert!(report.sides[1].story.contains("\ncrash b1\n") && notes(&report).is_empty());
 }
 
 #[test]
