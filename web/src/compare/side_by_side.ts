@@ -93,8 +93,8 @@ export class SideBySide {
     // The engine has stopped, and the page says so.
     if (result === null) return void this.#send({ want: 'what-if', whatIf: null });
     this.#result = result;
-    if (store.comparison === null) this.#draw();
-    else store.comparison.seek(time ?? store.comparison.end);
+    store.comparison?.seek(time ?? store.comparison.end);
+    this.#draw();
     this.#element.parentElement?.scrollTo(0, 0);
     // An embed that opens by itself must not take the focus from its page.
     if (focused !== null) this.#element.querySelector('h2')?.focus({ preventScroll: true });

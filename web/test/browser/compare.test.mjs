@@ -38,6 +38,7 @@ test('a change is chosen from the menu, and its link and embeds show the same co
   await control(page, 'acks=all').click();
   assert.deepEqual(await outcomes(page), OUTCOMES);
   assert.equal(await page.getByText(String(caption)).filter({ visible: true }).count(), 0);
+  assert.equal(await page.locator('.what-if h2:focus').count(), 1);
   const [left, right] = await stageBoxes(page);
   assert.ok(left.top === right.top && left.right <= right.left);
   const leaderLogs = () =>
