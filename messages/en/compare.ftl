@@ -115,5 +115,5 @@ compare-impossible = { COUNT($notes) ->
     [0] This run has nothing that the change applies to, or too few brokers for it.
    *[other] This change is not possible here. { JOIN($notes, separator: " ") }
 }
-compare-too-long = This run is too long to compare. The limit is about seven minutes of a small, quiet cluster.
+compare-too-long = This run is too long to compare. The limit is 100,000 steps, and fewer in a large cluster.
 compare-failed = The runs cannot be compared: { $reason }.
