@@ -23,8 +23,11 @@ run 20ms
 produce orders value=order
 run until orders-0 leo=3
 reveal
-say appended "The leader has added C to the end of its log." "So far it is the only copy. An application that reads, called a consumer, is waiting for new records."
-focus orders-0@2 consumer
+say appended "The leader has added C to the end of its log." "So far it is the only copy."
+focus orders-0@2
+run 100us
+say consumer "An application that reads is called a consumer." "This one has read A and B, and is waiting for more."
+focus consumer
 ask readable "When does the consumer get C?"
 answer wrong "Now: the leader has it" "not b2.orders-0 leo=3 and not b3.orders-0 leo=3" "That would be so if the partition had no other copy. C could then be read, and vanish with its broker." replace="assignment=1,2,3 min.insync.replicas=2" with="assignment=1"
 answer wrong "When two of the three brokers have it" "b2.orders-0 leo=3 and b3.orders-0 leo=2" "Two would be enough if broker 3 were known to be down. Kafka does not count a majority." replace="begin" with="stop b3; run 10s; begin"

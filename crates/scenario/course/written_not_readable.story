@@ -16,7 +16,7 @@ move "stop b3" "Shut down broker 3" limit=1
 goal "Brokers 1 and 2 have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new"
 goal "The consumer does not get it for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
 hint "Consumers get a record when every in-sync replica has it."
-hint "A broker that is shut down leaves the in-sync replicas at once. A frozen one stays among them for up to 9 seconds."
+hint "A broker that is shut down leaves the in-sync replicas at once. A frozen one stays among them for about 9 seconds."
 hint "Freeze broker 3 and send the record right away. Then let time run."
 solution "pause b3; produce orders value=new; run 6s"
 trap "stop b3; run 3s; produce orders value=new"

@@ -14,6 +14,7 @@ it.each([
   ['a caption', 'say a "One."', 'say b "Two." "More."\nfocus b1'],
   ['where a step stops', 'say a "One."', 'say a "One."\nshow until t-0 hw=1'],
   ['an expectation', 'run 1s', 'run 1s\nexpect t-0 hw=1'],
+  ['a question', 'run 1s', 'ask q "Q?"\nanswer right A "t-0 hw=1" Why\nanswer wrong B "t-0 hw=0" If\nrun 1s\nreveal'],
   ['line ends', '\n', '\r\n'],
 ])('editing %s keeps the hash', (_, before, after) => {
   expect(storyHash(story.replaceAll(before, after))).toBe(storyHash(story));

@@ -2,7 +2,7 @@
 
 use scenario::challenge::GoalState::{Broken, Holds, Open};
 use scenario::challenge::Verdict;
-use scenario::checking::lesson::check;
+use scenario::checking::lesson::{check, shorter_solution, start_of_challenge};
 use scenario::language::error::{Code, StoryError};
 use scenario::session::Session;
 use scenario::session::by_hand::Wanted;
@@ -176,4 +176,13 @@ fn the_examples_of_the_manual_pass_check() {
         let checked = Session::open(example).and_then(|_| check(&Story::parse(example)?));
         assert_eq!(checked, Ok(()), "{example}");
     }
+}
+
+#[test]
+fn a_search_that_runs_out_of_steps_claims_nothing() {
+    let text = STORY.replace("goal once", "goal \"Broker 1 is back\" \"b1 restarts=1\"\ngoal once");
+    let story = Story::parse(&text.replace("run 6s", "run 6s; start b1")).unwrap();
+    let start = start_of_challenge(&story).unwrap().unwrap();
+    assert_eq!(shorter_solution(&start, 1_000_000), Ok(None));
+    assert!(shorter_solution(&start, 100).unwrap_err().message().contains("too many shorter attempts"));
 }

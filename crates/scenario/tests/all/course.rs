@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use scenario::catalog;
-use scenario::checking::lesson::{check, check_solution, shorter_solution, start_of_challenge};
+use scenario::checking::lesson::{check, check_solution, start_of_challenge};
 use scenario::checking::unexpected;
 use scenario::language::command::Command;
 use scenario::language::error::StoryError;
@@ -83,18 +83,6 @@ fn every_solution_wins_with_ten_seeds() {
     }
 }
 
-#[test]
-#[ignore = "takes minutes"]
-fn a_longer_search_finds_nothing_shorter_than_the_best_known() {
-    for_each("challenge", |name, text| {
-        match shorter_solution(&start(text)?, 100_000_000) {
-            Ok(shorter) => assert_eq!(shorter, None, "{name}"),
-            Err(_) => eprintln!("{name}: the search found nothing before it gave up"),
-        }
-        Ok(())
-    });
-}
-
 /// The page has a button for each move, and for waits of 0.1 s and more.
 #[test]
 fn every_challenge_is_complete_and_can_be_played_with_buttons() {
@@ -116,6 +104,10 @@ fn every_story_passes_check_and_its_questions_change_no_step() {
         let story = Story::parse(text)?;
         check(&story)?;
         let mut runner = run(&story)?;
+        // The page needs a step to show one outcome before it asks for the next.
+        for pair in runner.questions.windows(2) {
+            assert!(pair[0].reveal.unwrap().position < pair[1].at.position, "{name}: {}", pair[1].id);
+        }
         match catalog::find(name) {
             Ok(shipped) => {
                 let without = run(&Story::parse(shipped.text)?)?;
