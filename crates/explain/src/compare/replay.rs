@@ -94,24 +94,9 @@ impl<'a> Replay<'a> {
                 }
                 Ok(())
             }
-            Command::Finish => self.play_ending(done),
             _ if done.line.group.acts() => self.act(done),
             _ => self.wait(done),
         }
-    }
-
-    /// The second run is no challenge, so it gets the lines that `finish` stands for. As there, one that fails is skipped.
-    fn play_ending(&mut self, done: &Done) -> Result<(), StoryError> {
-        let changes_producers = matches!(self.rewriter.change.setting, Setting::Acks | Setting::Idempotence);
-        let first = self.first;
-        let ending = first.attempt.iter().flat_map(|attempt| &attempt.challenge.ending);
-        for line in ending.filter(|line| !matches!(line.command, Command::Say { .. } | Command::Focus(_))) {
-            let texts = with_explicit_producer(line).filter(|_| changes_producers);
-            for text in texts.unwrap_or_else(|| vec![line.text.clone()]) {
-                self.act_as_changed(&text).or_else(|error| if exceeds_limit(&error) { Err(error) } else { Ok(()) })?;
-            }
-        }
-        self.run_to(self.own_time(done.to.time))
     }
 
     fn wait(&mut self, done: &Done) -> Result<(), StoryError> {

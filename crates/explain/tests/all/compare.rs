@@ -290,14 +290,3 @@ fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
         }
     }
 }
-
-#[test]
-fn the_ending_of_a_challenge_plays_in_both_runs() {
-    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproducer app acks=1\nproduce t warm from=app\nrun 1s\nbegin
-challenge Task\nmove 'isolate b1'\ngoal Lost 'app lost=1..'\nending \"say test Test; produce t D from=app; run 1s; crash b1; run 15s\"
-isolate b1\nfinish";
-    let report = report(story, "acks=all");
-    assert_eq!(outcomes(&report), ["Record D is lost, although its send succeeded.", NO_HARM]);
-    assert_eq!(run_alone(&report.sides[1].story).1.committed, 2);
-    assert_eq!(notes(&report), [""; 0]);
-}
