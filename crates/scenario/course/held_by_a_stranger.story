@@ -12,12 +12,13 @@ run until consumer received=1
 settle
 
 begin
-challenge "Keep a committed record from the consumer, and break nothing." "The consumer uses read_committed. A second producer, payments, writes to the same partition in transactions." shortest=true
+challenge "Keep a committed record from the consumer, and break nothing." "The consumer uses read_committed. A second producer, payments, writes to the same partition in transactions. Let a second pass after each move." shortest=true
 move "produce orders value=new" "Send a plain record" limit=1
 move "transaction begin payments" "Begin a transaction" limit=1
 move "produce orders value=held from=payments" "Send a record in the transaction" limit=1
 goal "The plain record is acknowledged" "producer acknowledged=2.."
 goal "The consumer does not get it for 20 seconds" "producer acknowledged=2.. and consumer received=1" for=20s
+goal never "The consumer has not read it yet" "consumer received=2.."
 hint "A read_committed consumer stops at the first record of a transaction that is still open."
 hint "The transaction's record has to be in the log first. Wait a second before you send the plain one."
 solution "transaction begin payments; produce orders value=held from=payments; run 1s; produce orders value=new; run 22s"

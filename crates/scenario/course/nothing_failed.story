@@ -16,7 +16,7 @@ slow b2-b3 by=300ms
 run 2s
 
 begin
-challenge "Lose an acknowledged record without any failure." "The producer uses acks=1, and the followers are 0.3 seconds away. Broker 2 leads, but broker 1 is the preferred leader." shortest=true
+challenge "Lose an acknowledged record without any failure." "The producer uses acks=1, and the followers are 0.3 seconds away. Broker 2 leads, but broker 1 is the preferred leader. The time between your moves matters." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "elect preferred orders-0" "Elect the preferred leader" limit=1
 goal "The producer is told that a new record is written" "producer acknowledged=3.."

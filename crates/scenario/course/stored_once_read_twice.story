@@ -11,7 +11,7 @@ settle
 run until billing.orders-0 saved=1
 
 begin
-challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer, app, commits its position to its group every 5 seconds." shortest=true
+challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer, app, commits its position to its group every 5 seconds. After a restart it needs up to 15 seconds to read again." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "crash app" "Crash the consumer" limit=1
 move "start app" "Start the consumer" limit=1

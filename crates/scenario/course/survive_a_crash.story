@@ -12,7 +12,7 @@ move "config topic orders flush.messages=1" "Force every record to disk" limit=1
 move "reassign orders-0 replicas=1,2" "Keep copies on brokers 1 and 2" limit=1
 move "reassign orders-0 replicas=1,2,3" "Keep copies on all three" limit=1
 goal "Brokers 1 and 2 are gone" "b1 state=down and b2 state=down"
-goal "A leader still has record A" "orders-0 contains=old"
+goal "A leader still has record A" "b1 state=down and b2 state=down and orders-0 contains=old"
 hint "A disk does not help if it is lost too."
 hint "To survive the loss of two brokers, a partition needs three copies."
 ending "say test 'The test begins.' 'The cluster gets a moment to carry out your changes.'; run 3s; lose-disk b1 b2; say fail 'Brokers 1 and 2 fail, and their disks are lost.' 'The controller notices within 9 seconds, and looks for another copy.'; run 13s"

@@ -9,7 +9,7 @@ consume orders-0
 run until consumer received=1
 
 begin
-challenge "Get a new record onto all three brokers." "This time you choose the broker that it is sent to. Make a move, then let time run." shortest=true
+challenge "Get a new record onto all three brokers." "A test client, called admin, sends it once to the broker that you choose. Make a move, then let time run." shortest=true
 move "request produce b1 orders-0 value=new" "Send to broker 1"
 move "request produce b2 orders-0 value=new" "Send to broker 2"
 move "request produce b3 orders-0 value=new" "Send to broker 3"

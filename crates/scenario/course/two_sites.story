@@ -14,7 +14,7 @@ move "config topic orders min.insync.replicas=1" "Set min.insync.replicas=1"
 move "config topic orders min.insync.replicas=3" "Set min.insync.replicas=3"
 move "config topic orders min.insync.replicas=4" "Set min.insync.replicas=4"
 goal once "A write succeeds with one broker away" "producer acknowledged=2.. and b4 state=down and b3 state=running"
-goal never "Nothing is acknowledged that only site a has" "producer acknowledged=3.."
+goal "Nothing is acknowledged that only site a has" "b3 state=down and producer sent=3 acknowledged=0..2" for=4s
 hint "min.insync.replicas counts replicas, and knows nothing of sites."
 hint "It has to be more than one site can provide, and less than all four."
 ending "say test 'The test begins.' 'The cluster gets a moment to carry out your changes.'; focus racks; run 1s; stop b4; say one 'Broker 4 is shut down, and a record is sent.' 'Three replicas are left in sync.'; focus racks; run 5s; produce orders value=new; run 3s"

@@ -9,12 +9,13 @@ consume orders-0
 run until consumer received=1
 
 begin
-challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the controller first. A frozen one only stops answering." shortest=true
+challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the cluster first. A frozen one only stops answering." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "pause b3" "Freeze broker 3" limit=1
 move "stop b3" "Shut down broker 3" limit=1
 goal "Brokers 1 and 2 have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new"
 goal "The consumer does not get it for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
+goal never "The consumer has not read it yet" "consumer received=2.."
 hint "Consumers get a record when every in-sync replica has it."
 hint "A broker that is shut down leaves the in-sync replicas at once. A frozen one stays among them for about 9 seconds."
 hint "Freeze broker 3 and send the record right away. Then let time run."
