@@ -68,3 +68,18 @@ export const transactionText = {
     return [`last stable offset: ${holds}`, `last stable: ${holds}`, holds];
   },
 };
+
+const gists: Readonly<Record<string, string>> = {
+  empty: 'empty',
+  open: 'open',
+  commit: 'commit',
+  abort: 'abort',
+  done: 'done',
+  delete: 'delete',
+  group: 'group',
+};
+
+/** The word on a coordinator's record. The engine writes a saved offset as `at 42`. */
+export function gistWord(gist: string): string {
+  return gist.startsWith('at ') ? `at ${gist.slice(3)}` : (gists[gist] ?? gist);
+}

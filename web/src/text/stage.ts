@@ -104,3 +104,6 @@ export const stageText = {
   acks: { '0': 'nobody', '1': 'the leader', all: 'all in sync' },
   why: 'Why?',
 } as const;
+
+/** The buttons at a follower's fetch arrow. */
+export const linkVerbs = { slow: 'slow', cut: 'cut', heal: 'heal' } as const;

@@ -6,7 +6,7 @@
 
 import type { Engine, Session } from '../engine/engine';
 import type { Stored } from '../engine/stored';
-import type { Caption, TimelinePart } from '../engine/view';
+import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
 
 /** Translations by `keyOf` their English. */
 export type Dictionary = Readonly<Record<string, string>>;
@@ -85,10 +85,10 @@ export function translatedEngine(engine: Engine): Engine {
       ...part,
       captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
     }));
-    translateResult<{ question: string }[]>(prototype, 'asks', (asks) =>
+    translateResult<Ask[]>(prototype, 'asks', (asks) =>
       asks.map((ask) => withTranslatedFields(ask, ASKED_TEXT, ask.question)),
     );
-    translateResult<{ title: string } | null>(prototype, 'challenge', (challenge) =>
+    translateResult<Challenge | null>(prototype, 'challenge', (challenge) =>
       challenge ? withTranslatedFields(challenge, CHALLENGE_TEXT, challenge.title) : challenge,
     );
   }

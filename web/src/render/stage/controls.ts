@@ -7,7 +7,7 @@ import { isInternal } from '../../model/partition_name';
 import { linkLines, type Stepper, topicSteppers } from '../../model/stage_controls';
 import type { ArrowScene } from '../../scene/stage/arrows';
 import type { StageScene } from '../../scene/stage/scene';
-import { stageText as text } from '../../text/stage';
+import { linkVerbs, stageText as text } from '../../text/stage';
 import { styled } from '../styled';
 import { box, type Drawing } from './parts';
 
@@ -39,7 +39,7 @@ export function linkControls({ arrows }: StageScene, { send }: Drawing): unknown
     if (controlsRect === null || first !== index) return nothing;
     const lines = linkLines(`${from.broker.node}-${to.broker.node}`);
     const button = (verb: keyof typeof lines) =>
-      html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(verb, from.broker.id, to.broker.id)} @click=${() => send({ want: 'act', line: lines[verb] })}>${verb}</button>`;
+      html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(linkVerbs[verb], from.broker.id, to.broker.id)} @click=${() => send({ want: 'act', line: lines[verb] })}>${linkVerbs[verb]}</button>`;
     return html`<span class="st-link-controls" ${styled(box(controlsRect))}>
       ${link === 'cut' ? nothing : button(link === 'slow' ? 'heal' : 'slow')}${button(link === 'cut' ? 'heal' : 'cut')}
     </span>`;

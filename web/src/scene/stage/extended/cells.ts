@@ -1,6 +1,6 @@
 // The word below a record's offset: what a marker or a coordinator's record is, or that its transaction is open.
 
-import { transactionText } from '../../../text/group_stage';
+import { gistWord, transactionText } from '../../../text/group_stage';
 import { lengthOf } from '../../length';
 import { smallText } from '../layout';
 import type { PanelScene } from '../replica';
@@ -13,7 +13,11 @@ export function withWords(scene: PanelScene, em: number): PanelScene {
     const { nature, gist } = views.get(record.offset) ?? {};
     const lines = record.name === '' ? 2.5 : 4;
     const fits = (word: string) => grid.cellHeight > lines * size && lengthOf(word, size) < grid.cellWidth - 8;
-    return { ...record, nature, word: [gist ?? [], nature ? transactionText.cell[nature] : []].flat().find(fits) };
+    return {
+      ...record,
+      nature,
+      word: [gist ? gistWord(gist) : [], nature ? transactionText.cell[nature] : []].flat().find(fits),
+    };
   });
   return { ...scene, records };
 }

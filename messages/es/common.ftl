@@ -1,0 +1,50 @@
+# en: 7af4edf5
+n-records = { $records ->
+    [1] { $records } registro
+   *[other] { $records } registros
+}
+# en: 1c5b27da
+records-named = { COUNT($names) ->
+    [1] el registro { $names }
+   *[other] los registros { AND($names) }
+}
+# en: a7210ed8
+records-between = los { $count } registros de { $first } a { $last }
+# en: 6d7e49aa
+records-at = { $named ->
+    [none] { $count ->
+        [1] el
+       *[other] los
+    } { OFFSETS($first, $count) }
+   *[other] { $named } ({ OFFSETS($first, $count) })
+}
+# en: 3d1b3a15
+n-members = { $members ->
+    [1] { $members } miembro
+   *[other] { $members } miembros
+}
+# en: 9648b32c
+n-partitions = { $partitions ->
+    [1] { $partitions } partición
+   *[other] { $partitions } particiones
+}
+# en: b0bfc4bc
+broker-list = { COUNT($brokers) ->
+    [1] el broker { $brokers }
+   *[other] los brokers { AND($brokers) }
+}
+# en: 435533de
+sentences = { JOIN($all, separator: " ") }
+# en: aec312df
+not-known = se desconoce
+# en: 27bc3b98
+rebalance-cause = { $cause ->
+    [joined] { $member } se unió
+    [rejoined] { $member } pidió otra asignación
+    [left] { $member } se fue
+    [session-expired] { $member } no envió latidos en toda una sesión y fue expulsado
+    [too-slow] { $member } no hizo su parte dentro de max.poll.interval.ms y fue expulsado
+    [topics-changed] cambiaron las particiones de sus topics
+    [write-failed] su asignación no se replicó en __consumer_offsets
+   *[other] { $cause }
+}

@@ -1,0 +1,58 @@
+# en: 4dd3ac71
+error-explained = { $error ->
+    [NONE] { $error }: sin error.
+    [OFFSET_OUT_OF_RANGE] { $error }: el log de este broker no tiene ese offset.
+    [UNKNOWN_TOPIC_OR_PARTITION] { $error }: este broker no conoce la partición, o aún no.
+    [LEADER_NOT_AVAILABLE] { $error }: la partición no tiene líder ahora.
+    [NOT_LEADER_OR_FOLLOWER] { $error }: este broker no lidera la partición. El cliente vuelve a buscar al líder.
+    [REQUEST_TIMED_OUT] { $error }: no lo tuvieron a tiempo suficientes réplicas. Lo escrito sigue escrito.
+    [NETWORK_EXCEPTION] { $error }: la conexión se perdió antes de la respuesta. No se sabe si la petición se llevó a cabo.
+    [COORDINATOR_LOAD_IN_PROGRESS] { $error }: el coordinador aún carga su log, o el broker espera más ids de productor. La petición se reintenta.
+    [COORDINATOR_NOT_AVAILABLE] { $error }: la partición del coordinador no tiene líder, o no replicó a tiempo una escritura.
+    [NOT_COORDINATOR] { $error }: este broker no lidera la partición del coordinador. El cliente vuelve a buscarlo.
+    [ILLEGAL_GENERATION] { $error }: el grupo se rebalanceó desde la última vez que se unió este miembro.
+    [UNKNOWN_MEMBER_ID] { $error }: el emisor no es miembro del grupo, o ya no.
+    [MEMBER_ID_REQUIRED] { $error }: un miembro nuevo recibe su id, y vuelve a unirse con él.
+    [REBALANCE_IN_PROGRESS] { $error }: el grupo se está rebalanceando. El miembro debe volver a unirse.
+    [INVALID_SESSION_TIMEOUT] { $error }: session.timeout.ms está fuera de lo que permite el broker.
+    [INCONSISTENT_GROUP_PROTOCOL] { $error }: el grupo tiene miembros del otro group.protocol.
+    [GROUP_ID_NOT_FOUND] { $error }: el coordinador no conoce ese grupo.
+    [NON_EMPTY_GROUP] { $error }: el grupo aún tiene miembros.
+    [FENCED_MEMBER_EPOCH] { $error }: la época del miembro no es la del coordinador. Cede sus particiones y vuelve a unirse.
+    [STALE_MEMBER_EPOCH] { $error }: el commit viene de una época en la que el miembro no tenía la partición.
+    [UNSTABLE_OFFSET_COMMIT] { $error }: una transacción abierta hizo commit de un offset de esta partición. La petición se reintenta.
+    [INVALID_VOTER_KEY] { $error }: este controlador no está en el disco que indica el conjunto de votantes.
+    [DUPLICATE_VOTER] { $error }: ya hay un votante con este id. Quítalo primero, aunque su disco ya no exista.
+    [VOTER_NOT_FOUND] { $error }: no es votante, o es el último.
+    [MESSAGE_TOO_LARGE] { $error }: el lote es mayor de lo que acepta el broker.
+    [NOT_ENOUGH_REPLICAS] { $error }: el ISR tiene menos miembros de los que pide min.insync.replicas. No se escribió nada.
+    [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: el ISR bajó de min.insync.replicas después de escribirse los registros. Quedan en el log.
+    [INVALID_REQUIRED_ACKS] { $error }: acks puede ser 0, 1 o all.
+    [INVALID_TIMESTAMP] { $error }: la marca de tiempo está fuera de lo que permite el topic.
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: el lote no sigue al último que el líder tiene de este productor. No se escribió nada.
+    [INVALID_PRODUCER_EPOCH] { $error }: aquí ya escribió una época posterior del mismo productor. No se escribió nada.
+    [INVALID_TXN_STATE] { $error }: la petición no encaja con el estado de la transacción de su productor. No se escribió nada.
+    [TRANSACTION_COORDINATOR_FENCED] { $error }: aquí ya escribió un coordinador posterior de la transacción. No se escribió nada.
+    [PRODUCER_FENCED] { $error }: el transactional.id tiene una época más nueva, por otro productor o por un plazo vencido.
+    [CONCURRENT_TRANSACTIONS] { $error }: el último cambio de este transactional.id no ha terminado. La petición se reintenta.
+    [TRANSACTION_ABORTABLE] { $error }: la transacción ya no puede confirmarse.
+    [INVALID_TRANSACTION_TIMEOUT] { $error }: transaction.timeout.ms es 0 o supera transaction.max.timeout.ms.
+    [INVALID_PRODUCER_ID_MAPPING] { $error }: el coordinador no conoce este id de productor para el transactional.id.
+    [IllegalStateException] { $error }: un productor transaccional solo envía dentro de una transacción.
+    [TransactionAbortedException] { $error }: la transacción se abortó antes de enviar el registro.
+    [INVALID_RECORD] { $error }: un cliente no puede enviar un lote así. No se escribió nada.
+    [FENCED_LEADER_EPOCH] { $error }: la época de líder del emisor es anterior a la de este broker.
+    [UNKNOWN_LEADER_EPOCH] { $error }: la época de líder del emisor es posterior a la de este broker.
+    [STALE_BROKER_EPOCH] { $error }: la petición lleva la época de broker de un alta anterior. El broker debe volver a registrarse.
+    [BROKER_ID_NOT_REGISTERED] { $error }: el controlador no tiene registrado a este broker.
+    [INELIGIBLE_REPLICA] { $error }: una réplica propuesta para el ISR no puede estar en él: su broker está excluido o se está apagando.
+    [INVALID_UPDATE_VERSION] { $error }: la época de partición no es la que tiene el controlador. El líder espera sus metadatos.
+    [NEW_LEADER_ELECTED] { $error }: se eligió un nuevo líder al mismo tiempo.
+    [OPERATION_NOT_ATTEMPTED] { $error }: el cambio anterior falló, así que este no se intentó.
+    [NOT_CONTROLLER] { $error }: este nodo no es el controlador activo.
+    [PREFERRED_LEADER_NOT_AVAILABLE] { $error }: el líder preferido no está en el ISR o no está vivo.
+    [ELIGIBLE_LEADERS_NOT_AVAILABLE] { $error }: ninguna réplica puede liderar.
+    [ELECTION_NOT_NEEDED] { $error }: la réplica pedida ya es el líder.
+    [TimeoutException] { $error }: venció el plazo de entrega.
+   *[other] { $error }.
+}

@@ -1,0 +1,418 @@
+# en: fc1729f7
+event-tool-run = Un operador ejecutó { $program }.
+# en: 314cd2be
+event-actors = { CAPITAL_NODE($nodes) }
+# en: db94750c
+event-acted = { $command ->
+    [finish] Empezó la prueba.
+    [crash] { event-actors } { COUNT($nodes) ->
+        [1] cayó
+       *[other] cayeron
+    }.
+    [stop] { event-actors } { COUNT($nodes) ->
+        [1] recibió
+       *[other] recibieron
+    } SIGTERM, que inicia un apagado controlado.
+    [close] { event-actors } { COUNT($nodes) ->
+        [1] llamó
+       *[other] llamaron
+    } a close().
+    [start] { event-actors } { COUNT($nodes) ->
+        [1] arrancó
+       *[other] arrancaron
+    }.
+    [roll] Empezó un reinicio en { NODE($nodes) }.
+    [pause] { event-actors } se { COUNT($nodes) ->
+        [1] pausó
+       *[other] pausaron
+    }.
+    [resume] { event-actors } se { COUNT($nodes) ->
+        [1] reanudó
+       *[other] reanudaron
+    }.
+    [power-loss] Corte de luz en { NODE($nodes) }: se perdió todo lo no volcado.
+    [lose-disk] Se borró el disco en { NODE($nodes) }.
+    [slow-disk] { $value ->
+        [0] El disco ya no va lento en { NODE($nodes) }.
+       *[other] Cada escritura en { NODE($nodes) } tarda ahora { DURATION($value) } más.
+    }
+    [retention] Se aplicó la retención en { NODE($nodes) } a los registros de { $name } anteriores al offset { $value }.
+    [hold-replica] { event-actors } dejó de copiar { narration-followed }.
+    [release-replica] { event-actors } puede volver a copiar { narration-followed }.
+    [add-broker] { event-actors } se añadió al clúster.
+    [add-controller] { event-actors } se añadió como observador.
+    [alias] La historia creó un alias para { NODE($nodes) }.
+    [isolate] Se cortó la red entre { NODE($nodes) } y los demás brokers y controladores.
+    [cut] Se cortó la red { $link }.
+    [heal] Se reparó la red { $link }.
+    [slow] { $value ->
+        [0] Los mensajes { $link } ya no van lentos.
+       *[other] Los mensajes { $link } tardan ahora { DURATION($value) } más.
+    }
+    [hold] { $value ->
+        [true] Las peticiones { $link } están retenidas.
+       *[other] Los mensajes { $link } están retenidos.
+    }
+    [release] Se soltaron los mensajes retenidos { $link }.
+    [step] { $value ->
+        [1] Se dejó pasar un mensaje retenido { $link }.
+       *[other] Se dejaron pasar hasta { $value } mensajes retenidos { $link }.
+    }
+    [lose] El próximo mensaje { $link } se perderá.
+    [reset] Se reiniciaron las conexiones { $link }.
+    [producer] Se añadió el productor { NODE($nodes) }.
+    [console-producer] Se añadió el productor de consola { NODE($nodes) }.
+    [consumer] Se añadió el consumidor { NODE($nodes) }.
+    [rate] { $value ->
+        [none] { $nodes } pausó sus envíos.
+       *[other] { $nodes } envía ahora un registro cada { DURATION($value) }.
+    }
+    [consume] A { $nodes } se le asignó { $name }.
+    [commit] Se pidió a { $nodes } un commit de su offset.
+    [subscribe] { $nodes } se suscribió a { AND($name) }.
+    [unsubscribe] { $nodes } canceló su suscripción.
+    [stop-polling] { $nodes } dejó de llamar a poll().
+    [resume-polling] { $nodes } vuelve a llamar a poll().
+    [request] Se envió una sola petición sobre { $name } para { NODE($nodes) }.
+    [transaction-init] { $nodes } llamó a initTransactions().
+    [transaction-begin] { $nodes } llamó a beginTransaction().
+    [transaction-commit] { $nodes } llamó a commitTransaction().
+    [transaction-abort] { $nodes } llamó a abortTransaction().
+    [transaction-offsets] { $nodes } llamó a sendOffsetsToTransaction().
+    [transaction-copy] { $nodes } empezó a copiar los registros de un consumidor en una transacción.
+    [kafka-transactions-abort] Un operador pidió abortar una transacción colgada.
+    [kafka-transactions-force-terminate] Un operador pidió terminar una transacción.
+    [groups-reset-offsets] Un operador pidió restablecer los offsets del grupo { $name }.
+    [groups-delete] Un operador pidió borrar el grupo { $name }.
+    [topic] Un operador pidió crear el topic { $name }.
+    [create-partitions] Un operador pidió { $value } particiones para { $name }.
+    [delete-topic] Un operador pidió borrar el topic { $name }.
+    [elect] { event-election-asked }
+    [elect-each] { event-election-asked }
+    [reassign] Un operador pidió mover { $name } a las réplicas { $value }.
+    [reassign-plan] Un operador pidió mover { AND($name) }.
+    [reassign-cancel] Un operador pidió cancelar el traslado de { AND($name) }.
+    [unregister] Un operador pidió dar de baja { NODE($nodes) }.
+    [add-voter] Un operador pidió añadir { NODE($nodes) } a los votantes.
+    [remove-voter] Un operador pidió quitar { NODE($nodes) } de los votantes.
+    [config-topic] Un operador pidió fijar { AND($value) } para { $name }.
+    [config-cluster] Un operador pidió fijar { AND($value) } para todo el clúster.
+    [config-process] { event-configured }
+    [config-producer] { event-configured }
+    [config-consumer] { event-configured }
+    [rule] { $value ->
+        [true] Se activó la regla { $name }.
+       *[false] Se desactivó la regla { $name }.
+    }
+   *[other] La historia ejecutó su comando «{ $command }».
+}
+# en: 064da17e
+event-configured = Un operador fijó { AND($value) } para { NODE($nodes) }.
+# en: 9f13e7fb
+event-election-asked = { $value ->
+    [true] Un operador pidió una elección no limpia.
+   *[false] Un operador pidió una elección del líder preferido.
+}
+# en: fd2bfd93
+event-given = { COUNT($keys) ->
+    [0] { $producer } recibió { n-records } para { $topic }.
+    [1] { $producer } recibió { n-records } para { $topic }, clave { $keys }.
+   *[other] { $producer } recibió { n-records } para { $topic }, claves { AND($keys) }.
+}
+# en: 48fc0388
+event-given-at-rate = { $producer } recibe { n-records } para { $topic }, { $rate } por segundo.
+# en: 9c99184b
+event-produce-sent = { $producer } envió { $what } al broker { $to } con acks={ $acks }.
+# en: d872865d
+event-appended = El broker { $broker } añadió { $what }. LEO { $base_offset } → { $log_end_offset }; el high watermark sigue en { $high_watermark }.
+# en: c720c7ab
+event-acknowledged = { $acks ->
+    [0] { $producer } da por { $records ->
+        [1] enviado
+       *[other] enviados
+    } { $what }. Con acks=0 ningún broker responde.
+    [1] { event-acknowledged-after }, porque el líder { $records ->
+        [1] lo
+       *[other] los
+    } escribió (acks=1).
+   *[all] { event-acknowledged-after }, porque todas las réplicas sincronizadas { $records ->
+        [1] lo
+       *[other] los
+    } tienen (acks=all).
+}
+# en: 3fe73b72
+event-acknowledged-after = { $base_offset ->
+    [none] { $producer } recibió el ack para { $what }, { DURATION($after) } después del envío
+   *[other] { $producer } recibió el ack ({ OFFSETS($base_offset, $records) }) para { $what }, { DURATION($after) } después del envío
+}
+# en: 5f695129
+event-send-failed = { $ever_sent ->
+    [true] { $producer } abandonó { $what }. { error-explained } El lote se había enviado, así que aún puede estar guardado.
+   *[false] { $producer } abandonó { $what }. { error-explained } El lote nunca salió del cliente.
+}
+# en: 12cff5a7
+event-duplicate-recognised = El broker { $broker } ya tenía el número de secuencia { $sequence } de este productor: { n-records }, en el offset { $base_offset }. No escribió nada, y responde como la primera vez.
+# en: bf8a8a9c
+event-producer-epoch-bumped = { $epoch ->
+    [none] { $producer } agotó sus épocas y pide otro id de productor.
+   *[other] { $producer } subió su época a { $epoch }. Se desconoce el resultado de un lote, así que sus números de secuencia vuelven a 0.
+}
+# en: d6d92b15
+event-refused = El broker { $broker } rechazó un { $api } que envió { NODE($from) }. { error-explained }
+# en: 39298568
+event-answered = { $error ->
+    [none] { CAPITAL_NODE($from) } respondió al { $api } de { $client }.
+   *[other] { CAPITAL_NODE($from) } respondió con un error al { $api } de { $client }. { error-explained }
+}
+# en: 494f9830
+event-copied = El broker { $broker } copió { $what } del broker { $leader }. El broker { $leader } aún no lo sabe.
+# en: 8e735799
+event-fetched-first = El broker { $broker } pidió desde el offset { $fetch_offset }: su primer fetch en esta época. Ahora el broker { $leader } sabe por dónde va.
+# en: 9d2c0396
+event-fetched-more = El broker { $broker } pidió desde el offset { $fetch_offset }. Así supo el broker { $leader } que tiene todo lo anterior: { $knew } → { $fetch_offset }.
+# en: 3b24a1f0
+event-fetched-less = El broker { $broker } pidió desde el offset { $fetch_offset }. Así supo el broker { $leader } que tiene menos que antes: { $knew } → { $fetch_offset }.
+# en: 7124d7be
+event-fetch-answered = { $records ->
+    [0] El broker { $leader } envió su respuesta para { broker-list }: ningún registro y su high watermark, { $high_watermark }.
+   *[other] El broker { $leader } envió su respuesta para { broker-list }: { $what } y su high watermark, { $high_watermark }.
+}
+# en: 910a2692
+event-high-watermark-moved = { $committed ->
+    [0] High watermark { $from } → { $to }.
+    [1] High watermark { $from } → { $to }: { $what } está confirmado, y los consumidores pueden leerlo.
+   *[other] High watermark { $from } → { $to }: { $what } están confirmados, y los consumidores pueden leerlos.
+}
+# en: 69f6adf4
+event-high-watermark-heard = El broker { $broker } recibió el high watermark: { $from } → { $to }.
+# en: 534cddf7
+event-truncated = El broker { $broker } truncó su log: LEO { $from } → { $to }. El log de su líder no tiene { $what } de esa época.
+# en: 15287409
+event-isr-changed = ISR { $from } → { $to }, escrito por el controlador.
+# en: ece2476e
+event-isr-under-minimum = { event-isr-changed } Son menos que min.insync.replicas={ $min_insync_replicas }: acks=all se rechaza y el high watermark no puede avanzar.
+# en: 57b04f24
+event-isr-proposed = { COUNT($reasons) ->
+    [0] El broker { $broker } pidió al controlador el ISR { $from } → { $to }.
+   *[other] El broker { $broker } pidió al controlador el ISR { $from } → { $to }: { JOIN($reasons, separator: "; ") }.
+}
+# en: d092af67
+event-reason-lagging = el broker { $broker } llevaba { DURATION($behind_for) } sin ponerse al día y está en { $log_end_offset }
+# en: 44bd9a33
+event-reason-caught-up = el broker { $broker } alcanzó el high watermark
+# en: d3def127
+event-proposal-refused = El controlador rechazó el ISR que propuso el broker { $broker }. { error-explained }
+# en: 57d83c1c
+event-elr-changed = { COUNT($to) ->
+    [0] El ELR se vació; era { $from }.
+   *[other] ELR { $from } → { $to }. Sus miembros tienen todos los registros confirmados y pueden liderar, aunque no estén en el ISR.
+}
+# en: 3280ff74
+event-leader-elected = { $to ->
+    [none] Líder { $from } → ninguno en la época { $epoch }. Ninguna réplica puede liderar: la partición está offline.
+   *[other] { $unclean ->
+        [true] Líder { $from } → { $to }, en la época { $epoch }. No estaba al día: pueden perderse registros confirmados.
+       *[false] Líder { $from } → { $to }, en la época { $epoch }.
+    }
+}
+# en: 6d171045
+event-became-leader = El broker { $broker } pasó a ser líder en la época { $epoch }, con LEO { $log_end_offset } y high watermark { $high_watermark }.
+# en: de0345bf
+event-became-follower = { $leader ->
+    [none] El broker { $broker } supo de la época { $epoch }: no hay líder, así que no hace fetch.
+   *[other] El broker { $broker } pasó a seguir al broker { $leader } en la época { $epoch }.
+}
+# en: ebe26049
+event-topic-created = Se creó el topic { $topic } con { n-partitions }.
+# en: 51c0bb26
+event-topic-deleted = El controlador borró el topic { $topic }. Cada broker descarta sus réplicas cuando se entera.
+# en: 030d33dc
+event-partitions-added = { $count ->
+    [1] El topic { $topic } recibió la partición { $first }.
+   *[other] El topic { $topic } recibió las particiones { $first } a { $last }.
+} Desde ahora una clave puede ir a otra partición; los registros quedan donde están.
+# en: f836e5d7
+event-config-changed = { $is_set ->
+    [true] { event-config-owner }: { $name }={ $value }.
+   *[false] { event-config-owner }: { $name } volvió a su valor por defecto.
+}
+# en: 6852e4df
+event-config-owner = { $is_topic ->
+    [true] { $resource }
+   *[false] Todos los brokers
+}
+# en: 5ef2e292
+event-replicas-changed = Réplicas de { $partition }: { $from } → { $to }.
+# en: 8d87a710
+event-replica-deleted = El broker { $broker } borró su réplica de { $partition }, que ya no tiene asignada.
+# en: 44ecf655
+event-log-removed = El broker { $broker } eliminó el directorio de su réplica borrada de { $partition }. El espacio en disco ya está libre.
+# en: 92673256
+event-stray-log-found = El broker { $broker } encontró un log de { $partition } que ya no es suyo y lo renombró como huérfano (stray). Queda en disco hasta que un operador lo borre.
+# en: 5aa60467
+event-log-start-moved = El broker { $broker } borró los primeros registros de { $partition }: su log empieza en { $to } en vez de { $from }.
+# en: 5b809291
+event-log-start-restored = El broker { $broker } vuelve a tener registros borrados de { $partition }: su log empieza en { $to } en vez de { $from }. El offset inicial aún no estaba en disco cuando cayó.
+# en: a1dee693
+event-broker-registered = El broker { $broker } se registró en el controlador y recibió la época de broker { $epoch }.
+# en: 6dc6b08c
+event-broker-fenced = El controlador excluyó al broker { $broker }. No puede liderar hasta que el controlador vuelva a saber de él.
+# en: 055d5b62
+event-broker-unfenced = El controlador readmitió al broker { $broker }. Puede volver a servir y a entrar en los ISR.
+# en: 14cd2fff
+event-broker-unregistered = El controlador dio de baja al broker { $broker }. Ya no puede liderar ni entrar en un ISR, y sigue en las asignaciones hasta que se reasignen sus réplicas.
+# en: ef2e3f06
+event-controlled-shutdown-began = El broker { $broker } pidió apagarse. El controlador mueve antes sus liderazgos.
+# en: 6afd2fca
+event-process-started = { CAPITAL_NODE($node) } arrancó.
+# en: 12868d55
+event-process-crashed = { CAPITAL_NODE($node) } cayó. Nadie más lo sabe aún.
+# en: 75be6ba5
+event-process-stopped = { CAPITAL_NODE($node) } se detuvo.
+# en: 0798244d
+event-process-paused = { CAPITAL_NODE($node) } se pausó, como en una recolección de basura larga. Conserva su estado y no atiende mensajes.
+# en: 9c39de23
+event-process-resumed = { CAPITAL_NODE($node) } se reanudó. Lee lo que espera en sus sockets antes de que salten sus temporizadores vencidos.
+# en: e37e0c94
+event-link-cut = Se cortó la conexión desde { NODE($from) } hacia { NODE($to) }. Los mensajes esperan hasta que se repare o se cierre.
+# en: cffcf8f4
+event-link-healed = Se reparó la conexión desde { NODE($from) } hacia { NODE($to) }.
+# en: 423690b8
+event-link-held = Los mensajes desde { NODE($from) } hacia { NODE($to) } quedan retenidos en el camino.
+# en: 7d5ee86f
+event-link-slowed = Los mensajes desde { NODE($from) } hacia { NODE($to) } tardan ahora { DURATION($latency) } más.
+# en: 299cb431
+event-finding = Se violó el invariante { $invariant }: { $text }
+# en: d544a072
+event-consumer-read = { $consumer } leyó { $what }. Su posición: { $from } → { $position }.
+# en: 9a3a6ae8
+event-consumer-saved = { $consumer } guardó el offset { $offset }. Tras un reinicio seguirá desde ahí.
+# en: 04f2612b
+event-position-truncated = { $consumer } retrocedió: posición { $from } → { $to }. El nuevo líder no tiene los registros que había leído ahí.
+# en: 85670fa9
+event-position-reset = { $consumer } saltó: posición { $from } → { $to }. El log del líder no tiene su posición, así que decidió auto.offset.reset.
+# en: 81af2918
+event-group-loaded = El broker { $broker } pasó a ser el coordinador del grupo { $group }. Leyó de su log los offsets y { n-members }.
+# en: 18f93bd3
+event-group-rebalances = El grupo { $group } debe rebalancearse: { rebalance-cause }.
+# en: cba56693
+event-group-state-changed = El grupo { $group } pasó a { $state }, en la época { $epoch }.
+# en: 97077a2b
+event-assignment-changed = { $change ->
+    [lost] { $consumer } perdió { $revoked }: ya no es miembro.
+    [revoked] { $consumer } cedió { $revoked }.
+    [gained] { $consumer } recibió { $gained }.
+   *[both] { $consumer } cedió { $revoked } y recibió { $gained }.
+}
+# en: 36bb0852
+event-member-starts = { $offset ->
+    [-1] { $consumer } no halló un offset confirmado de { $partition }, así que auto.offset.reset decide dónde empieza.
+   *[other] { $consumer } empezó { $partition } en el offset confirmado de su grupo, { $offset }.
+}
+# en: ac5e1dcf
+event-offset-committed = El grupo { $group } confirmó el offset { $offset } de { $partition }. Quien reciba luego la partición empezará ahí.
+# en: a4d82fa5
+event-commit-failed = Un commit de { $consumer } falló con { $exception }. { error-explained }
+# en: cf4aa266
+event-poll-interval-exceeded = { $consumer } salió del grupo { $group }: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
+# en: 916d2149
+event-poll-failed = poll() de { $consumer } lanzó { $exception }.
+# en: eb91bedd
+event-txn-call-ended = { $exception ->
+    [none] { event-txn-call-returned }
+   *[other] { $error ->
+        [none] { event-txn-call-threw }
+       *[other] { $producer }: { $method }() lanzó { $exception }. { error-explained }
+    }
+}
+# en: c0862e95
+event-txn-call-returned = { $producer }: { $method }() terminó.{ $method ->
+    [initTransactions] { " " }Tiene su época, y los productores anteriores con su transactional.id quedan excluidos.
+    [beginTransaction] { " " }Ningún broker lo sabe aún.
+    [sendOffsetsToTransaction] { " " }Los offsets solo cuentan para el grupo si la transacción se confirma.
+    [commitTransaction] { " " }El commit es definitivo. Los lectores lo ven a medida que cada partición recibe su marcador.
+    [abortTransaction] { " " }Lo que escribió queda en los logs, y read_committed lo omite.
+   *[other] { "" }
+}
+# en: 9f39111f
+event-txn-call-threw = { $producer }: { $method }() lanzó { $exception }.{ $exception ->
+    [TimeoutException] { " " }Pasó max.block.ms. La petición continúa y aún puede funcionar.
+    [IllegalStateException] { " " }La llamada no se permite en el estado actual del productor.
+   *[other] { "" }
+}
+# en: 283f6213
+event-txn-state-changed = El broker { $broker }, el coordinador, anotó { $id } como { $state } en la época de productor { $epoch }. { $expired ->
+    [true] Llevaba abierta más de transaction.timeout.ms.
+   *[false] { $fenced ->
+        [true] Otro productor reclamó el transactional.id.
+       *[false] { event-txn-state-meaning }
+    }
+}
+# en: e48b2c50
+event-txn-state-meaning = { $state ->
+    [Empty] Solo esta época puede escribir.
+    [Ongoing] Ya sabe qué particiones necesitarán un marcador.
+    [PrepareCommit] El commit es definitivo; siguen los marcadores.
+    [PrepareAbort] El aborto es definitivo; siguen los marcadores.
+   *[other] Todas las particiones tienen su marcador.
+}
+# en: 823d6065
+event-txn-marker-written = { $committed ->
+    [true] El offset { $offset } es un marcador de commit.
+   *[false] El offset { $offset } es un marcador de aborto.
+} Termina la transacción en { $partition } cuando el high watermark lo pase.
+# en: 9326a939
+event-txn-markers-resumed = El broker { $broker }, el nuevo coordinador, encontró { $id } como { $state } en su log y envía los marcadores.
+# en: 1dec0f32
+event-txn-not-verified = El broker { $broker } no pudo verificar que { $partition } está en la transacción de { $id }. { error-explained }
+# en: d0601f87
+event-quorum-role-changed = { $role ->
+    [prospective] { CAPITAL_NODE($controller) } no supo de ningún líder y pidió prevotos. Su época sigue en { $epoch }.
+    [candidate] { CAPITAL_NODE($controller) } se presentó en la época { $epoch } y votó por sí mismo.
+    [leader] { CAPITAL_NODE($controller) } ganó la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
+    [resigned] { CAPITAL_NODE($controller) } renunció al liderazgo de la época { $epoch }.
+    [unattached] { CAPITAL_NODE($controller) } pasó a la época { $epoch }, en la que no conoce líder.
+    [observer] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }, sin voto.
+   *[follower] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }.
+}
+# en: 2f3ff94f
+event-vote-answered = { $verdict ->
+    [granted] { CAPITAL_NODE($voter) } concedió { event-vote } que pidió { NODE($candidate) }.
+    [has-leader] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: aún tiene líder.
+    [already-voted] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: ya votó en esta época.
+    [log-behind] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más al día.
+   *[other] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }.
+}
+# en: 921baf8d
+event-vote = { $pre_vote ->
+    [true] el prevoto
+   *[false] el voto para la época { $epoch }
+}
+# en: ceb99ac2
+event-controller-activated = { CAPITAL_NODE($controller) } pasó a ser el controlador activo en la época { $epoch }. Cada broker no excluido recibió una sesión nueva.
+# en: 40fb051b
+event-metadata-appended = { $as_leader ->
+    [true] { CAPITAL_NODE($controller) } escribió { $count ->
+        [1] el
+       *[other] los
+    } { OFFSETS($from, $count) } del log de metadatos.
+   *[false] { CAPITAL_NODE($controller) } copió { $count ->
+        [1] el
+       *[other] los
+    } { OFFSETS($from, $count) } del log de metadatos.
+}
+# en: ff442871
+event-metadata-committed = { CAPITAL_NODE($controller) } confirmó el log de metadatos por debajo del offset { $to }.
+# en: 42af74aa
+event-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos: { $from } → { $to }. El líder no tiene esos registros.
+# en: 87f3368a
+event-voters-changed = { $added ->
+    [true] { CAPITAL_NODE($controller) } escribió un conjunto de votantes con { NODE($voter) }.
+   *[false] { CAPITAL_NODE($controller) } escribió un conjunto de votantes sin { NODE($voter) }.
+} Cuenta enseguida, antes de confirmarse.
+# en: d484a67e
+event-controller-found = El broker { $broker } supo que { NODE($controller) } lidera el quórum.
+# en: dca7a399
+event-not-controller = { CAPITAL_NODE($asker) } recibió NOT_CONTROLLER desde { NODE($controller) }. Volverá a preguntar.
+# en: 65be530a
+event-raft-halted = { CAPITAL_NODE($node) } se abortó. Lo que le dijo el quórum contradice su propio disco.

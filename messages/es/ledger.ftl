@@ -1,0 +1,218 @@
+# en: 91107283
+loss-request-reached-nobody = { $sent_to ->
+    [none] Su petición no llegó a nadie, y con acks=0 el productor no espera respuesta.
+   *[other] Su petición al broker { $sent_to } no llegó a nadie, y con acks=0 el productor no espera respuesta.
+}
+# en: 453d33cc
+loss-not-appended = { $led ->
+    [true] El broker { $broker } lo rechazó.
+   *[false] El broker { $broker } no lideraba, y un seguidor no escribe nada.
+} Con acks=0 no hay respuesta que lleve el error.
+# en: c85b8a10
+loss-not-copied = { $ending } antes de que el broker { $leader } lo copiara, y el broker { $leader } fue elegido en la época { $epoch }, sin él.
+# en: 2db6b4f8
+loss-leader-replaced = El broker { $broker } dejó de liderar
+# en: 9b374db8
+loss-leader-stopped = El broker { $broker } se detuvo
+# en: f4c28d84
+loss-leader-crashed = El broker { $broker } cayó
+# en: 270dd78e
+loss-leader-lost-power = El broker { $broker } se quedó sin luz
+# en: 4f44cb6c
+loss-leader-lost-disk = El broker { $broker } perdió su disco
+# en: 7da5e040
+loss-deposed-leader = El broker { $broker } lo aceptó cuando ya no era el líder: el broker { $leader } había sido elegido en la época { $epoch }, y el broker { $broker } no lo sabía.
+# en: d7963408
+loss-unclean-election = El broker { $leader }, que no estaba en el ISR y no lo tenía, fue elegido en la época { $epoch }: { $asked ->
+    [true] alguien pidió una elección no limpia.
+   *[false] no había nadie vivo en el ISR, y el topic lo permite.
+}
+# en: 913989ef
+loss-last-known-leader = ISR y ELR estaban vacíos, y el último líder conocido, el broker { $leader }, fue elegido en la época { $epoch }, sin él.
+# en: aee872f6
+loss-unflushed = Hubo un corte de luz en { broker-list } cuando solo estaba en la caché de páginas.
+# en: 294063a0
+loss-disk-lost = { COUNT($brokers) ->
+    [1] { CAPITALIZE(broker-list) } perdió su disco.
+   *[other] { CAPITALIZE(broker-list) } perdieron sus discos.
+}
+# en: 94831c97
+loss-then-elected = { $cause } Luego el broker { $leader } fue elegido en la época { $epoch }, sin él.
+# en: 2eb5eb80
+loss-rule-off = El broker { $leader } lidera en la época { $epoch } sin él. Kafka lo habría evitado; esta ejecución desactivó una regla de Kafka.
+# en: aa1e8a61
+loss-topic-deleted = Su topic se borró.
+# en: 50190c1f
+loss-leader-without = El broker { $leader } lidera en la época { $epoch }, sin él.
+# en: 5c217298
+remedies-title = { $count ->
+    [0] Ningún ajuste lo habría cambiado.
+    [1] Esto lo habría cambiado:
+   *[other] Cualquiera de estos lo habría cambiado:
+}
+# en: b83bb666
+remedies-not-needed = No faltó ningún ajuste: una aplicación que recibe un fallo vuelve a enviar.
+# en: 02ed2726
+remedy-setting = { $name }={ $value }
+# en: f2e8ff31
+remedy-rule = regla { $name }
+# en: 02e65f6b
+remedy-rule-reason = como en Kafka.
+# en: 2a8ffb78
+remedy-acks-all = el productor solo recibe el ack cuando lo tienen todas las réplicas sincronizadas; hasta entonces lo reenvía, también al siguiente líder.
+# en: 56cf66e3
+remedy-acks = el productor espera una respuesta, se entera del fallo y lo reenvía.
+# en: 531e3fa8
+remedy-min-insync-replicas = con menos de { $value } réplicas sincronizadas, la escritura se rechaza; con esa cantidad, otra réplica completa puede liderar.
+# en: 4e278820
+remedy-clean-election = la partición sigue offline hasta que vuelve una réplica que lo tiene.
+# en: c3b6ba57
+remedy-replication-factor = otros dos brokers también lo tienen, y uno de ellos lidera.
+# en: c510c997
+remedy-flush = cada registro se vuelca a disco al añadirse.
+# en: 041da602
+remedy-elr = una réplica que salió completa del ISR puede liderar en lugar de una que perdió registros.
+# en: d70aee10
+remedy-idempotence = el líder reconoce el lote por su número de secuencia y no lo añade otra vez.
+# en: b6cfb042
+ledger-summary = { COUNT($parts) ->
+    [0] { n-records }
+   *[other] { n-records }: { $parts }
+}
+# en: 8ddf656e
+ledger-count-committed = { $count ->
+    [1] { $count } confirmado
+   *[other] { $count } confirmados
+}
+# en: 88621da9
+ledger-count-uncommitted = { $count } sin confirmar
+# en: 54a53bd3
+ledger-count-waiting = { $count } en camino
+# en: 9eb34f1d
+ledger-count-undecided = { $count } sin decidir
+# en: fe4041de
+ledger-count-not-stored = { $count } sin guardar
+# en: f51a2764
+ledger-count-lost = { $count ->
+    [1] { $count } perdido
+   *[other] { $count } perdidos
+}
+# en: 4e610cfd
+ledger-count-lost-after-success = { $promised ->
+    [0] { $count ->
+        [1] { $count } perdido
+       *[other] { $count } perdidos
+    }, sin promesa previa
+   *[other] { $count ->
+        [1] { $count } perdido
+       *[other] { $count } perdidos
+    }, { $promised } tras recibir el ack
+}
+# en: 8b4a6319
+ledger-count-duplicated = { $count ->
+    [1] { $count } duplicado
+   *[other] { $count } duplicados
+}
+# en: aa83e83b
+ledger-count-aborted = { $count } en transacciones abortadas
+# en: 9802e28e
+ledger-omitted = { $count ->
+    [1] { $count } registro anterior no tiene fila;
+   *[other] { $count } registros anteriores no tienen fila;
+} { $harmed ->
+    [0] no hay entre ellos pérdidas ni duplicados.
+    [one] { $harmed } está perdido o duplicado.
+   *[other] { $harmed } están perdidos o duplicados.
+}
+# en: 84b6221a
+history-at = { $before_begin ->
+    [true] antes de empezar la historia
+   *[false] a los { CLOCK($time) } s
+}
+# en: b1760d0d
+history-sent = { $producer } lo envió { $at }, con acks={ $acks }.
+# en: 72043ddc
+history-sent-repeatedly = { history-sent } Lo llevaron { $attempts } peticiones, una tras otra.
+# en: a85b442d
+history-not-sent-yet = { history-sent } Aún no lo ha llevado ninguna petición.
+# en: 1cc1fbbb
+history-told-nothing = Su productor aún no ha recibido respuesta.
+# en: abdf3ec8
+history-told-success = Su productor recibió el ack { DURATION($after) } después, con el offset { $offset }.
+# en: 3778c1ff
+history-told-unasked = Con acks=0 contó como listo { DURATION($after) } después, al enviarse. Ningún broker le dijo nada al productor.
+# en: e8632d02
+history-told-failure = Su productor recibió un fallo { DURATION($after) } después. { error-explained }
+# en: 5f318ae2
+history-told-failure-but-stored = { history-told-failure } Aun así, el registro está guardado.
+# en: 778e1505
+history-timed-out = Su productor lo abandonó { DURATION($after) } después (TimeoutException). { $ever_sent ->
+    [true] Se había enviado, así que el productor no puede saber si está guardado.
+   *[false] Nunca se había enviado.
+}
+# en: f84b8b81
+history-connection-lost = La conexión se perdió antes de la respuesta, y nadie reintenta.
+# en: 0db2a0f6
+history-never-appended = Ningún líder llegó a añadirlo.
+# en: 244e3ee4
+history-appended = { $again ->
+    [true] El broker { $broker } lo añadió otra vez { $at }, en el offset { $offset } y la época { $epoch }.
+   *[false] El broker { $broker } lo añadió { $at }, en el offset { $offset } y la época { $epoch }.
+}
+# en: 1941665e
+history-in-no-log = Ahora no está en ningún log.
+# en: 74c5e978
+history-holder = { $down ->
+    [true] { $broker } (caído)
+   *[false] { $broker }
+}
+# en: 91191cea
+history-flushed = Volcado a disco en { broker-list }.
+# en: d97c2cc1
+history-in-page-cache = Solo en la caché de páginas, en { broker-list }: un corte de luz allí puede llevárselo.
+# en: ca997e9d
+history-committed = Confirmado { $at }: el high watermark lo había pasado. { history-readers }
+# en: 61dc06a8
+history-never-committed = Nunca se confirmó. { history-readers }
+# en: 2cab4762
+history-not-committed = Aún sin confirmar. { history-readers }
+# en: 3ceca8c9
+history-readers = { COUNT($read_by) ->
+    [0] { $readable ->
+        [true] Los consumidores pueden leerlo; ninguno lo ha hecho.
+       *[false] Ningún consumidor lo ha leído.
+    }
+   *[other] Leído por { $read_by }.
+}
+# en: a0cd7aef
+history-transaction = { $state ->
+    [committed] Su transacción se confirmó.
+    [aborted] Su transacción se abortó. Queda en el log: read_committed lo omite y read_uncommitted lo devuelve.
+   *[open] Su transacción aún no tiene marcador aquí: los consumidores read_committed esperan antes de él.
+}
+# en: 57196a7e
+history-truncated = { $epoch ->
+    [none] El broker { $broker } lo truncó de su log { $at }, para coincidir con su líder.
+   *[other] El broker { $broker } lo truncó de su log { $at }, al seguir la época { $epoch }.
+}
+# en: b42ec833
+history-power-lost = El broker { $broker } se quedó sin luz { $at }, y perdió el registro.
+# en: 03c10f5b
+history-disk-lost = El broker { $broker } perdió su disco { $at }.
+# en: 61711038
+history-copied-again = { $removal } Vuelve a tener el registro.
+# en: 6c819d97
+history-lost = Perdido desde los { CLOCK($time) } s. { $cause } { $belief }
+# en: 96312b02
+history-belief-none = No se prometió nada: a su productor no se le dijo que está guardado.
+# en: 10137492
+history-belief-assumed = Su productor supone que está guardado.
+# en: 71787136
+history-belief-success = Su productor recibió el ack, y nunca sabrá de la pérdida.
+# en: 6fb49487
+history-duplicated = { COUNT($offsets) ->
+    [2] Está dos veces, en los offsets { AND($offsets) }:
+   *[other] Está { COUNT($offsets) } veces, en los offsets { AND($offsets) }:
+} la respuesta a una petición anterior no llegó, así que se reenvió. Los consumidores lo leen cada vez.
+# en: 293ae425
+history-duplicated-and-acknowledged = { history-duplicated } Su productor solo sabe del offset { $offset }.

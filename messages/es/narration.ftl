@@ -1,0 +1,315 @@
+# en: 22484c74
+narration-in-partition = { $partition }: { $headline }
+# en: e004fb5f
+narration-wait-shortened = Aquí se acorta esa espera.
+# en: 36158ac5
+narration-process = { NODE($node) }
+# en: 831b5fae
+narration-error = { error-explained }
+# en: 60095361
+narration-error-detail = { $error }: { $detail }
+# en: dfbf957b
+narration-leaderless = Nadie lidera. No se puede escribir ni leer.
+# en: a74358c6
+narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
+# en: 8040d94f
+narration-awaited = { COUNT($brokers) ->
+    [0] El controlador espera a una copia que pueda liderar.
+   *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
+}
+# en: 2d862c99
+narration-elr-crashed = { COUNT($brokers) ->
+    [1] El broker { $brokers } los tenía todos, pero cayó: saldrá de las réplicas elegibles (ELR) cuando vuelva.
+   *[other] Los brokers { AND($brokers) } los tenían todos, pero cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
+} Si no queda ninguna, se elige al último líder.
+# en: 7036cdfa
+narration-dropped-from-elr = El broker { $broker } volvió, pero no puede liderar.
+# en: 15233631
+narration-dropped-from-elr-why = No se detuvo limpiamente y pudo perder registros, así que salió de las réplicas elegibles (ELR).
+# en: a52db319
+narration-crashed-leader = Tumbaste al líder. Aún no hay otro.
+# en: 70dbf416
+narration-crashed-several = Tumbaste { NODE($nodes) }. Aún no hay otro líder.
+# en: e5498248
+narration-leader-down = El líder, el broker { $broker }, está caído. Aún no hay otro.
+# en: b6d5f597
+narration-session-runs = El controlador no recibe sus latidos, y espera a que acabe su sesión.
+# en: 0650ab27
+narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
+# en: 101bd2b2
+narration-elected = Ahora lidera el broker { $broker }.
+# en: f3c3a275
+narration-elected-unclean = No estaba al día: es una elección no limpia, y lo que le falte se pierde.
+# en: d1d30abe
+narration-elected-last-known = De ninguna copia se sabía que estuviera completa, así que se eligió al último líder. Lo que le falte se pierde.
+# en: dd76c6cf
+narration-elected-preferred = Es el líder preferido, el primero de la asignación.
+# en: 4c4ab175
+narration-turn-to-it = Seguidores, productores y consumidores acuden a él.
+# en: b4ae9a0b
+narration-nothing-lost = Tiene todo lo que estaba a salvo, así que no se pierde nada. Seguidores y clientes acuden a él.
+# en: 79846543
+narration-brokers-are = { COUNT($brokers) ->
+    [1] El broker { $brokers } está
+   *[other] Los brokers { AND($brokers) } están
+}
+# en: 4a68154e
+narration-too-few = Hay menos de { $needed } copias al día (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
+# en: 5435d507
+narration-unnoticed = { narration-brokers-are } fuera de servicio, pero aún en el ISR.
+# en: 7325c038
+narration-unnoticed-why = Ningún registro nuevo queda a salvo hasta que el controlador lo note.
+# en: 67d646e8
+narration-left-isr = { narration-brokers-are } ahora fuera del ISR.
+# en: e9018bc6
+narration-lagged = El líder dejó fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
+# en: d3572049
+narration-writing-goes-on = El líder solo espera a las copias al día (el ISR), así que se sigue escribiendo.
+# en: 1c7d3788
+narration-all-in-sync = Todas las copias están al día.
+# en: b75634d4
+narration-any-could-lead = Cualquiera podría liderar.
+# en: b80fef3c
+narration-joined-isr = { narration-brokers-are } ya al día.
+# en: 844289ba
+narration-keeps-leading = El broker { $leader } sigue liderando.
+# en: 6556a339
+narration-back = El broker { $broker } volvió.
+# en: 77343176
+narration-registers = Se registra en el controlador, una vez acabada su sesión anterior.
+# en: 142e1f42
+narration-back-with-tail = { $alone ->
+    [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
+   *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
+}
+# en: 2758363f
+narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch muestra que sus logs se separan en el offset { $offset }.
+# en: 2fa79f4f
+narration-cuts-tail = { $alone ->
+    [true] El broker { $broker } trunca lo que solo él tenía.
+   *[false] El broker { $broker } trunca lo que el líder no tiene.
+}
+# en: 38932fb2
+narration-leader-decides = Manda el log del líder, no el más largo. Luego copia lo que le falta.
+# en: f6a6cd06
+narration-back-as-follower = El broker { $broker } volvió, como seguidor.
+# en: 8ccd9366
+narration-catches-up = Lidera el broker { $leader }. Una copia cuenta como al día cuando su fetch muestra que lo alcanzó.
+# en: 0857af79
+narration-back-in-sync = El broker { $broker } vuelve a estar al día.
+# en: 1908e357
+narration-tail-gone = { $alone ->
+    [true] Lo que solo él tenía se perdió para siempre.
+   *[false] Truncó lo que el líder no tiene.
+}
+# en: d693747c
+narration-sets-out = Tu registro sale hacia el líder.
+# en: 310243fe
+narration-waits-for = { $acks ->
+    [0] Con acks=0, el productor no espera a nadie.
+    [1] Con acks=1, el productor espera al líder.
+   *[all] Con acks=all, el productor espera a todas las copias al día.
+}
+# en: a3a44928
+narration-turned-away = Un broker lo rechazó, así que el productor busca al líder y reintenta.
+# en: d28a8e0e
+narration-leader-obstacle = { $obstacle ->
+    [cut] El productor está aislado del líder, el broker { $broker }.
+    [held] Los mensajes entre el productor y el líder, el broker { $broker }, están retenidos.
+    [paused] El líder, el broker { $broker }, está en pausa.
+   *[slow-disk] El líder, el broker { $broker }, tiene un disco lento.
+}
+# en: aee4bf78
+narration-holders = { COUNT($brokers) ->
+    [1] Solo el broker { $brokers } tiene el registro { $name }.
+   *[other] Los brokers { AND($brokers) } tienen el registro { $name }.
+}
+# en: a9e8fba1
+narration-waits-for-followers = Con acks=all, el productor espera a que los seguidores lo copien.
+# en: 1f3fd7a6
+narration-answers-at-once = Con acks=1, el líder responde enseguida, sin esperar a una copia.
+# en: 46554f0d
+narration-at-risk = Con acks={ $acks }, el productor ya terminó. Si este broker cae ahora, el registro se pierde.
+# en: 3bc25b80
+narration-done-without-copy = Con acks={ $acks }, el productor ya terminó, aunque ningún seguidor tiene aún el registro.
+# en: e0071d4f
+narration-fetch-tells = Un seguidor dice al líder que tiene un registro al pedir el siguiente.
+# en: 2ec6eb28
+narration-stands-still = Hay muy pocas copias al día: el high watermark se detiene, y ningún consumidor puede leerlo.
+# en: 4a1d4600
+narration-counts-on = No está a salvo mientras el líder aún cuente con { broker-list }.
+# en: f545108d
+narration-follower-obstacle = { $obstacle ->
+    [cut] El líder espera al broker { $broker }, que está aislado de él.
+    [held] El líder espera al broker { $broker }, cuyos mensajes están retenidos.
+    [paused] El líder espera al broker { $broker }, que está en pausa.
+    [slow-disk] El líder espera al broker { $broker }, cuyo disco es lento.
+    [held-back] El líder espera al broker { $broker }, que está frenado.
+   *[late] El líder espera al broker { $broker }, que va atrasado.
+} Un seguidor que lleva { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms) sale del ISR.
+# en: 4d541eb3
+narration-not-at-leader = El líder que nombró el controlador no lo tiene.
+# en: a368d3bb
+narration-safe = El registro { $name } está a salvo.
+# en: 0110f38e
+narration-safe-why = { $everywhere ->
+    [true] Todas las copias al día lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.
+   *[false] El high watermark lo pasó, así que los consumidores pueden leerlo.
+}
+# en: d083dd0a
+narration-answer-gets-lost = La próxima respuesta al productor se perderá en el camino.
+# en: 79341b67
+narration-resent = El registro { $name } está a salvo, pero el productor no lo sabe.
+# en: bc98df2a
+narration-resent-why = No llegó respuesta, así que el productor reenvía el registro.
+# en: df8cdf9b
+narration-written-once = El registro { $name } se reenvió, y se escribió una vez.
+# en: 99df3192
+narration-written-once-why = El productor es idempotente: el líder reconoció el registro por su número de secuencia. Con acks=1 no lo sería.
+# en: 5429a295
+narration-duplicate = { $count ->
+    [2] El registro { $name } está dos veces en el log.
+   *[other] El registro { $name } está { $count } veces en el log.
+}
+# en: f4bab3ab
+narration-duplicate-why = El productor no recibió el ack y lo reenvió. No es idempotente, así que el líder no distingue un reintento de un registro nuevo.
+# en: 1bc46822
+narration-refused = Rechazado: hay muy pocas copias al día.
+# en: 0a1f3125
+narration-refused-why = acks=all necesita { $needed } (min.insync.replicas). No se escribió nada; el productor sigue intentándolo.
+# en: 9eb65d01
+narration-send-failed = Tu registro fue rechazado.
+# en: 9fe534b9
+narration-gave-up = El productor abandonó tu registro.
+# en: 8ceaf309
+narration-gave-up-why = No recibió el ack a tiempo, y se lo dice a su aplicación.
+# en: 22da8f16
+narration-no-leader-for-record = No hay líder que acepte tu registro.
+# en: 63f1be73
+narration-keeps-trying = El productor lo conserva, y reintenta hasta que responda un líder.
+# en: f06c9127
+narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
+# en: f15ced26
+narration-undecided = Aún no se sabe qué será del registro { $name }.
+# en: e050167e
+narration-undecided-why = Solo se conserva si el próximo líder lo tiene.
+# en: aa1f81a9
+narration-safe-now = El registro { $name }, que iba en camino, ya está a salvo.
+# en: e0dbad8e
+narration-not-safe-yet = El registro { $name } aún no está a salvo.
+# en: 5b2ecc11
+narration-still-has-it = El productor aún tiene tu registro, y reintenta.
+# en: 7289729d
+narration-record-lost = El registro { $name } se perdió.
+# en: e701f1ea
+narration-lost-count = { $exact ->
+    [true] { $records }
+   *[false] al menos { $records }
+}
+# en: b30114f9
+narration-records-lost = Se perdieron { narration-lost-count } registros.
+# en: 87ae2fbd
+narration-only-it-had = Solo lo tenía el broker { $broker }.
+# en: c35a5619
+narration-never-finds-out = { $acks ->
+    [0] Con acks=0, el productor nunca se entera.
+   *[other] El productor recibió el ack (acks={ $acks }), y nunca se entera.
+}
+# en: 1f3b9a73
+narration-partitions = { $more ->
+    [0] { AND($names) }
+   *[other] { $names } y { $more } más
+}
+# en: 16c8ef11
+narration-departure = { $why ->
+    [session-ended] el controlador no recibió sus latidos en toda una sesión
+    [shuts-down] se estaba apagando
+    [restarted] se había reiniciado
+    [unregistered] fue dado de baja
+    [moved] una reasignación quitó su réplica
+    [lost-directory] perdió su disco
+    [unclean] se eligió una réplica de fuera del ISR
+   *[lagged] llevaba { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms)
+}
+# en: 8ed730db
+narration-change-lost = { $records ->
+    [1] Se perdió el registro { $name } de { $partition }.
+   *[other] Se perdieron { narration-lost-count } registros de { $partition }, todos del mismo modo.
+} { $cause }
+# en: e96f124c
+narration-change-leaderless = El broker { $other } dejó de liderar { $partitions }: { narration-departure }. No se pudo elegir otra réplica.
+# en: 3428f09c
+narration-change-elected = { $why ->
+    [preferred] { narration-was-elected }, por ser el líder preferido.
+    [available] { narration-was-elected } en cuanto estuvo disponible: se sabe que tiene todos los registros a salvo.
+    [last-known-leader] { narration-was-elected }, por ser el último líder conocido: el ISR y el ELR estaban vacíos.
+    [unclean] { narration-was-elected } en una elección no limpia: no había réplicas disponibles en el ISR ni en el ELR.
+   *[other] { narration-was-elected }. El broker { $other } tuvo que ceder: { narration-departure }.
+}
+# en: c3a73abf
+narration-was-elected = { CAPITAL_NODE($node) } fue elegido líder de { $partitions }
+# en: c16c32f0
+narration-change-controller = { CAPITAL_NODE($node) } pasó a ser el controlador activo: lo eligió la mayoría de los votantes.
+# en: 3284f117
+narration-change-truncated = { $why ->
+    [truncation] { CAPITAL_NODE($node) } truncó { $partitions } ({ OFFSETS($first, $count) }), para coincidir con el log del líder.
+    [power-loss] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }) con el corte de luz: no estaba volcada a disco.
+   *[disk-loss] { CAPITAL_NODE($node) } perdió con su disco lo que tenía de { $partitions } ({ OFFSETS($first, $count) }).
+}
+# en: 693a2557
+narration-change-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos, para coincidir con el de su líder.
+# en: 5d2f1bec
+narration-change-send-failed = Un envío de { $node } falló con { error-explained }
+# en: 86d9a9d8
+narration-change-produce-refused = El broker { $other } rechazó registros de { $node } para { $partitions } con { error-explained }
+# en: f89095b6
+narration-change-request-refused = Se respondió a una petición con { error-explained }
+# en: 09ff0925
+narration-change-call-failed = Una llamada de { $node } falló con { $error }.
+# en: 994d7037
+narration-change-proposal-refused = El controlador rechazó el ISR que { NODE($node) } propuso para { $partitions } con { error-explained }
+# en: c5e7a8d2
+narration-change-left-isr = { CAPITAL_NODE($node) } salió del ISR de { $partitions }: { narration-departure }.
+# en: 0713db72
+narration-change-left-elr = { CAPITAL_NODE($node) } salió del ELR de { $partitions }: no se había detenido limpiamente.
+# en: 1f893665
+narration-change-joined-isr = { $why ->
+    [available] { CAPITAL_NODE($node) } entró al ISR de { $partitions }, como su nuevo líder.
+   *[other] { CAPITAL_NODE($node) } entró al ISR de { $partitions }: su fetch mostró que estaba al día.
+}
+# en: 6050c1b7
+narration-change-created = { $node ->
+    [none] El controlador creó { $partitions }, sin líder.
+   *[other] El controlador creó { $partitions }, con { NODE($node) } como líder.
+}
+# en: 421332fd
+narration-change-more = { $count ->
+    [1] Se omite un cambio menor.
+   *[other] Se omiten { $count } cambios menores.
+}
+# en: ff230ee6
+narration-try-send = enviar un registro
+# en: 34b924c7
+narration-try-send-to-copy = enviar un registro para copiar
+# en: b8753fba
+narration-try-crash = { $name ->
+    [none] tumbar al líder
+   *[other] tumbar al líder de { $name }
+}
+# en: 73e2e4dd
+narration-try-start = volver a iniciar { NODE($nodes) }
+# en: 2857d0cc
+narration-try-risk = arriesgar un registro con acks=1
+# en: ed5a680c
+narration-try-crash-now = tumbar al líder ahora
+# en: c473badf
+narration-try-crash-followers = { $name ->
+    [none] tumbar a los seguidores
+   *[other] tumbar a los seguidores de { $name }
+}
+# en: 3a576c44
+narration-try-send-all = enviar con acks=all
+# en: 2ce0b317
+narration-try-commit = confirmar la transacción
+# en: 3c5aa2f5
+narration-try-story = una historia

@@ -1,0 +1,106 @@
+# en: fc31f671
+ask-record = ¿Está confirmado { $record }, y por qué?
+# en: 1a990c9d
+ask-readable = ¿Puede { $consumer } leer { $record }, y por qué?
+# en: eb33b4eb
+ask-acknowledgement = ¿Qué se le dijo a su productor, y por qué?
+# en: 17fef3f9
+ask-loss = ¿Se perdió, o dónde está guardado?
+# en: 448dc30d
+ask-high-watermark = { $partition ->
+    [none] ¿Por qué está ahí el high watermark?
+   *[other] ¿Por qué está ahí el high watermark de { $partition }?
+}
+# en: b229e029
+ask-replica-high-watermark = { $partition ->
+    [none] ¿Por qué está ahí el high watermark del broker { $broker }?
+   *[other] ¿Por qué está ahí el high watermark de { $partition } en el broker { $broker }?
+}
+# en: 2bd862d7
+ask-leadership = { $partition ->
+    [none] ¿Quién lidera, y por qué no otro?
+   *[other] ¿Quién lidera { $partition }, y por qué no otro?
+}
+# en: 58c7fbae
+ask-membership = { $partition ->
+    [none] ¿Está el broker { $broker } en el ISR, y por qué?
+   *[other] ¿Está el broker { $broker } en el ISR de { $partition }, y por qué?
+}
+# en: 9a7d0cfa
+ask-last-stable-offset = { $partition ->
+    [none] ¿Quién frena el último offset estable?
+   *[other] ¿Quién frena el último offset estable de { $partition }?
+}
+# en: 77a02d3f
+ask-lag = ¿Tiene lag el grupo { $group } en { $partition }, y por qué?
+# en: 1ec1ba1b
+ask-rebalance = ¿Se está rebalanceando el grupo { $group }, y por qué?
+# en: a089dddc
+ask-commit = ¿Qué fue del último commit de { $consumer }?
+# en: 7bb1c70f
+ask-transaction = ¿Qué espera la transacción de { $producer }?
+# en: 19a4efcb
+ask-parked = ¿Por qué espera esta petición?
+# en: 4affcca7
+ask-message = ¿Dónde está este mensaje, y qué lo retrasa?
+# en: f462d599
+ask-client = ¿Qué espera { $node }?
+# en: 170ce38d
+ask-session = ¿Está excluido el broker { $broker }, y por qué?
+# en: 6f3eb523
+ask-metadata = ¿Va atrasado el broker { $broker } en los metadatos, y por qué?
+# en: ca77bc54
+ask-quorum = ¿Pueden decidir los controladores, y por qué?
+# en: da0a9470
+ask-controller = ¿Qué hace { NODE($node) }, y por qué?
+# en: ffc4f9d8
+ask-refusal = ¿Por qué se rechazó?
+# en: a11b5020
+ask-last-refusal = ¿Por qué se rechazó la última petición que envió { NODE($node) }?
+# en: 3b696d33
+asked-committed = ¿Por qué está confirmado { $record }?
+# en: 150aeb28
+asked-not-committed = ¿Por qué no está confirmado { $record }?
+# en: aac01869
+asked-whether-committed = ¿Está confirmado { $record }?
+# en: 766ceedb
+asked-where-offset = ¿Dónde está { $record }?
+# en: fb550564
+asked-has-read = ¿Leyó { $consumer } el offset { $offset }?
+# en: ce421567
+asked-may-read = ¿Puede { $consumer } leer { $record }?
+# en: af34aad5
+asked-not-told = ¿Por qué el productor aún no sabe nada sobre { $record }?
+# en: a1d2b6dc
+asked-told = ¿Qué se le dijo al productor sobre { $record }?
+# en: 89be40a1
+asked-fate = ¿Qué pasó con { $record }?
+# en: 26324f54
+asked-where-record = ¿Dónde está { $record }?
+# en: 194dcd80
+asked-this-record = este registro
+# en: 3145255a
+asked-high-watermark = { $broker ->
+    [none] ¿Por qué el high watermark es { $high_watermark }?
+   *[other] ¿Por qué el high watermark del broker { $broker } es { $high_watermark }?
+}
+# en: b2a563e7
+asked-no-leader = ¿Por qué nadie lidera?
+# en: fb3d1440
+asked-leads = ¿Por qué lidera el broker { $broker }?
+# en: bb82d6f5
+asked-who-leads = ¿Quién lidera, y por qué?
+# en: e477cc55
+asked-in-isr = ¿Por qué está el broker { $broker } en el ISR?
+# en: 119e603a
+asked-joining = ¿Por qué el broker { $broker } aún no está en el ISR?
+# en: ca689a36
+asked-leaving = ¿Por qué el broker { $broker } va a salir del ISR?
+# en: 530a8399
+asked-not-in-isr = ¿Por qué el broker { $broker } no está en el ISR?
+# en: dc953b00
+asked-fenced = ¿Por qué está excluido el broker { $broker }?
+# en: 8fe70e72
+asked-not-fenced = ¿Por qué no está excluido el broker { $broker }?
+# en: 64642177
+asked-metadata-behind = ¿Por qué va atrasado el broker { $broker } en los metadatos?

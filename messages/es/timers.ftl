@@ -1,0 +1,109 @@
+# en: f41929af
+timer-due = { $kind ->
+    [message] mensaje para { timer-owner } dentro de { DURATION($due_in) }
+   *[other] { timer-name } en { timer-owner } dentro de { DURATION($due_in) }
+}
+# en: 9868897d
+timer-owner = { $partition ->
+    [none] { NODE($node) }
+   *[other] { NODE($node) } ({ $partition })
+}
+# en: 94ec84b3
+timer-name = { $kind ->
+    [broker-heartbeat] latido
+    [initial-registration] fin de initial.broker.registration.timeout.ms
+    [controlled-shutdown] fin del apagado controlado
+    [log-deletion] eliminación de un log borrado
+    [isr-expiration] revisión del ISR
+    [delayed-produce] vencimiento de una escritura en espera
+    [delayed-delete-records] vencimiento de un DeleteRecords en espera
+    [delayed-fetch] fin de un fetch en espera
+    [alter-partition-retry] reintento de AlterPartition
+    [fetch-backoff] fin de replica.fetch.backoff.ms
+    [fetch-timeout] revisión de fetches vencidos
+    [high-watermark-checkpoint] checkpoint de los high watermarks
+    [recovery-point-checkpoint] checkpoint de los puntos de recuperación
+    [request-timeout] revisión de peticiones vencidas
+    [metadata-fetch-retry] fetch del log de metadatos
+    [fence-stale-broker] revisión de las sesiones de los brokers
+    [preferred-leader-check] revisión de líderes preferidos
+    [unclean-election-check] revisión de elecciones no limpias
+    [delayed-metadata-fetch] fin de un fetch de metadatos en espera
+    [linger] fin de linger.ms
+    [retry-backoff] reintento
+    [delivery-timeout] fin de delivery.timeout.ms
+    [metadata-refresh] petición de metadatos
+    [metadata-max-age] refresco de metadatos viejos
+    [reconnect] reconexión
+    [quorum-timeout] vencimiento en el quórum
+    [begin-quorum-epoch] BeginQuorumEpoch
+    [metadata-write] escritura en el log de metadatos
+    [quorum-shutdown] fin del apagado
+    [max-block] fin de max.block.ms
+    [coordinator-load] carga de un coordinador
+    [coordinator-write] vencimiento de una escritura del coordinador
+    [group-deadline] vencimiento en un grupo
+    [group-poll] latido o commit de un miembro
+    [producer-id-retry] petición de un id de productor
+    [txn-timeout-check] revisión de transacciones
+    [txn-retry] reintento en una transacción
+    [txn-max-block] fin de una llamada transaccional
+    [producer-id-expiration] revisión de productores por olvidar
+    [log-start-checkpoint] checkpoint de los offsets iniciales
+    [directory-assignment] aviso de un disco nuevo
+    [rebootstrap] revisión de metadatos que no llegan
+    [admin-retry] reintento de una llamada de administración
+    [feed] próximo registro
+    [late] llamada que esperaba
+   *[other] { $kind }
+}
+# en: 1544a5b5
+timer-effect = { $kind ->
+    [broker-heartbeat] broker.heartbeat.interval.ms después del anterior.
+    [initial-registration] Un broker que no se haya registrado para entonces termina.
+    [controlled-shutdown] El broker se detiene sin permiso del controlador.
+    [log-deletion] log.segment.delete.delay.ms después de renombrarlo.
+    [isr-expiration] Se propone sacar a los miembros atrasados más de replica.lag.time.max.ms.
+    [delayed-produce] Lo no replicado para entonces recibe REQUEST_TIMED_OUT.
+    [delayed-delete-records] Recibe REQUEST_TIMED_OUT si el log de una réplica viva aún empieza antes del offset.
+    [delayed-fetch] Se responde con lo que haya.
+    [alter-partition-retry] El líder vuelve a proponer su ISR.
+    [fetch-backoff] El seguidor vuelve a pedir la partición.
+    [fetch-timeout] Se abandonaría tras request.timeout.ms.
+    [high-watermark-checkpoint] Se escriben en disco: replica.high.watermark.checkpoint.interval.ms.
+    [recovery-point-checkpoint] Se escriben en disco: log.flush.offset.checkpoint.interval.ms.
+    [request-timeout] Se abandonaría, y se cerraría su conexión.
+    [metadata-fetch-retry] Se reintenta tras una conexión perdida.
+    [fence-stale-broker] Se excluiría a un broker sin noticias durante broker.session.timeout.ms.
+    [preferred-leader-check] El liderazgo vuelve a las réplicas preferidas: leader.imbalance.check.interval.seconds.
+    [unclean-election-check] Las particiones sin líder reciben uno donde unclean.leader.election.enable lo permite.
+    [delayed-metadata-fetch] Se responde con lo que haya.
+    [linger] Se envía el lote.
+    [retry-backoff] Se reenvía el primer lote de la partición: retry.backoff.ms.
+    [delivery-timeout] Los registros sin ack para entonces fallan.
+    [metadata-refresh] El cliente vuelve a preguntar tras retry.backoff.ms.
+    [metadata-max-age] Pasó metadata.max.age.ms.
+    [reconnect] Se reintenta la conexión: reconnect.backoff.ms.
+    [quorum-timeout] Un votante sin líder pide votos; un líder sin mayoría renuncia.
+    [begin-quorum-epoch] El líder se anuncia a los votantes que no hacen fetch.
+    [metadata-write] El líder escribe lo que ha reunido, o un registro NoOp.
+    [quorum-shutdown] Termina sin haber visto un sucesor.
+    [max-block] Un send() que aún espera metadatos falla.
+    [coordinator-load] El nuevo líder leyó su log y atiende a los clientes.
+    [coordinator-write] El cliente recibe un error. El registro queda en el log.
+    [group-deadline] El coordinador termina una sesión o un rebalanceo vencidos.
+    [group-poll] El consumidor contacta con el coordinador de su grupo.
+    [producer-id-retry] El productor vuelve a pedirlo tras retry.backoff.ms.
+    [txn-timeout-check] El coordinador aborta las que superan su transaction.timeout.ms.
+    [txn-retry] Se reenvía una petición a un coordinador, o un marcador.
+    [txn-max-block] Lanza TimeoutException tras max.block.ms.
+    [producer-id-expiration] Se quitan los productores que llevan producer.id.expiration.ms sin escribir: producer.id.expiration.check.interval.ms.
+    [log-start-checkpoint] Se escriben en disco: log.flush.start.offset.checkpoint.interval.ms.
+    [directory-assignment] El broker dice al controlador qué réplicas recreó, salvo que este ya lo sepa.
+    [rebootstrap] El cliente volvería a empezar por sus brokers de bootstrap: metadata.recovery.rebootstrap.trigger.ms.
+    [admin-retry] Se reenvía hasta que pase default.api.timeout.ms.
+    [feed] La aplicación lo entrega a su productor.
+    [message] Llega.
+    [late] El proceso la recibe ahora que vuelve a funcionar.
+   *[other] { "" }
+}

@@ -1,0 +1,417 @@
+# en: 4926b328
+narration-request-refused = 请求被拒绝了。
+# en: bdceeacf
+narration-unanswered = 请求没有得到响应。
+# en: 60f0fbb7
+narration-unanswered-text = 连接断开或超时了。发送方不知道它是否已执行。
+# en: e8dc52bd
+narration-tool = 你运行了 { $program }。
+# en: 1f7d43f7
+narration-tool-text = 是否成功，请看工具的输出。
+# en: 3a5c4571
+narration-other = 你改变了这次运行。
+# en: 43ce4078
+narration-other-text = 从这里起，它会走向不同的方向。
+# en: a2c80b31
+narration-crash = 你让 { NODE($nodes) } 崩溃了。
+# en: fe9e08ef
+narration-crash-text = 没有谁得到通知。Broker 的会话结束时，即最后一次心跳的 broker.session.timeout.ms 之后，控制器会隔离它。
+# en: 5f1b1b57
+narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
+# en: 8e226034
+narration-stop-text = 进程退出之前，控制器先把 Leader 身份移走。看看分区没有 Leader 的时间有多短。
+# en: a0156e54
+narration-start = 你启动了 { NODE($nodes) }。
+# en: 1727e0ca
+narration-start-text = 先向控制器注册，再复制各副本缺少的记录，之后才能加入 ISR。
+# en: 20af2acd
+narration-roll = 你重启了 { NODE($nodes) }。
+# en: 2edfbde1
+narration-roll-text = { COUNT($nodes) ->
+    [1] 先停止，再启动，然后等它恢复。
+   *[other] 逐个停止、启动并等待恢复。
+}看看 Leader 如何移走，又是否会回来。
+# en: c00af2f9
+narration-pause = 你暂停了 { NODE($nodes) }。
+# en: ab90db7a
+narration-pause-text = 长时间的垃圾回收就是这个样子。连接保持打开；会话结束时，控制器会将其隔离。
+# en: 1b0b4d93
+narration-resume = 你恢复了 { NODE($nodes) }。
+# en: 41bb511f
+narration-resume-text = { COUNT($nodes) ->
+    [1] 它仍然相信之前的状态。看看它如何得知变化。
+   *[other] 它们仍然相信之前的状态。看看它们如何得知变化。
+}
+# en: b22b1b73
+narration-power-loss = { CAPITAL_NODE($nodes) } 断电了，未刷盘的内容全部丢失。
+# en: 668e2c11
+narration-power-loss-text = Kafka 自己几乎不刷盘：保住记录的是其他副本。看看恢复后日志止于哪里。
+# en: 1d018893
+narration-lose-disk = { CAPITAL_NODE($nodes) } 的磁盘丢失了，什么都没剩下。
+# en: c4763c12
+narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。看看还有没有 Leader。
+# en: 7a7cc9a5
+narration-isolate = 你孤立了 { NODE($nodes) }。
+# en: 898b3f54
+narration-isolate-text = { COUNT($nodes) ->
+    [1] 它连不上其他 Broker 和控制器；客户端仍能连上它。如果它原来是 Leader，它会继续这样认为：
+   *[other] 它们连不上其他 Broker 和控制器；客户端仍能连上它们。原来是 Leader 的会继续这样认为：
+}看看这时写入的记录是否靠得住。
+# en: 4271d416
+narration-slow-disk = { $by ->
+    [0] { NODE($nodes) } 的磁盘不再减速。
+   *[other] { NODE($nodes) } 的每次追加现在多花 { DURATION($by) }。
+}
+# en: a8c6bf9b
+narration-slow-text = { $by ->
+    [0] 看看落后的一方如何追上。
+   *[other] 看看谁因此落后，谁不得不等待。
+}
+# en: b0251646
+narration-close = 你关闭了 { NODE($nodes) }。
+# en: 00731fbc
+narration-client-text = 它已写入或保存的内容保持不变。
+# en: aa1fbab7
+narration-controller-text = 记录不经过控制器，但没有活跃控制器，Leader 和 ISR 都不会变更。
+# en: bed2ef0f
+narration-link = { $both_ways ->
+    [true] { NODE($from) } 与 { NODE($to) } 之间
+   *[false] { NODE($from) } 到 { NODE($to) } 方向
+}{ $purpose ->
+    [none] { "" }
+   *[other] （{ $purpose } 流量）
+}
+# en: 4ab7b2a6
+narration-links-of = { NODE($node) } 与外界之间
+# en: a8d77c69
+narration-all-links = 所有节点之间
+# en: c01771bc
+narration-cut = 你切断了 { $link }的网络。
+# en: 7faae48f
+narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。看看谁不得不等它。
+# en: 81fb651d
+narration-heal = 你修复了 { $link }的网络。
+# en: 7c951b7f
+narration-goes-on = 等待中的消息继续传递。
+# en: 06c0cb50
+narration-slow = { $by ->
+    [0] { $link }的消息不再减速。
+   *[other] { $link }的消息现在多花 { DURATION($by) }。
+}
+# en: 0bd1bf69
+narration-hold = { $link }的消息被扣留。
+# en: 123b4380
+narration-hold-text = 它们在送达前一刻等待。逐条放行，看看每一条改变了什么。
+# en: 35183105
+narration-release = 你放行了 { $link }的消息。
+# en: fb7d4139
+narration-step = 你放行了 { $link }的 { $count } 条消息。
+# en: 59d9e6b2
+narration-step-text = 之后的消息仍会被扣留。
+# en: 0573902b
+narration-lose = 你选择丢掉 { $link }的下一条消息。
+# en: f112f51e
+narration-reset = 你重置了 { $link }的连接。
+# en: f93b3916
+narration-reset-text = 在 TCP 中，消息只会随连接一起丢失。双方都会得到通知，并重新连接。
+# en: c63a3831
+narration-add-producer = 你添加了生产者 { $node }，使用 acks={ $acks }。
+# en: f86d0429
+narration-add-producer-text = 发送批次之前，它最多等待 { DURATION($linger) } 以收集更多记录（linger.ms）。
+# en: c00239e3
+narration-add-consumer = 你添加了消费者 { $node }。
+# en: e2d5e732
+narration-add-consumer-text = 分到分区或订阅主题之前，它什么也不读。
+# en: 800b7243
+narration-produce = { $count ->
+    [1] 你的记录以 acks={ $acks } 发往 { $topic }
+   *[other] 你的 { $count } 条记录以 acks={ $acks } 发往 { $topic }
+}{ $every ->
+    [none] 。
+   *[other] ，每 { DURATION($every) } 一条。
+}
+# en: 8dc7d3a1
+narration-produce-text = { $acks ->
+    [0] 生产者什么也不等。看看记录丢失时有没有谁会察觉。
+    [1] Leader 一写入就响应。看看响应如何在 Follower 请求之前就发出。
+   *[all] 每个同步副本都有了它，响应才发出。看看 Follower 如何请求，高水位如何跟上。
+}
+# en: 090a3b76
+narration-rate = { $every ->
+    [none] { $node } 的应用暂时不再发送。
+   *[other] { $node } 的应用现在每 { DURATION($every) } 发送一条记录。
+}
+# en: f7731823
+narration-rate-text = { $every ->
+    [none] 还没发送的记录会等待新的速率。
+   *[other] 看看副本是否跟得上。
+}
+# en: f2977961
+narration-consume = 你让 { $node } 读取 { $name }。
+# en: 8a1f6907
+narration-consume-text = 它只能得到高水位之前的记录。
+# en: de16fc22
+narration-commit = 你让 { $node } 保存偏移量。
+# en: aa87da96
+narration-commit-text = 重启后它可以从那里继续。消费组的偏移量在 __consumer_offsets 中完成复制后才生效。
+# en: 63041fe5
+narration-reset-offsets = 你请求重置消费组 { $group } 的偏移量。
+# en: a0b1a449
+narration-delete-group = 你请求删除消费组 { $group }。
+# en: 69c61e8c
+narration-empty-group-text = 只有消费组没有成员时才能这样做。记录保持不变。
+# en: f8468216
+narration-abort-by-tool = 你请求从外部中止一个事务。
+# en: 36b9eb4e
+narration-abort-by-tool-text = 它的记录留在日志里。有了中止标记后，read_committed 消费者会跳过它们。
+# en: 2ebc262b
+narration-request = 你向 { NODE($node) } 发送了单个请求。
+# en: 117ba1cb
+narration-request-text = 无论响应如何，它都不会重试。
+# en: 7d5ac95c
+narration-topic = { $done ->
+    [true] 你创建了主题 { $topic }。
+   *[false] 你请求创建主题 { $topic }。
+}
+# en: 4df3b21d
+narration-topic-text = { $done ->
+    [true] Broker 从元数据日志中得知它，Follower 开始拉取。
+   *[false] 如果控制器接受，Broker 会从元数据日志中得知它，Follower 随即开始拉取。
+}
+# en: ed8e3515
+narration-add-partitions = { $done ->
+    [true] 主题 { $topic } 现在有 { $count } 个分区。
+   *[false] 你请求把 { $topic } 增加到 { $count } 个分区。
+}
+# en: 1ed4d7fb
+narration-add-partitions-text = 每个分区是一条日志，有自己的 Leader。已有的记录不会移动，但同一个键以后可能落到另一个分区。
+# en: 42183c96
+narration-delete-topic = { $done ->
+    [true] 你删除了主题 { $topic }。
+   *[false] 你请求删除主题 { $topic }。
+}
+# en: 241b02b4
+narration-delete-topic-text = 它的记录随之删除。各 Broker 得知后会移除相应的日志。
+# en: f763b827
+narration-unregister = { $done ->
+    [true] 控制器已注销 Broker { $broker }。
+   *[false] 你请求控制器注销 Broker { $broker }。
+}
+# en: 27b55800
+narration-unregister-text = 它的副本仍分配给它。重新启动之前，它不再参与。
+# en: c7934c04
+narration-elect = { $unclean ->
+    [true] 你请求了 Unclean 选举。
+   *[false] 你请求了首选 Leader 选举。
+}
+# en: 64ff5127
+narration-elect-text = { $unclean ->
+    [true] ISR 之外的副本可能当选。它没有的记录都会丢失，无论是否已提交。
+   *[false] 分配列表中的第一个副本如果存活且在 ISR 中，就会重新成为 Leader。
+}
+# en: 8a1f126f
+narration-elect-in-vain = 没有分区更换 Leader。
+# en: c78e4ca6
+narration-setting = { $is_default ->
+    [true] { $name } 为默认值
+   *[false] { $name }={ $value }
+}
+# en: 36eedf73
+narration-config = { $done ->
+    [true] 你设置了 { AND($settings) }
+   *[false] 你请求设置 { AND($settings) }
+}{ $is_topic ->
+    [true] ，作用于 { $topic }。
+   *[false] ，作用于整个集群。
+}
+# en: d9b8c87d
+narration-min-isr-text = 同步副本少于这个数时，acks=all 被拒绝，高水位停止前进。
+# en: defde732
+narration-config-text = 各 Broker 拉取到新元数据后应用它。
+# en: 784d52c9
+narration-move = 你请求把 { $name } 迁到 { broker-list }。
+# en: 47c90c4a
+narration-move-several = 你请求迁移 { $count } 个分区。
+# en: ca488c4d
+narration-move-text = 新增的副本先复制日志；它们进入 ISR 后，旧副本才被移除。
+# en: 7635cb94
+narration-moved = { $name } 的副本现在位于 { broker-list }。
+# en: 836b4e02
+narration-moved-text = 迁移已完成。其中第一个是首选 Leader。
+# en: 4a7d2e06
+narration-cancel-move = 你请求取消 { $name } 的迁移。
+# en: 576057f6
+narration-cancel-several = 你请求取消 { $count } 个分区的迁移。
+# en: ef631e1b
+narration-cancel-move-text = 新增的副本被移除；分区保留原有的副本。
+# en: 685ba007
+narration-add-broker = 你添加了 { NODE($node) }。
+# en: e6691081
+narration-add-broker-text = 它会注册并解除隔离，但一直是空的。Kafka 不会自行把副本迁到它上面。
+# en: 71072674
+narration-add-controller-text = 它以观察者身份复制元数据日志，加入投票者之前没有投票权。
+# en: 35364590
+narration-change-voter = { $add ->
+    [true] 你请求把 { NODE($node) } 加入投票者。
+   *[false] 你请求把 { NODE($node) } 移出投票者。
+}
+# en: 96977444
+narration-change-voter-text = 这项变更是元数据日志中的一条记录，须由新投票者中的多数派复制。
+# en: de805c3c
+narration-alias = 从这里起，{ $name } 代表 { NODE($node) }。
+# en: 9e1aea58
+narration-alias-text = 这只是一个名字：集群没有任何变化。
+# en: 31e13a20
+narration-followed = { $name ->
+    [none] 它跟随的分区
+   *[other] { $name }
+}
+# en: e40d1661
+narration-hold-replica = { $held ->
+    [true] { CAPITAL_NODE($node) } 不再拉取 { narration-followed }。
+   *[false] { CAPITAL_NODE($node) } 可以继续拉取 { narration-followed }。
+}
+# en: e2ae0c9a
+narration-hold-replica-text = { $held ->
+    [true] Follower 缺少记录的时间达到 replica.lag.time.max.ms，就会被移出 ISR。
+   *[false] Follower 到达高水位后就可以加入 ISR。
+}
+# en: dae31418
+narration-retention = 你让 { NODE($node) } 上 { $name } 中偏移量 { $below } 之前的记录过期了。
+# en: 36b2b892
+narration-retention-text = Broker 只删除低于其高水位的记录。其他记录的偏移量不变。
+# en: 36fb01b7
+narration-configure = 你为 { NODE($node) } 设置了 { AND($settings) }。
+# en: 46af5a1d
+narration-configure-text = 进程下一次读取它时生效。
+# en: 62dd751d
+narration-rule = { $on ->
+    [true] 规则 { $rule } 重新生效。
+   *[false] 你去掉了规则 { $rule }。
+}
+# en: 302c05ba
+narration-rule-text = { $on ->
+    [true] 没有它时出的错不会复原。
+   *[false] 从这里起，这就不是 Kafka 了。看看这条规则有什么用。
+}
+# en: 700d743e
+narration-no-coordinator = 消费组 { $name } 还没有协调器。
+# en: d413a34a
+narration-no-coordinator-text = { $stored_in ->
+    [none] 协调器是 __consumer_offsets 某个分区的 Leader，而这个主题必须先创建。
+   *[other] 协调器是 { $stored_in } 的 Leader。
+}
+# en: be6da1dc
+narration-silent-member = { $silence ->
+    [down] { $node } 已宕机，但仍算作成员。
+    [paused] { $node } 已暂停，但仍算作成员。
+   *[not-polling] { $node } 不再调用 poll，但仍算作成员。
+}
+# en: d5110ca5
+narration-silent-member-text = { $silence ->
+    [not-polling] max.poll.interval.ms 过去之前，谁也得不到它的分区。
+   *[other] 它的会话结束之前，谁也得不到它的分区。
+}
+# en: 6a268ebd
+narration-rebalance = 消费组 { $name } 正在重平衡。
+# en: f727ff4f
+narration-rebalance-text = { $protocol ->
+    [classic] 每个成员都放弃自己的分区，重新加入。
+   *[consumer] 原持有者放手后，分区才易主。其间其他分区照常读取。
+}
+# en: 84bee88f
+narration-no-member = { $joins ->
+    [true] { $node } 请求加入消费组 { $name }。
+   *[false] { $node } 已不在消费组 { $name } 中。
+}
+# en: 912146eb
+narration-no-member-text = Broker { $coordinator } 是消费组的协调器。得到分区的成员从它的已存偏移量继续。
+# en: a4631270
+narration-spare-member = { $node } 是成员，但没有可读的分区。
+# en: 561c81b4
+narration-spare-member-text = 在消费组中，一个分区只有一个持有者。其他成员退出时，空闲的成员会接手。
+# en: 518c0633
+narration-member-reads = { $many ->
+    [true] { $node } 为消费组 { $name } 读取 { COUNT($owns) } 个分区。
+   *[false] { $node } 为消费组 { $name } 读取 { AND($owns) }。
+}
+# en: 5a181666
+narration-member-reads-text = 它的消费位置随读取前进。已存偏移量在提交时才跟上，崩溃后留下的只有后者。
+# en: 25bf4f6c
+narration-readers-wait = { $held } 的 read_committed 消费者停在它的第一条记录处等待
+# en: e04dd94d
+narration-txn-stopped = { $down ->
+    [true] { $node } 已宕机。
+   *[false] { $node } 已暂停。
+}
+# en: 6c5b508f
+narration-txn-stopped-text = { $held ->
+    [none] 它没有事务挡住读者。
+   *[other] 它的事务要到超时或 { $node } 回来才会结束：{ narration-readers-wait }。
+}
+# en: 4e9e9f19
+narration-txn-exception = { $node } 得到了 { $exception }。
+# en: 848d5319
+narration-txn-exception-text = { $state ->
+    [fatal-error] 只有新的生产者才能继续。
+    [abortable-error] 它必须中止事务。
+   *[other] 那次调用失败了；生产者可以继续。
+}
+# en: 5a7cbcbe
+narration-txn-init = { $node } 向协调器申请生产者 ID。
+# en: 27ad14cd
+narration-txn-init-text = 这会中止之前使用同一 transactional.id 的生产者未结束的事务。
+# en: e3ab5edc
+narration-txn-open = { $node } 有一个未结束的事务。
+# en: 98a1aa02
+narration-txn-open-text = { $held ->
+    [none] 发送记录，然后一起提交或中止。
+   *[other] 它的记录照常复制，但 { narration-readers-wait }。
+}
+# en: f9e65c59
+narration-txn-failed = { $node } 的事务失败了。
+# en: 218bc2ce
+narration-txn-failed-text = 它无法提交。
+# en: 5ab2b3a9
+narration-txn-ending = { $node } 正在结束事务。
+# en: 55f2a9f5
+narration-txn-ending-text = 协调器先存下决定，再让每个分区写入事务标记。
+# en: e084c52a
+narration-txn-committed = 事务已提交。
+# en: 6b645285
+narration-txn-committed-text = 它不再挡住读者。在它写过的每个分区中，事务标记各占了一个偏移量。
+# en: ad267eca
+narration-txn-aborted = 事务已中止。
+# en: 4e1d207b
+narration-txn-aborted-text = 它的记录留在日志里。read_committed 消费者会跳过它们。
+# en: 1ba7833b
+narration-txn-ready = { $node } 已就绪。
+# en: db9f5053
+narration-txn-ready-text = 它可以开始事务了。
+# en: 861353a6
+narration-no-majority = 控制器没有多数派。
+# en: 388d811c
+narration-no-majority-text = { $voters } 个中必须有 { $majority } 个能互相通信。担任 Leader 的 Broker 继续服务，但 Leader、ISR 和主题都无法变更。
+# en: 7ff9b10e
+narration-controller-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。
+# en: 05ca95d9
+narration-controller-active-text = { COUNT($nodes) ->
+    [0] 其他控制器只要能连上它，就复制它的元数据日志。
+   *[other] { CAPITAL_NODE($nodes) } 缺席，仲裁组照常运行。
+}{ $voters } 个投票者中有 { $majority } 个存下一项变更后，它才生效。
+# en: 04b09fec
+narration-won = { CAPITAL_NODE($node) } 赢得了 epoch { $epoch }。
+# en: fc97b78c
+narration-won-text = 多数派复制了宣告此事的记录后，它才成为活跃控制器。
+# en: aa29bfe0
+narration-candidate = { CAPITAL_NODE($node) } 在 epoch { $epoch } 中请求投票。
+# en: 7c54192d
+narration-candidate-text = 它需要 { $majority } 票，包括自己的一票。谁都不会投给日志比自己旧的候选者。
+# en: 20a5bbf9
+narration-prospective = { CAPITAL_NODE($node) } 询问其他控制器是否愿意投票给它。
+# en: 398e4c81
+narration-prospective-text = 这种预投票还不会改变什么。仍然认可现任 Leader 的投票者会拒绝。
+# en: 97ea6112
+narration-no-commit = 还没有控制器能提交变更。
+# en: 25659829
+narration-no-commit-text = 收不到 Leader 消息的投票者会选举新的 Leader。其间 Broker 继续服务。

@@ -1,0 +1,32 @@
+# en: 7af4edf5
+n-records = { $records } 条记录
+# en: 1c5b27da
+records-named = 记录 { AND($names) }
+# en: a7210ed8
+records-between = 记录 { $first } 到 { $last }（共 { $count } 条）
+# en: 6d7e49aa
+records-at = { $named ->
+    [none] { OFFSETS($first, $count) }
+   *[other] { $named }（{ OFFSETS($first, $count) }）
+}
+# en: 3d1b3a15
+n-members = { $members } 个成员
+# en: 9648b32c
+n-partitions = { $partitions } 个分区
+# en: b0bfc4bc
+broker-list = Broker { AND($brokers) }
+# en: 435533de
+sentences = { JOIN($all, separator: "") }
+# en: aec312df
+not-known = 未知
+# en: 27bc3b98
+rebalance-cause = { $cause ->
+    [joined] { $member } 加入了
+    [rejoined] { $member } 请求重新分配
+    [left] { $member } 退出了
+    [session-expired] { $member } 整个会话期间没有发送心跳，已被移除
+    [too-slow] { $member } 没有在 max.poll.interval.ms 内完成自己的部分，已被移除
+    [topics-changed] 其主题的分区发生了变化
+    [write-failed] 其分配结果未能在 __consumer_offsets 中完成复制
+   *[other] { $cause }
+}

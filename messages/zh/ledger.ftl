@@ -1,0 +1,193 @@
+# en: 91107283
+loss-request-reached-nobody = { $sent_to ->
+    [none] 它的请求没有到达任何地方，而 acks=0 时生产者不等待响应。
+   *[other] 它发往 Broker { $sent_to } 的请求没有到达，而 acks=0 时生产者不等待响应。
+}
+# en: 453d33cc
+loss-not-appended = { $led ->
+    [true] Broker { $broker } 拒绝了它。
+   *[false] Broker { $broker } 不是 Leader，而 Follower 不接受写入。
+}acks=0 时没有响应可以带回错误。
+# en: c85b8a10
+loss-not-copied = Broker { $leader } 还没有复制它，{ $ending }；随后没有它的 Broker { $leader } 在 epoch { $epoch } 当选。
+# en: 2db6b4f8
+loss-leader-replaced = Broker { $broker } 就不再是 Leader 了
+# en: 9b374db8
+loss-leader-stopped = Broker { $broker } 就停止了
+# en: f4c28d84
+loss-leader-crashed = Broker { $broker } 就崩溃了
+# en: 270dd78e
+loss-leader-lost-power = Broker { $broker } 就断电了
+# en: 4f44cb6c
+loss-leader-lost-disk = Broker { $broker } 就丢失了磁盘
+# en: 7da5e040
+loss-deposed-leader = Broker { $broker } 接收它时已不是 Leader：Broker { $leader } 已在 epoch { $epoch } 当选，而 Broker { $broker } 还不知道。
+# en: d7963408
+loss-unclean-election = 不在 ISR 中、也没有这条记录的 Broker { $leader } 在 epoch { $epoch } 当选：{ $asked ->
+    [true] 有人请求了 Unclean 选举。
+   *[false] ISR 中没有存活的副本，而主题允许这样做。
+}
+# en: 913989ef
+loss-last-known-leader = ISR 和 ELR 都为空，最后已知 Leader（Broker { $leader }）在 epoch { $epoch } 当选，却没有这条记录。
+# en: aee872f6
+loss-unflushed = 它还只在页缓存中时，{ broker-list } 断电了。
+# en: 294063a0
+loss-disk-lost = { broker-list } 丢失了磁盘。
+# en: 94831c97
+loss-then-elected = { $cause }随后 Broker { $leader } 在 epoch { $epoch } 当选，却没有这条记录。
+# en: 2eb5eb80
+loss-rule-off = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有这条记录。Kafka 本会防止这种情况；本次运行关闭了 Kafka 的一条规则。
+# en: aa1e8a61
+loss-topic-deleted = 它的主题被删除了。
+# en: 50190c1f
+loss-leader-without = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有这条记录。
+# en: 5c217298
+remedies-title = { $count ->
+    [0] 没有哪项设置能改变这个结果。
+    [1] 这样做可以改变结果：
+   *[other] 以下任何一项都可以改变结果：
+}
+# en: b83bb666
+remedies-not-needed = 不缺任何设置：应用得知失败后会重发。
+# en: 02ed2726
+remedy-setting = { $name }={ $value }
+# en: f2e8ff31
+remedy-rule = 规则 { $name }
+# en: 02e65f6b
+remedy-rule-reason = 与 Kafka 的做法一致。
+# en: 2a8ffb78
+remedy-acks-all = 每个同步副本都有了它，生产者才得到答复；在此之前它会重发，也会发给下一任 Leader。
+# en: 56cf66e3
+remedy-acks = 生产者等待响应，得知失败后重发。
+# en: 531e3fa8
+remedy-min-insync-replicas = 同步副本少于 { $value } 个时，生产请求被拒绝；达到这个数时，另一个完整的副本可以当选。
+# en: 4e278820
+remedy-clean-election = 分区保持离线，直到拥有它的副本回来。
+# en: c3b6ba57
+remedy-replication-factor = 另外两个 Broker 也有它，其中一个会成为 Leader。
+# en: c510c997
+remedy-flush = 每条记录在追加时强制刷盘。
+# en: 041da602
+remedy-elr = 完整退出 ISR 的副本可以代替丢了记录的副本当选。
+# en: d70aee10
+remedy-idempotence = Leader 凭序列号认出这个批次，不再追加。
+# en: b6cfb042
+ledger-summary = { COUNT($parts) ->
+    [0] { n-records }
+   *[other] { n-records }：{ JOIN($parts, separator: "，") }
+}
+# en: 8ddf656e
+ledger-count-committed = { $count } 条已提交
+# en: 88621da9
+ledger-count-uncommitted = { $count } 条未提交
+# en: 54a53bd3
+ledger-count-waiting = { $count } 条传输中
+# en: 9eb34f1d
+ledger-count-undecided = { $count } 条未定
+# en: fe4041de
+ledger-count-not-stored = { $count } 条未存储
+# en: f51a2764
+ledger-count-lost = { $count } 条丢失
+# en: 4e610cfd
+ledger-count-lost-after-success = { $promised ->
+    [0] { $count } 条丢失（均未曾承诺）
+   *[other] { $count } 条丢失（其中 { $promised } 条曾答复成功）
+}
+# en: 8b4a6319
+ledger-count-duplicated = { $count } 条重复
+# en: aa83e83b
+ledger-count-aborted = { $count } 条属于已中止的事务
+# en: 9802e28e
+ledger-omitted = { $count } 条较早的记录未列出；{ $harmed ->
+    [0] 其中没有丢失或重复的。
+   *[other] 其中 { $harmed } 条丢失或重复。
+}
+# en: 84b6221a
+history-at = { $before_begin ->
+    [true] 在故事开始前
+   *[false] 在 { CLOCK($time) } s 时
+}
+# en: b1760d0d
+history-sent = { $producer } { $at }以 acks={ $acks } 发送了它。
+# en: 72043ddc
+history-sent-repeatedly = { history-sent }先后有 { $attempts } 个请求携带过它。
+# en: a85b442d
+history-not-sent-yet = { history-sent }还没有请求携带过它。
+# en: 1cc1fbbb
+history-told-nothing = 它的生产者还没有得到答复。
+# en: abdf3ec8
+history-told-success = 它的生产者在 { DURATION($after) } 后得知成功，偏移量为 { $offset }。
+# en: 3778c1ff
+history-told-unasked = 使用 acks=0，它在 { DURATION($after) } 后发出时就算完成。没有 Broker 给过生产者任何答复。
+# en: e8632d02
+history-told-failure = 它的生产者在 { DURATION($after) } 后得知失败。{ error-explained }
+# en: 5f318ae2
+history-told-failure-but-stored = { history-told-failure }记录却还是存下了。
+# en: 778e1505
+history-timed-out = 它的生产者在 { DURATION($after) } 后放弃了它（TimeoutException）。{ $ever_sent ->
+    [true] 它已经发出，所以生产者无法知道它是否已存储。
+   *[false] 它从未发出。
+}
+# en: f84b8b81
+history-connection-lost = 响应到来之前连接断了，也没有谁重试。
+# en: 0db2a0f6
+history-never-appended = 从没有 Leader 追加过它。
+# en: 244e3ee4
+history-appended = { $again ->
+    [true] Broker { $broker } { $at }再次追加了它，偏移量为 { $offset }，epoch 为 { $epoch }。
+   *[false] Broker { $broker } { $at }追加了它，偏移量为 { $offset }，epoch 为 { $epoch }。
+}
+# en: 1941665e
+history-in-no-log = 现在没有日志包含它。
+# en: 74c5e978
+history-holder = { $down ->
+    [true] { $broker }（宕机）
+   *[false] { $broker }
+}
+# en: 91191cea
+history-flushed = 已在 { broker-list } 上刷盘。
+# en: d97c2cc1
+history-in-page-cache = 在 { broker-list } 上只存在于页缓存中：那里断电就可能丢失。
+# en: ca997e9d
+history-committed = { $at }提交：高水位越过了它。{ history-readers }
+# en: 61dc06a8
+history-never-committed = 它从未提交。{ history-readers }
+# en: 2cab4762
+history-not-committed = 尚未提交。{ history-readers }
+# en: 3ceca8c9
+history-readers = { COUNT($read_by) ->
+    [0] { $readable ->
+        [true] 消费者可以读取它，但还没有谁读过。
+       *[false] 没有消费者读过它。
+    }
+   *[other] { $read_by } 读过它。
+}
+# en: a0cd7aef
+history-transaction = { $state ->
+    [committed] 它的事务已提交。
+    [aborted] 它的事务已中止。它留在日志里：read_committed 略过它，read_uncommitted 会返回它。
+   *[open] 它的事务在这里还没有标记：read_committed 消费者在它之前等待。
+}
+# en: 57196a7e
+history-truncated = { $epoch ->
+    [none] Broker { $broker } { $at }把它从日志中截断，以与 Leader 一致。
+   *[other] Broker { $broker } { $at }跟随 epoch { $epoch }，把它从日志中截断。
+}
+# en: b42ec833
+history-power-lost = Broker { $broker } { $at }断电，这条记录随之丢失。
+# en: 03c10f5b
+history-disk-lost = Broker { $broker } { $at }丢失了磁盘。
+# en: 61711038
+history-copied-again = { $removal }它现在又有了这条记录。
+# en: 6c819d97
+history-lost = 自 { CLOCK($time) } s 起丢失。{ $cause }{ $belief }
+# en: 96312b02
+history-belief-none = 没有过承诺：它的生产者没有得到已存储的答复。
+# en: 10137492
+history-belief-assumed = 它的生产者假定它已存储。
+# en: 71787136
+history-belief-success = 它的生产者得到的答复是成功，永远不会知道它丢失了。
+# en: 6fb49487
+history-duplicated = 它出现了 { COUNT($offsets) } 次，位于偏移量 { AND($offsets) }：之前一个请求的响应没有到达，所以它被重发了。消费者每次都会读到它。
+# en: 293ae425
+history-duplicated-and-acknowledged = { history-duplicated }它的生产者只知道偏移量 { $offset }。

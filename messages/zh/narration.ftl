@@ -1,0 +1,306 @@
+# en: 22484c74
+narration-in-partition = { $partition }：{ $headline }
+# en: e004fb5f
+narration-wait-shortened = 这段等待在此已缩短。
+# en: 36158ac5
+narration-process = { NODE($node) }
+# en: 831b5fae
+narration-error = { error-explained }
+# en: 60095361
+narration-error-detail = { $error }：{ $detail }
+# en: dfbf957b
+narration-leaderless = 没有 Leader。既不能写，也不能读。
+# en: a74358c6
+narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
+# en: 8040d94f
+narration-awaited = { COUNT($brokers) ->
+    [0] 控制器在等待一个可以当选的副本。
+   *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
+}
+# en: 2d862c99
+narration-elr-crashed = Broker { AND($brokers) } 曾拥有全部记录，但崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
+# en: 7036cdfa
+narration-dropped-from-elr = Broker { $broker } 回来了，但不能当选。
+# en: 15233631
+narration-dropped-from-elr-why = 它没有正常停止，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
+# en: a52db319
+narration-crashed-leader = 你让 Leader 崩溃了。新 Leader 尚未指定。
+# en: 70dbf416
+narration-crashed-several = 你让 { NODE($nodes) } 崩溃了。新 Leader 尚未指定。
+# en: e5498248
+narration-leader-down = Leader（Broker { $broker }）已宕机。新 Leader 尚未指定。
+# en: b6d5f597
+narration-session-runs = 控制器收不到它的心跳，会一直等到它的会话结束。
+# en: 0650ab27
+narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
+# en: 101bd2b2
+narration-elected = 现在 Broker { $broker } 是 Leader。
+# en: f3c3a275
+narration-elected-unclean = 它没有同步：这是 Unclean 选举，它缺少的记录都丢失了。
+# en: d1d30abe
+narration-elected-last-known = 没有哪个副本确知是完整的，所以最后一任 Leader 当选。它缺少的记录都丢失了。
+# en: dd76c6cf
+narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
+# en: 4c4ab175
+narration-turn-to-it = Follower、生产者和消费者都转向它。
+# en: b4ae9a0b
+narration-nothing-lost = 安全的记录它都有，所以没有丢失。Follower 和客户端都转向它。
+# en: 79846543
+narration-brokers-are = Broker { AND($brokers) }
+# en: 4a68154e
+narration-too-few = 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝，高水位停止前进。
+# en: 5435d507
+narration-unnoticed = { narration-brokers-are } 已宕机，但仍被算作同步。
+# en: 7325c038
+narration-unnoticed-why = 控制器察觉之前，新记录都不会变得安全。
+# en: 67d646e8
+narration-left-isr = { narration-brokers-are } 不再同步。
+# en: e9018bc6
+narration-lagged = { broker-list } 已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
+# en: d3572049
+narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
+# en: 1c7d3788
+narration-all-in-sync = 每个副本都是同步的。
+# en: b75634d4
+narration-any-could-lead = 它们都可以担任 Leader。
+# en: b80fef3c
+narration-joined-isr = { narration-brokers-are } 现在已同步。
+# en: 844289ba
+narration-keeps-leading = Broker { $leader } 仍是 Leader。
+# en: 6556a339
+narration-back = Broker { $broker } 回来了。
+# en: 77343176
+narration-registers = 旧会话结束后，它会向控制器注册。
+# en: 142e1f42
+narration-back-with-tail = { $alone ->
+    [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
+   *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
+}
+# en: 2758363f
+narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取表明，两者的日志在偏移量 { $offset } 分叉。
+# en: 2fa79f4f
+narration-cuts-tail = { $alone ->
+    [true] Broker { $broker } 截断了只有它才有的记录。
+   *[false] Broker { $broker } 截断了 Leader 没有的记录。
+}
+# en: 38932fb2
+narration-leader-decides = 以 Leader 的日志为准，而不是最长的日志。随后它会拉取缺少的记录。
+# en: f6a6cd06
+narration-back-as-follower = Broker { $broker } 以 Follower 身份回来了。
+# en: 8ccd9366
+narration-catches-up = Broker { $leader } 是 Leader。副本的拉取表明它已追上后，它才算同步。
+# en: 0857af79
+narration-back-in-sync = Broker { $broker } 重新同步了。
+# en: 1908e357
+narration-tail-gone = { $alone ->
+    [true] 只有它才有的记录永远没了。
+   *[false] 它已截断 Leader 没有的记录。
+}
+# en: d693747c
+narration-sets-out = 你的记录正发往 Leader。
+# en: 310243fe
+narration-waits-for = { $acks ->
+    [0] 使用 acks=0，生产者谁也不等。
+    [1] 使用 acks=1，生产者等待 Leader。
+   *[all] 使用 acks=all，生产者等待每个同步副本。
+}
+# en: a3a44928
+narration-turned-away = 一个 Broker 拒绝了它，所以生产者查找 Leader 并重试。
+# en: d28a8e0e
+narration-leader-obstacle = { $obstacle ->
+    [cut] 生产者与 Leader（Broker { $broker }）的连接断了。
+    [held] 生产者与 Leader（Broker { $broker }）之间的消息被扣留。
+    [paused] Leader（Broker { $broker }）已暂停。
+   *[slow-disk] Leader（Broker { $broker }）的磁盘很慢。
+}
+# en: aee4bf78
+narration-holders = { COUNT($brokers) ->
+    [1] 只有 Broker { $brokers } 有记录 { $name }。
+   *[other] Broker { AND($brokers) } 有了记录 { $name }。
+}
+# en: a9e8fba1
+narration-waits-for-followers = 使用 acks=all，生产者要等到 Follower 拉取了它。
+# en: 1f3fd7a6
+narration-answers-at-once = 使用 acks=1，Leader 立即响应，不等待其他副本。
+# en: 46554f0d
+narration-at-risk = 使用 acks={ $acks }，生产者已经完事。如果这个 Broker 现在崩溃，记录就会丢失。
+# en: 3bc25b80
+narration-done-without-copy = 使用 acks={ $acks }，生产者已经完事，尽管还没有 Follower 有这条记录。
+# en: e0071d4f
+narration-fetch-tells = Follower 通过拉取下一条记录，告诉 Leader 自己已有这一条。
+# en: 2ec6eb28
+narration-stands-still = 同步副本太少：高水位停止前进，没有消费者能读到它。
+# en: 4a1d4600
+narration-counts-on = 只要 Leader 还在等 { broker-list }，它就还不安全。
+# en: f545108d
+narration-follower-obstacle = { $obstacle ->
+    [cut] Leader 在等 Broker { $broker }，而两者的连接断了。
+    [held] Leader 在等 Broker { $broker }，而它的消息被扣留了。
+    [paused] Leader 在等 Broker { $broker }，而它已暂停。
+    [slow-disk] Leader 在等 Broker { $broker }，而它的磁盘很慢。
+    [held-back] Leader 在等 Broker { $broker }，而它被拖住了。
+   *[late] Leader 在等 Broker { $broker }，而它落后了。
+}Follower 超过 { DURATION($limit) }（replica.lag.time.max.ms）没有追上，就会被移出 ISR。
+# en: 4d541eb3
+narration-not-at-leader = 控制器指定的 Leader 没有它。
+# en: a368d3bb
+narration-safe = 记录 { $name } 安全了。
+# en: 0110f38e
+narration-safe-why = { $everywhere ->
+    [true] 每个同步副本都有它，所以高水位越过了它，消费者可以读取。
+   *[false] 高水位越过了它，所以消费者可以读取。
+}
+# en: d083dd0a
+narration-answer-gets-lost = 发给生产者的下一个响应将在途中丢失。
+# en: 79341b67
+narration-resent = 记录 { $name } 安全了，但生产者不知道。
+# en: bc98df2a
+narration-resent-why = 没有收到响应，所以生产者重发这条记录。
+# en: df8cdf9b
+narration-written-once = 记录 { $name } 重发了，但只写入一次。
+# en: 99df3192
+narration-written-once-why = 生产者是幂等的：Leader 凭序列号认出了这条记录。使用 acks=1 时它就不是幂等的。
+# en: 5429a295
+narration-duplicate = { $count ->
+    [2] 记录 { $name } 在日志里出现了两次。
+   *[other] 记录 { $name } 在日志里出现了 { $count } 次。
+}
+# en: f4bab3ab
+narration-duplicate-why = 生产者没有得到成功的答复，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
+# en: 1bc46822
+narration-refused = 被拒绝：同步副本太少。
+# en: 0a1f3125
+narration-refused-why = acks=all 需要 { $needed } 个（min.insync.replicas）。没有写入任何内容；生产者会继续重试。
+# en: 9eb65d01
+narration-send-failed = 你的记录被拒绝了。
+# en: 9fe534b9
+narration-gave-up = 生产者放弃了你的记录。
+# en: 8ceaf309
+narration-gave-up-why = 它没有及时得到成功的答复，并把这一点告诉了应用。
+# en: 22da8f16
+narration-no-leader-for-record = 没有 Leader 来接收你的记录。
+# en: 63f1be73
+narration-keeps-trying = 生产者留着它，不断重试，直到有 Leader 响应。
+# en: f06c9127
+narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
+# en: f15ced26
+narration-undecided = 记录 { $name } 的结局还未确定。
+# en: e050167e
+narration-undecided-why = 只有下一任 Leader 有它，它才会留下。
+# en: aa1f81a9
+narration-safe-now = 之前在途的记录 { $name } 现在安全了。
+# en: e0dbad8e
+narration-not-safe-yet = 记录 { $name } 还不安全。
+# en: 5b2ecc11
+narration-still-has-it = 生产者还留着你的记录，会再次尝试。
+# en: 7289729d
+narration-record-lost = 记录 { $name } 丢失了。
+# en: e701f1ea
+narration-lost-count = { $exact ->
+    [true] { $records }
+   *[false] 至少 { $records }
+}
+# en: b30114f9
+narration-records-lost = { narration-lost-count } 条记录丢失了。
+# en: 87ae2fbd
+narration-only-it-had = 只有 Broker { $broker } 有过它。
+# en: c35a5619
+narration-never-finds-out = { $acks ->
+    [0] 使用 acks=0，生产者永远不会知道。
+   *[other] 生产者得到的答复是成功（acks={ $acks }），它永远不会知道。
+}
+# en: 1f3b9a73
+narration-partitions = { $more ->
+    [0] { AND($names) }
+   *[other] { $names }（及另外 { $more } 个）
+}
+# en: 16c8ef11
+narration-departure = { $why ->
+    [session-ended] 控制器整个会话期间没有收到它的心跳
+    [shuts-down] 它正在关闭
+    [restarted] 它重启过
+    [unregistered] 它被注销了
+    [moved] 重分配移除了它的副本
+    [lost-directory] 它的磁盘丢失了
+    [unclean] ISR 之外的副本当选了
+   *[lagged] 它已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms）
+}
+# en: 8ed730db
+narration-change-lost = { $records ->
+    [1] { $partition } 的记录 { $name } 丢失了。
+   *[other] { $partition } 有 { narration-lost-count } 条记录丢失，原因都相同。
+}{ $cause }
+# en: e96f124c
+narration-change-leaderless = Broker { $other } 不再是 { $partitions } 的 Leader：{ narration-departure }。没有其他副本可以当选。
+# en: 3428f09c
+narration-change-elected = { $why ->
+    [preferred] { narration-was-elected }，因为它是首选 Leader。
+    [available] { narration-was-elected }，一恢复可用就当选了：已知它拥有全部安全的记录。
+    [last-known-leader] { narration-was-elected }，因为它是最后已知 Leader：ISR 和 ELR 都空了。
+    [unclean] { narration-was-elected }，这是 Unclean 选举：ISR 和 ELR 中都没有可用的副本。
+   *[other] { narration-was-elected }。Broker { $other } 必须让位：{ narration-departure }。
+}
+# en: c3a73abf
+narration-was-elected = { CAPITAL_NODE($node) } 当选为 { $partitions } 的 Leader
+# en: c16c32f0
+narration-change-controller = { CAPITAL_NODE($node) } 成为活跃控制器：多数投票者选了它。
+# en: 3284f117
+narration-change-truncated = { $why ->
+    [truncation] { CAPITAL_NODE($node) } 截断了 { $partitions } 的{ OFFSETS($first, $count) }，以与 Leader 的日志一致。
+    [power-loss] { CAPITAL_NODE($node) } 因断电丢失了 { $partitions } 的{ OFFSETS($first, $count) }：这部分还没有刷盘。
+   *[disk-loss] { CAPITAL_NODE($node) } 随磁盘丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
+}
+# en: 693a2557
+narration-change-metadata-truncated = { CAPITAL_NODE($node) } 截断了元数据日志的尾部，以与 Leader 一致。
+# en: 5d2f1bec
+narration-change-send-failed = { $node } 的一次发送失败。{ error-explained }
+# en: 86d9a9d8
+narration-change-produce-refused = Broker { $other } 拒绝了 { $node } 发往 { $partitions } 的记录。{ error-explained }
+# en: f89095b6
+narration-change-request-refused = 一个请求得到了错误响应。{ error-explained }
+# en: 09ff0925
+narration-change-call-failed = { $node } 的一次调用因 { $error } 失败。
+# en: 994d7037
+narration-change-proposal-refused = 控制器拒绝了 { NODE($node) } 为 { $partitions } 提议的 ISR。{ error-explained }
+# en: c5e7a8d2
+narration-change-left-isr = { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ISR：{ narration-departure }。
+# en: 0713db72
+narration-change-left-elr = { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ELR：它没有正常停止。
+# en: 1f893665
+narration-change-joined-isr = { $why ->
+    [available] { CAPITAL_NODE($node) } 作为新 Leader 加入了 { $partitions } 的 ISR。
+   *[other] { CAPITAL_NODE($node) } 加入了 { $partitions } 的 ISR：它的拉取表明它已追上。
+}
+# en: 6050c1b7
+narration-change-created = { $node ->
+    [none] 控制器创建了 { $partitions }，没有 Leader。
+   *[other] 控制器创建了 { $partitions }，Leader 是 { NODE($node) }。
+}
+# en: 421332fd
+narration-change-more = 另有 { $count } 项次要变化未列出。
+# en: ff230ee6
+narration-try-send = 发送一条记录
+# en: 34b924c7
+narration-try-send-to-copy = 发送一条记录供复制
+# en: b8753fba
+narration-try-crash = { $name ->
+    [none] 让 Leader 崩溃
+   *[other] 让 { $name } 的 Leader 崩溃
+}
+# en: 73e2e4dd
+narration-try-start = 重新启动 { NODE($nodes) }
+# en: 2857d0cc
+narration-try-risk = 用 acks=1 冒险发一条
+# en: ed5a680c
+narration-try-crash-now = 现在让 Leader 崩溃
+# en: c473badf
+narration-try-crash-followers = { $name ->
+    [none] 让 Follower 崩溃
+   *[other] 让 { $name } 的 Follower 崩溃
+}
+# en: 3a576c44
+narration-try-send-all = 用 acks=all 发送
+# en: 2ce0b317
+narration-try-commit = 提交事务
+# en: 3c5aa2f5
+narration-try-story = 看一个故事

@@ -1,0 +1,106 @@
+# en: fc31f671
+ask-record = { $record } 是否已提交？为什么？
+# en: 1a990c9d
+ask-readable = { $consumer } 能否读取{ $record }？为什么？
+# en: eb33b4eb
+ask-acknowledgement = 它的生产者得到了什么答复？为什么？
+# en: 17fef3f9
+ask-loss = 它丢失了吗？还是存在哪里？
+# en: 448dc30d
+ask-high-watermark = { $partition ->
+    [none] 高水位为什么在这里？
+   *[other] { $partition } 的高水位为什么在这里？
+}
+# en: b229e029
+ask-replica-high-watermark = { $partition ->
+    [none] Broker { $broker } 的高水位为什么在这里？
+   *[other] Broker { $broker } 上 { $partition } 的高水位为什么在这里？
+}
+# en: 2bd862d7
+ask-leadership = { $partition ->
+    [none] 谁是 Leader？为什么不是别的副本？
+   *[other] 谁是 { $partition } 的 Leader？为什么不是别的副本？
+}
+# en: 58c7fbae
+ask-membership = { $partition ->
+    [none] Broker { $broker } 在 ISR 中吗？为什么？
+   *[other] Broker { $broker } 在 { $partition } 的 ISR 中吗？为什么？
+}
+# en: 9a7d0cfa
+ask-last-stable-offset = { $partition ->
+    [none] 谁挡住了最后稳定偏移量？
+   *[other] 谁挡住了 { $partition } 的最后稳定偏移量？
+}
+# en: 77a02d3f
+ask-lag = 消费组 { $group } 在 { $partition } 中滞后吗？为什么？
+# en: 1ec1ba1b
+ask-rebalance = 消费组 { $group } 在重平衡吗？为什么？
+# en: a089dddc
+ask-commit = { $consumer } 的上一次提交结果如何？
+# en: 7bb1c70f
+ask-transaction = { $producer } 的事务在等什么？
+# en: 19a4efcb
+ask-parked = 这个请求为什么在等待？
+# en: 4affcca7
+ask-message = 这条消息在哪里？什么耽误了它？
+# en: f462d599
+ask-client = { $node } 在等什么？
+# en: 170ce38d
+ask-session = Broker { $broker } 被隔离了吗？为什么？
+# en: 6f3eb523
+ask-metadata = Broker { $broker } 的元数据落后了吗？为什么？
+# en: ca77bc54
+ask-quorum = 控制器能做决定吗？为什么？
+# en: da0a9470
+ask-controller = { NODE($node) } 在做什么？为什么？
+# en: ffc4f9d8
+ask-refusal = 为什么被拒绝？
+# en: a11b5020
+ask-last-refusal = { NODE($node) } 的上一个请求为什么被拒绝？
+# en: 3b696d33
+asked-committed = 为什么{ $record } 已提交？
+# en: 150aeb28
+asked-not-committed = 为什么{ $record } 没有提交？
+# en: aac01869
+asked-whether-committed = { $record } 是否已提交？
+# en: 766ceedb
+asked-where-offset = { $record } 在哪里？
+# en: fb550564
+asked-has-read = { $consumer } 读过偏移量 { $offset } 吗？
+# en: ce421567
+asked-may-read = { $consumer } 能否读取{ $record }？
+# en: af34aad5
+asked-not-told = 生产者为什么还没有得到关于{ $record } 的答复？
+# en: a1d2b6dc
+asked-told = 关于{ $record }，生产者得到了什么答复？
+# en: 89be40a1
+asked-fate = { $record } 的结局如何？
+# en: 26324f54
+asked-where-record = { $record } 在哪里？
+# en: 194dcd80
+asked-this-record = 这条记录
+# en: 3145255a
+asked-high-watermark = { $broker ->
+    [none] 高水位为什么是 { $high_watermark }？
+   *[other] Broker { $broker } 的高水位为什么是 { $high_watermark }？
+}
+# en: b2a563e7
+asked-no-leader = 为什么没有 Leader？
+# en: fb3d1440
+asked-leads = 为什么 Broker { $broker } 是 Leader？
+# en: bb82d6f5
+asked-who-leads = 谁是 Leader？为什么？
+# en: e477cc55
+asked-in-isr = Broker { $broker } 为什么在 ISR 中？
+# en: 119e603a
+asked-joining = Broker { $broker } 为什么还不在 ISR 中？
+# en: ca689a36
+asked-leaving = Broker { $broker } 为什么即将退出 ISR？
+# en: 530a8399
+asked-not-in-isr = Broker { $broker } 为什么不在 ISR 中？
+# en: dc953b00
+asked-fenced = Broker { $broker } 为什么被隔离？
+# en: 8fe70e72
+asked-not-fenced = Broker { $broker } 为什么没有被隔离？
+# en: 64642177
+asked-metadata-behind = Broker { $broker } 的元数据为什么落后？

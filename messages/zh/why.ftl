@@ -1,0 +1,593 @@
+# en: 74cedd09
+why-record-committed = { $record } 低于高水位 { $high_watermark }：它已提交，消费者可以读取。
+# en: 2db702a0
+why-record-not-committed = { $record } 不低于高水位 { $high_watermark }：它没有提交，消费者不能读取。
+# en: 9f9b99f6
+why-record-not-there = Leader 的日志里没有{ $record }：日志止于 { $log_end_offset }。
+# en: d558ee32
+why-record-deleted = { $partition } 的日志始于 { $log_start_offset }：偏移量 { $offset } 已因保留策略或应请求而删除。
+# en: c25fe6a8
+why-record-not-stable = { $consumer } 使用 isolation.level=read_committed，所以停在最后稳定偏移量 { $last_stable_offset }。从那里开始的事务还没有结束，或其事务标记还没有提交。{ $record } 在它后面等着。
+# en: 35e81986
+why-record-undecided = 没有 Broker 担任 { $partition } 的 Leader，所以不知道{ $record } 是否已提交，也没有谁能读到它。
+# en: 2d213b40
+why-record-not-readable = { $consumer } 不能读取{ $record }：它不低于高水位 { $high_watermark }。
+# en: fe1501b0
+why-record-readable = { $record } 低于高水位 { $high_watermark }：可以读取。{ $position ->
+    [none] { $consumer } 还没有消费位置。
+   *[other] { $consumer } 位于 { $position }。
+}
+# en: 6dae184d
+why-consumer-has-read = { $consumer } 已读取偏移量 { $offset }。它的消费位置是 { $position }。
+# en: b555d522
+why-consumer-passed-over = { $consumer } 没有读取偏移量 { $offset }，以后也不会：它的消费位置是 { $position }，已在其后。
+# en: 285b360d
+why-not-assigned = { $consumer } 不读取 { $partition }：该分区没有分配给它。
+# en: 831f48df
+why-not-told-yet = { $producer } 在 { DURATION($sent_ago) } 前发送了它，还没有收到响应。
+# en: 3258d563
+why-acks-waits = { $acks ->
+    [0] acks=0 时 Broker 从不响应；记录一离开就算已发送。
+    [1] acks=1 等待 Leader 写入它。
+   *[all] acks=all 要等到每个同步副本都有它。
+}
+# en: 1b380387
+why-told-failed = { $producer } 在发送 { DURATION($after) } 后得到答复：{ error-explained }{ $ever_sent ->
+    [true] 记录已经发出，所以仍可能已存储。
+   *[false] 它从未离开客户端。
+}
+# en: 1b1c010c
+why-acknowledged = { $acks ->
+    [0] { $producer } 认为它已发送。acks=0 时 Broker 从不响应，所以它既不知道偏移量，也不知道错误。
+    [1] { why-acknowledged-after }，因为 Leader 写入了它（acks=1）。
+   *[all] { why-acknowledged-after }，因为每个同步副本都有了它（acks=all）。
+}
+# en: 873e3f20
+why-acknowledged-after = { $base_offset ->
+    [none] { $producer } 在发送 { DURATION($after) } 后得知它已存储
+   *[other] { $partition ->
+        [none] { $producer } 在发送 { DURATION($after) } 后得知它位于所在分区的偏移量 { $base_offset }
+       *[other] { $producer } 在发送 { DURATION($after) } 后得知它位于 { $partition } 的偏移量 { $base_offset }
+    }
+}
+# en: 81b6937e
+why-promised = { $acks ->
+    [0] acks=0 不承诺任何事：生产者永远不知道是否有 Broker 收到了它。
+    [1] acks=1 只承诺 Leader 已写入它。acks=all 则会等待每个同步副本。
+   *[all] acks=all 承诺每个同步副本都有它，且同步副本至少有 min.insync.replicas 个。它不承诺记录已在它们的磁盘上。
+}
+# en: f70df734
+why-stored-by = { DURATION($ago) } 前，Broker { $broker } 作为 { $partition } 在 epoch { $epoch } 的 Leader，把它写在偏移量 { $offset }。
+# en: 8cad9e29
+why-stored-again = 它被重发，又写入了 { $again } 次。
+# en: 8216cf1c
+why-lost-by-truncation = { DURATION($ago) } 前，Broker { $broker } 为跟随 Leader 把它从日志中截断了。
+# en: 9060b9d4
+why-lost-by-power-loss = { DURATION($ago) } 前，Broker { $broker } 在这条记录刷盘之前断电了。
+# en: f3898dca
+why-lost-by-disk-loss = { DURATION($ago) } 前，Broker { $broker } 丢失了磁盘，这条记录也随之丢失。
+# en: fb2cbf28
+why-lost = { $committed ->
+    [true] { $cause }它当时已提交。这发生在 { DURATION($ago) } 前。
+   *[false] { $cause }这发生在 { DURATION($ago) } 前。
+}
+# en: 6cfcfdc0
+why-kept-with = { JOIN($settings, separator: " 加上 ") }：{ $reason }
+# en: cd9ad034
+why-lies-on = 它在 Broker { $brokers } 的日志里。
+# en: f956c4b0
+why-flushed-nowhere = 没有 Broker 把它刷盘：Kafka 把这件事交给操作系统。
+# en: 9b10793e
+why-flushed-everywhere = 每个副本都已刷盘。
+# en: 13d8230d
+why-flushed-on = 它已在 { broker-list } 上刷盘。
+# en: 99646989
+why-lies-nowhere = 已经没有副本的日志包含它，或者从来就没有：谁都没有 { $partition } 的偏移量 { $offset }。
+# en: eaa727c1
+why-never-stored = 从没有 Leader 写入过它。只有 { $producer } 可能还留着一份。
+# en: cc2e5fd3
+why-sender-gone = 发送它的 { $producer } 进程已经退出，所以没有谁来接收响应。
+# en: 704882c0
+why-high-watermark-is-smallest = 高水位是 Leader 计入的副本（{ $brokers }）中它所知的最小位置：{ $positions }。
+# en: f71f0dd7
+why-high-watermark-does-not-go-back = 高水位停在 { $high_watermark }：它不会后退。Leader 所知的最小位置超过它时，它才前进（{ $brokers }）：{ $positions }。
+# en: be988bb0
+why-high-watermark-frozen = 高水位停在 { $high_watermark }：ISR（{ $isr }）有 { n-members }，而 min.insync.replicas 要求 { $min_insync_replicas } 个。
+# en: 598ec262
+why-high-watermark-at-log-end = 高水位 { $high_watermark } 就是 Leader 日志的末端：其中的记录都已提交。下一条记录会推动两者，先是日志末端。
+# en: d086d690
+why-high-watermark-may-move = 已经没有什么拖住它。下一次拉取、记录或 ISR 变更到达 Leader 时，它会前进到 { $to }。
+# en: f3608bd8
+why-held-back-by = Broker { $broker } 上一次请求的是偏移量 { $log_end_offset }，在 { DURATION($ago) } 前。
+# en: d6b8eb5b
+why-held-back-without-fetch = Broker { $broker } 在本 epoch 还没有向这个 Leader 拉取过。
+# en: 5e39c57c
+why-counted-as-joining = Broker { $broker } 即将加入 ISR，从现在起就被计入。
+# en: 542dabcc
+why-counted-as-leaving = Broker { $broker } 即将退出 ISR，在控制器同意之前仍被计入。
+# en: d32f3d74
+why-counted-as-caught-up = Broker { $broker } 不在 ISR 中，但最近追上过。Leader 计入它，以便它能加入。
+# en: 9fad58de
+why-has-more-than-leader-knows = { $leader_knows ->
+    [-1] 它自己的日志已经到了 { $log_end_offset }。Leader 不知道它的位置，要从它的下一次拉取中得知。
+   *[other] 它自己的日志已经到了 { $log_end_offset }。Leader 所知的是 { $leader_knows }，其余要从它的下一次拉取中得知。
+}
+# en: cde0b3cf
+why-follower-high-watermark = Broker { $broker } 的高水位是 { $high_watermark }；它的 Leader（Broker { $leader }）的是 { $leaders }。Follower 只能从拉取的响应中得知高水位。
+# en: fb08fce3
+why-follower-has-high-watermark = Broker { $broker } 知道 Leader 的高水位 { $high_watermark }。下一个值会随拉取的响应传来。
+# en: 6c6b708a
+why-told-with-divergence = Broker { $leader } 已经发送过 { $high_watermark }，就在让 Broker { $broker } 截断日志的那个响应里，而 Follower 会忽略这种响应的其余部分。在同一个拉取会话中，只有出现新记录，或高水位、日志起始偏移量变化时，Leader 才会再次发送它。
+# en: 35acac76
+why-request-not-arrived = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 在 { DURATION($ago) } 前发出，还没有到达。
+# en: 9678d9e4
+why-response-not-arrived = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 响应在 { DURATION($ago) } 前发出，还没有到达。
+# en: 1a36b1f3
+why-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 正在途中，{ DURATION($arrives_in) } 后到达。
+# en: bd36a757
+why-asked = { CAPITAL_NODE($from) } 在 { DURATION($ago) } 前向 { NODE($to) } 发送了 { $api }。还没有响应。
+# en: a91ff875
+why-waits-in-socket = { $api } 已经到达，在 { NODE($node) } 的套接字中等待读取。
+# en: 2d82f124
+why-behind = { $api } 排在同一连接的 { $before } 条消息之后。它们按顺序到达。
+# en: 8cfd828b
+why-answers-one-at-a-time = { CAPITAL_NODE($node) } 响应了一个连接上的前一个请求后，才读取下一个：先是 { $answers_first }，然后是 { $api }。
+# en: f601ed71
+why-link-slow-by = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢：每条消息多花 { DURATION($by) }。
+# en: c6c4d043
+why-link-slow = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢。
+# en: 4b9a8b82
+why-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断：发出的消息会等到它修复，或一方放弃。
+# en: 1a9375b9
+why-link-held = 从 { NODE($from) } 到 { NODE($to) } 的连接被扣留：放行之前什么也不会到达。
+# en: 78d07b4d
+why-gives-up = { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后放弃（{ $setting }）并关闭连接。
+# en: d8671f20
+why-tries-again = { $setting ->
+    [none] { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试。
+   *[other] { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }）。
+}
+# en: b0570f0d
+why-fetch-parked = Broker { $broker } 从 { $fetch_offset } 对 { $partition } 的拉取挂起在 Broker { $leader } 上，那里当时没有新记录。新记录会唤醒它，否则 { DURATION($ends_in) } 后响应。
+# en: 668a9f21
+why-fetch-without-it = Broker { $broker } 当前的拉取发往 Broker { $leader } 时，它还不需要拉取 { $partition }。下一次拉取会包含它。
+# en: dd806814
+why-fetching-stopped = Broker { $broker } 出错后停止了拉取 { $partition }。有了新的 Leader epoch，它会重新开始。
+# en: c87c3258
+why-replica-held-back = Broker { $broker } 在 { $partition } 中被拖住，就像遇到积压或限流。你让这个副本追上时，它才恢复拉取。
+# en: 401d2316
+why-fetch-waits = { $partition } 的 { $fetch_offset } 处还没有记录。第一条记录一到就会发出；否则 { DURATION($ends_in) } 后发出空响应。
+# en: e0483936
+why-fetch-waits-for-bytes = 已有可用的记录，但不足 { NODE($node) } 要求的 { $min_bytes } 字节（{ $setting }）。数据一够就会响应，否则在 { DURATION($ends_in) } 后响应。
+# en: 0d8157ce
+why-in-isr = { $caught_up_ago ->
+    [none] Broker { $broker } 在 { $partition } 的 ISR 中。它的位置是 { $log_end_offset }。
+   *[other] Broker { $broker } 在 { $partition } 的 ISR 中：Leader 上次发现它已追上是在 { DURATION($caught_up_ago) } 前。它的位置是 { $log_end_offset }；落后多少条记录无关紧要。
+}
+# en: 710d6352
+why-not-in-isr = Broker { $broker } 不在 { $partition } 的 ISR 中。
+# en: 8217273c
+why-leader-is-in-isr = Broker { $broker } 是 { $partition } 的 Leader。Leader 总是在 ISR 中。
+# en: bb1ab72e
+why-not-a-replica = Broker { $broker } 没有 { $partition } 的副本：该分区分配给了 { $assigned }。
+# en: 0c25a637
+why-joining = Broker { $broker } 即将加入 { $partition } 的 ISR。计算高水位时已计入它，但控制器确认之前它还不是成员。
+# en: afa0f92e
+why-leaving = { $caught_up_ago ->
+    [none] Broker { $broker } 即将退出 { $partition } 的 ISR：它在本 epoch 没有追上过。
+   *[other] Broker { $broker } 即将退出 { $partition } 的 ISR：它上次追上是在 { DURATION($caught_up_ago) } 前。
+}{ $log_end_offset ->
+    [-1] Leader 不知道它的位置。
+   *[other] 它的位置是 { $log_end_offset }。
+}控制器确认变更之前，它仍是成员。
+# en: e43aac28
+why-needs-high-watermark = 它必须先到达高水位 { $high_watermark }。它现在位于 { $log_end_offset }。
+# en: 84668669
+why-needs-epoch-start = 它必须先到达 Leader 的 epoch 起点 { $epoch_start_offset }。它现在位于 { $log_end_offset }。
+# en: 941d6bbe
+why-never-fetched-in-epoch = Broker { $broker } 在 epoch { $epoch } 还没有拉取过，所以 Leader 不知道它的进度。
+# en: c12ae519
+why-fetched-as-former = Leader 上一次收到 Broker { $broker } 的拉取是在后者重启之前，那次不算数。
+# en: 2ada7c20
+why-joins-with-next-fetch = 它满足加入的条件。它下一次拉取时，Leader 会向控制器提议。
+# en: 0611b4f5
+why-isr-needs-controller = 控制器收到 Leader（Broker { $leader }）的提议之前，没有谁会退出或加入 { $partition } 的 ISR。
+# en: c61ef6de
+why-proposal-pending = { $refused ->
+    [none] Leader（Broker { $leader }）已向控制器请求 { $partition } 的新 ISR，正在等待响应。
+   *[other] 控制器对 Broker { $leader } 为 { $partition } 提议的 ISR 返回了 { $refused }。Broker { $leader } 正在等待元数据更新。
+}在此之前，它按较大的集合计算。
+# en: 75ca3052
+why-leader-has-other-isr = Broker { $leader } 使用的 ISR 是 { $isr }；控制器上的是 { $on_record }。
+# en: 1e207244
+why-acts-in-epoch = Broker { $broker } 处于 { $partition } 的 epoch { $epoch }，Leader 处于 epoch { $on_record }。两者的 epoch 相同之前，它无法复制。
+# en: 99e7851b
+why-acts-without-role = Broker { $broker } 还没有得知它在 { $partition } 中的角色。Leader 处于 epoch { $on_record }。
+# en: 159880fe
+why-may-lag = { $ends_in ->
+    [0] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms），这段时间已经过去。
+   *[other] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）：还剩 { DURATION($ends_in) }。
+}
+# en: 3836c49a
+why-at-leaders-end = Leader 有的它都有，只要没有写入，它就一直同步。有写入之后，它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）。
+# en: bf4f13a8
+why-will-leave-isr = { $lag_ends_in ->
+    [0] Broker { $broker } 没有追上的时间已超过 replica.lag.time.max.ms。
+   *[other] 除非追上，否则 Broker { $broker } 将在 { DURATION($lag_ends_in) } 后超过 replica.lag.time.max.ms。
+}Leader 的检查将在 { DURATION($checked_in) } 后发现这一点。{ $under_min_isr ->
+    [true] 控制器同意后它就退出 ISR，届时 ISR 的成员少于 min.insync.replicas 的要求，所以高水位无法前进。
+   *[false] { $to ->
+        [none] 控制器同意后它就退出 ISR。
+       *[other] 控制器同意后它就退出 ISR，高水位前进到 { $to }。
+    }
+}
+# en: ff828e39
+why-leads = Broker { $broker } 是 { $partition } 在 epoch { $epoch } 的 Leader。{ $preferred ->
+    [true] 它排在分配列表首位，所以是首选 Leader。
+   *[false] 它不是首选 Leader，首选 Leader 是分配列表中的第一个。
+}
+# en: bf4568ca
+why-elected = { $before ->
+    [none] 它在 { DURATION($ago) } 前当选，epoch 为 { $epoch }。{ $ground }
+   *[other] 它在 { DURATION($ago) } 前接替 Broker { $before } 当选，epoch 为 { $epoch }。{ $ground }
+}
+# en: e98370d8
+why-ground-led-already = 它本来就是 Leader，继续留任。
+# en: 2d57525f
+why-ground-preferred = Broker { $broker } 排在分配列表首位，且处于活跃状态。
+# en: 83393210
+why-ground-first-in-isr = 按分配列表的顺序，Broker { $broker } 是第一个活跃的 ISR 成员。日志长度不起作用。
+# en: bcd15e83
+why-ground-first-in-elr = ISR 当时为空，按分配列表的顺序，Broker { $broker } 是第一个活跃的 ELR 成员。
+# en: 8da33325
+why-ground-last-known-leader = ISR 和 ELR 当时都为空，而它是最后已知 Leader。它可能缺少已提交记录。
+# en: 8ad8a1b6
+why-ground-unclean = 这是 Unclean 选举：它既不在 ISR 中，也不在 ELR 中，可能缺少已提交记录。
+# en: 7c66a0dd
+why-ground-without-consent = 它既不在 ISR 中，也不在 ELR 中，也没有人允许这样做：Kafka 不会选举它。
+# en: e523e89a
+why-does-not-act-yet = 控制器把 Broker { $broker } 记为 { $partition } 在 epoch { $epoch } 的 Leader，但这个 Broker 并没有履行这个角色。
+# en: c6466887
+why-still-acts = Broker { $broker } 仍认为自己是 { $partition } 在 epoch { $epoch } 的 Leader。得到新消息之前，它会一直如此。
+# en: 24e9ef05
+why-no-leader = { $partition } 没有 Leader。ISR：{ $isr }。ELR：{ $elr }。下一任 Leader 必须是其中之一。
+# en: 1abb23a0
+why-no-candidates = { $last_known ->
+    [none] { $partition } 没有 Leader：ISR 和 ELR 都为空，也不知道最后一任 Leader。
+   *[other] { $partition } 没有 Leader：ISR 和 ELR 都为空。Broker { $last_known } 是最后一任 Leader，可以再次当选。
+}
+# en: b90177bf
+why-not-elected-not-registered = Broker { $broker } 不能当选：它没有向控制器注册。
+# en: 139aedb1
+why-not-elected-fenced = Broker { $broker } 在被隔离期间不能当选。
+# en: de03c0b0
+why-not-elected-shutting-down = Broker { $broker } 不能当选：它正在关闭，正交出 Leader 身份。
+# en: c18220c2
+why-not-elected-leaving = Broker { $broker } 不能当选：它正被隔离，或正在停止。
+# en: d845d3d4
+why-not-elected-unclean-shutdown = Broker { $broker } 不能当选：它没有正常关闭，所以磁盘上可能缺少它确认过的记录。
+# en: ea0f606e
+why-not-elected-directory-lost = Broker { $broker } 不能当选：在它报告新磁盘之前，控制器仍记着它的副本在已丢失的磁盘上。
+# en: d0da348f
+why-not-elected-not-in-isr = Broker { $broker } 不能当选：它不在 ISR 中，所以可能缺少已提交记录。只有 Unclean 选举才会选它。
+# en: 5ba118f5
+why-not-elected-in-elr = Broker { $broker } 在 ELR 中：它拥有全部已提交记录，但只有 ISR 成员都不能担任时才会当选。
+# en: 1417d6b2
+why-not-elected-last-known = Broker { $broker } 是最后一任 Leader，只有 ISR 和 ELR 都为空时才会当选。
+# en: de5552d0
+why-not-elected-eligible = Broker { $broker } 也可以担任 Leader，但它在分配列表中靠后，或现任 Leader 继续留任。日志长度不起作用。
+# en: 90d11d6c
+why-awaits-election = Broker { $broker } 现在已可以当选，但控制器此后还没有举行选举。{ $ends_in ->
+    [none] 有人请求选举，或有 Broker 解除隔离时，它才会举行。
+   *[other] 它会在 { DURATION($ends_in) } 后检查首选 Leader 时举行，或在有人请求选举、有 Broker 解除隔离时举行。
+}
+# en: ad5c06ad
+why-unclean-election-allowed = { $ends_in ->
+    [none] unclean.leader.election.enable=true：可能缺少记录的副本也可以当选。
+   *[other] unclean.leader.election.enable=true：{ DURATION($ends_in) } 后，只要有活跃的副本，即使可能缺少记录，控制器也会选举它。
+}
+# en: e62b52b7
+why-unclean-election-disabled = unclean.leader.election.enable=false：可能缺少已提交记录的副本不会当选，除非运维人员要求。
+# en: da8c8a06
+why-leads-until = 只要控制器还能收到 Broker { $broker } 的消息，它就仍是 Leader。它的会话将在 { DURATION($session_ends_in) } 后结束，每次心跳都会续期。
+# en: 44b732da
+why-preferred-check = { $ends_in ->
+    [none] Leader 身份不会自动回到 Broker { $broker }：auto.leader.rebalance.enable=false。手动发起首选 Leader 选举可以移回去。
+   *[other] Broker { $broker } 是首选 Leader：下一次检查在 { DURATION($ends_in) } 后，届时它若能担任，Leader 身份就会交还给它。
+}
+# en: 64681b2e
+why-process-starting = { CAPITAL_NODE($node) } 正在启动，还不提供服务。
+# en: 0276ea2b
+why-process-running = { CAPITAL_NODE($node) } 正在运行。
+# en: 5b4668d9
+why-process-fenced = { CAPITAL_NODE($node) } 正在运行，但已被控制器隔离。
+# en: 71237a5d
+why-process-stopping = { CAPITAL_NODE($node) } 正在受控关闭。
+# en: e0dbf04c
+why-process-paused = { CAPITAL_NODE($node) } 已暂停，直到有人恢复它。
+# en: 0c2f531c
+why-process-down = { CAPITAL_NODE($node) } 已宕机，直到有人启动它。
+# en: 2e605146
+why-cannot-start = Broker { $broker } 已宕机，而且每次启动都会再次退出：replica.fetch.wait.max.ms 不能大于 { $setting }。
+# en: d0fc6f16
+why-broker-not-registered = Broker { $broker } 没有向控制器注册。
+# en: 9b360454
+why-fenced = 控制器已隔离 Broker { $broker }。上次收到它的消息是在 { DURATION($ago) } 前。
+# en: 668b6e5d
+why-fenced-after-silence = 控制器已隔离 Broker { $broker }：超过一个会话的时间没有收到它的消息（broker.session.timeout.ms）。
+# en: 7211a3cc
+why-fenced-without-heartbeat = 控制器已隔离 Broker { $broker }：它注册以来还没有发来心跳。
+# en: 8915fb91
+why-broker-is-unfenced = Broker { $broker } 没有被隔离：控制器在 { DURATION($last_contact_ago) } 前收到过它的消息。如果没有心跳到来，它的会话将在 { DURATION($session_ends_in) } 后结束。
+# en: 466bac51
+why-broker-is-shutting-down = Broker { $broker } 正在关闭，正交出 Leader 身份和 ISR 成员身份。
+# en: 3faa4776
+why-shutdown-waits-as-leader = Broker { $broker } 仍是某个分区的 Leader，所以还不能退出。
+# en: 319219ef
+why-shutdown-waits = { COUNT($brokers) ->
+    [0] Broker { $broker } 还不能退出：控制器还没有允许。
+   *[other] Broker { $broker } 还不能退出：{ broker-list } 还不知道它要关闭。
+}
+# en: bf56d42b
+why-session-ends = 如果没有 Broker { $broker } 的心跳到来，它的会话将在 { DURATION($ends_in) } 后结束。控制器每 { DURATION($every) } 检查一次，随后隔离它，并把它移出各 ISR。
+# en: 89ec619c
+why-next-heartbeat = Broker { $broker } 将在 { DURATION($ends_in) } 后发送下一次心跳。
+# en: ef08f17b
+why-old-session = Broker { $broker } 的上一个进程仍处于注册状态，其会话可能还存活，所以新进程还会被拒绝 { DURATION($ends_in) }。
+# en: a4c92253
+why-needs-own-registration = 它读到自己的注册记录（元数据日志的 { $registration_offset } 处）后才会解除隔离。它现在位于 { $metadata_offset }。
+# en: fe32cd1c
+why-metadata-behind = { $records ->
+    [0] Broker { $broker } 已把元数据读到 { $newest }，但在控制器确认它已追上之前不会应用。
+   *[other] Broker { $broker } 已把元数据读到 { $metadata_offset }，最新的是 { $newest }：落后 { n-records }。
+}
+# en: c3c0bffd
+why-metadata-up-to-date = Broker { $broker } 已应用全部元数据，直到 { $metadata_offset }。
+# en: 48120088
+why-producer-has = { $producer } 有 { $waiting } 条在等待，{ $in_flight } 条已发出但没有响应。
+# en: 88cc75cb
+why-consumer-assigned = { $consumer } 读取 { n-partitions }。
+# en: ef321032
+why-send-waits-for-metadata = { $behind ->
+    [0] { $producer } 的 send() 在等待 { $topic } 的元数据。
+   *[other] { $producer } 的 send() 在等待 { $topic } 的元数据，后面还排着 { $behind } 次调用。
+}它将在 { DURATION($ends_in) } 后失败（max.block.ms）。
+# en: 79763b0b
+why-batch-queued = { $attempts ->
+    [0] 生产者的队列中有 { n-records }要发往 { $partition }。
+   *[other] 生产者的队列中有 { n-records }要发往 { $partition }，失败后已重新入队 { $attempts } 次。
+}
+# en: 199aa793
+why-batch-behind-another = { $numbered ->
+    [true] 它的序列号排在 { $partition } 的一个较早批次之后，那个批次必须先完成。
+   *[false] 同一时间只允许一个在途请求，所以 { $partition } 的上一个批次必须先完成。
+}
+# en: 03bc7072
+why-lingers = 它在等待更多记录加入批次：再等 { DURATION($ends_in) }（linger.ms），或等到批次装满。
+# en: c94a32de
+why-no-producer-id = { $node } 是幂等的，但还没有生产者 ID：没有它就不会发送记录。
+# en: a2ec82b9
+why-in-flight-limit = { $node } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
+# en: 0ff4bbcb
+why-knows-no-leader = { $node } 的元数据中没有 { $partition } 的 Leader。
+# en: 53225266
+why-metadata-first = { $node } 先请求元数据，再发送其他内容。
+# en: 3add8dda
+why-position-unsettled = { $resets ->
+    [true] { $consumer } 在 { $partition } 中还没有消费位置：它向 Leader 询问日志的起点或末端。
+   *[false] { $consumer } 向 { $partition } 的新 Leader 询问自己的消费位置是否还在日志中。
+}
+# en: fc44fe67
+why-nothing-waits = { $node } 没有在等待任何事。
+# en: c9d99bd1
+why-read-failed = { $consumer } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
+# en: f6662522
+why-asks-for-metadata = { $node } 请求元数据后重试。{ $leader ->
+    [none] 当时没有 Leader。
+   *[other] 当时控制器记录的 Leader 是 Broker { $leader }。
+}
+# en: f743005b
+why-produce-waits = { $partition } 的高水位到达 { $required_offset } 时，Leader 才响应；现在是 { $high_watermark }。它将在 { DURATION($ends_in) } 后放弃。
+# en: b18f4eeb
+why-refused = { $partition ->
+    [none] Broker { $broker } 拒绝了来自 { NODE($from) } 的 { $api }。
+   *[other] Broker { $broker } 拒绝了 { NODE($from) } 对 { $partition } 的 { $api }。
+}{ error-explained }
+# en: 1f51dc1e
+why-proposal-refused = 控制器拒绝了 Broker { $leader } 为 { $partition } 提议的 ISR。{ error-explained }
+# en: e9d41ecc
+why-none-refused = { $among_last ->
+    [none] 到目前为止，{ NODE($node) } 的 Produce、Fetch 和 ISR 提议都没有被拒绝过。
+   *[other] 最近 { $among_last } 次拒绝都与 { NODE($node) } 的请求无关。
+}
+# en: d8cbe37b
+why-not-enough-replicas = { $partition } 的 ISR（{ $isr }）当时有 { n-members }，而 min.insync.replicas 要求 { $min_insync_replicas } 个。没有写入任何内容。
+# en: 1c2437b0
+why-does-not-lead = { $leader ->
+    [none] Broker { $broker } 当时不是 { $partition } 的 Leader，也不知道谁是。
+   *[other] { $leads ->
+        [true] Broker { $broker } 当时是 { $partition } 在 epoch { $epoch } 的 Leader，但不认为这个请求属于该 epoch。
+       *[false] Broker { $broker } 当时不是 { $partition } 的 Leader。据它所知，Leader 是 Broker { $leader }，epoch 为 { $epoch }。
+    }
+}
+# en: 1e8d81d5
+why-spoke-of-epoch = { CAPITAL_NODE($node) } 发送的是 { $partition } 的 epoch { $epoch }；Broker { $broker } 当时处于 epoch { $broker_epoch }。{ $caught_up ->
+    [true] { CAPITAL_NODE($node) } 发出请求之后才得知那个 epoch。
+   *[false] { "" }
+}
+# en: f3b5b164
+why-high-watermark-too-late = 它写在偏移量 { $offset }，而 { $partition } 的高水位 { $high_watermark } 没有及时越过它。它仍留在日志里，仍可能提交。
+# en: c8257960
+why-batch = 该批次的序列号是 { $sequence }，属于生产者 { $producer_id } 的 epoch { $epoch }
+# en: f2269231
+why-batch-not-next = { why-batch }；{ $partition } 的 Leader 期待的下一个是 { $expected }。没有写入任何内容。
+# en: 8a3dcd0e
+why-batch-in-new-epoch = { why-batch }；Leader 所知的 epoch 是 { $known }，而新的 epoch 应从 0 开始。没有写入任何内容。
+# en: 619b7b65
+why-batch-outside-transaction = { why-batch }，却不在这个生产者从 { $partition } 的偏移量 { $since } 起未结束的事务中。没有写入任何内容。
+# en: 9a370350
+why-batch-in-old-epoch = 生产者 { $producer_id } 以 epoch { $epoch } 写入；{ $partition } 的 Leader 知道更新的 epoch { $known }，或要求更新的 epoch。没有写入任何内容。
+# en: bf689a07
+why-marker-of-old-coordinator = 这个事务标记来自较早的协调器，早于之前在 { $partition } 中写入过的那个（epoch { $known }）。没有写入任何内容。
+# en: d777fb12
+why-group-lag = 消费组 { $group } 在 { $partition } 的已提交偏移量是 { $committed }，高水位是 { $high_watermark }。滞后是两者之差：{ $lag }。
+# en: 32dc5e2a
+why-group-lag-without-leader = 消费组 { $group } 在 { $partition } 的已提交偏移量是 { $committed }。没有 Leader，无法知道它的滞后。
+# en: 1374d5b6
+why-group-lag-without-offset = 消费组 { $group } 没有提交过 { $partition } 的偏移量，所以工具不显示滞后。
+# en: f603e898
+why-group-only-markers = 两者之间只有事务标记。应用看不到它们：提交最后一条记录的偏移量 + 1 会停在它们之前，提交消费位置则不会。
+# en: 0facd42d
+why-group-pending-in-transaction = 一个事务提交了偏移量 { $offset }。它的事务标记写入 __consumer_offsets 后才生效；在此之前，新的持有者会被要求等待。
+# en: 77985991
+why-group-nobody-reads = { $members ->
+    [0] 消费组没有成员，所以没有谁读取 { $partition }。
+   *[other] 消费组有 { n-members }，{ $partition } 没有分配给其中任何一个。
+}
+# en: fd3f7c9b
+why-group-reads = { $position ->
+    [none] 它分配给了 { $consumer }。
+   *[other] 它分配给了 { $consumer }，其消费位置是 { $position }。
+}
+# en: 09f5bc36
+why-group-next-commit = { $due_in ->
+    [none] { $consumer } 只在应用要求时才提交（enable.auto.commit=false）。
+   *[other] { $consumer } 将在 { DURATION($due_in) } 后提交消费位置（auto.commit.interval.ms）。
+}
+# en: 0c8bdfbe
+why-group-committing = { $consumer } 需要协调器的响应才能完成提交。
+# en: e2197f83
+why-group-committed = { $consumer } 的上一次提交成功了。
+# en: 0d2c8ca6
+why-group-commit-failed = { $consumer } 的上一次提交因 { $exception } 失败。{ error-explained }
+# en: bfae3637
+why-group-is = { $state ->
+    [none] 目前没有协调器知道消费组 { $group }。
+   *[other] 消费组 { $group } 处于 { $state }，epoch 为 { $epoch }，有 { n-members }。
+}
+# en: 950fb736
+why-group-last-change = 它的上一次变化在 { DURATION($ago) } 前：{ rebalance-cause }。
+# en: fb760874
+why-group-initial-delay = 它原来是空的，所以协调器会再等 { DURATION($ends_in) }，以便更多成员加入（group.initial.rebalance.delay.ms）。
+# en: 7885ae00
+why-group-waits-for = { COUNT($to_give_up) ->
+    [0] 协调器在等待 { $consumer } 的 { $api }。
+   *[other] 协调器在等待 { $consumer } 放弃 { AND($to_give_up) }。
+}
+# en: 9d55a725
+why-group-abandoned = 协调器仍计入 { $consumer } 之前的一个成员身份，而已经没有谁为它发送心跳。
+# en: e6dd5252
+why-group-session-ends = { $consumer } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
+# en: e4ef7162
+why-group-next-heartbeat = { $consumer } 将在 { DURATION($due_in) } 后发送下一次心跳。
+# en: 68997381
+why-group-not-polling = { $leaves_in ->
+    [none] { $consumer } 的应用没有调用 poll()。
+   *[other] { $consumer } 的应用没有调用 poll()。它将在 { DURATION($leaves_in) } 后退出消费组（max.poll.interval.ms）。
+}
+# en: fc075e3f
+why-group-throws = { $consumer } 的 poll() 抛出 { $exception }。
+# en: 4ba6a45e
+why-group-fetches-offsets = { $consumer } 正在向协调器询问已提交偏移量。
+# en: 3ef098fa
+why-group-joining = { $consumer } 正在加入消费组，其间不读取任何记录。
+# en: 60a96bac
+why-group-spare = { $consumer } 没有分区：每个分区只归一个成员，而分区不够分。
+# en: 0b3069e2
+why-group-lives-in = 消费组 { $group } 存储在 { $partition } 中。该分区的 Leader 是协调器，它写入的内容都复制完成后才响应。
+# en: 175c0def
+why-group-partition-missing = __consumer_offsets 缺少这个消费组的分区。Broker 预期有 { n-partitions }（offsets.topic.num.partitions）。
+# en: c6a85b89
+why-group-loading = Broker { $broker } 刚刚当选，还在加载那条日志。
+# en: bcf2e283
+why-group-seeks-coordinator = { $consumer } 不知道协调器是谁，正在向一个 Broker 询问。
+# en: da450f46
+why-txn-stable-offset-behind = read_committed 消费者停在 { $last_stable_offset }，尽管高水位是 { $high_watermark }。
+# en: 0ca2fbee
+why-txn-all-decided = 最后稳定偏移量就是高水位 { $high_watermark }：它之前的每个事务都已有结果。
+# en: a20a377e
+why-txn-at-coordinator = Broker { $coordinator } 是 { $transactional_id } 的协调器，记录的状态是 { $state }，生产者 epoch 为 { $epoch }。
+# en: 241ffb55
+why-txn-holds = 从偏移量 { $first_offset } 开始的事务属于生产者 ID { $producer_id }。
+# en: dae85e9b
+why-txn-holds-with-id = 从偏移量 { $first_offset } 开始的事务属于生产者 ID { $producer_id }（transactional.id { $transactional_id }）。
+# en: 71319637
+why-txn-ongoing = 它的生产者既没有提交，也没有中止。transaction.timeout.ms 将在 { DURATION($times_out_in) } 后到期；协调器会在此后的第一次检查时中止它。
+# en: faa3befd
+why-txn-timed-out = transaction.timeout.ms 已到期。只要能写入 __transaction_state，协调器就会在下一次检查时中止它。
+# en: 7b92f6aa
+why-txn-marker-pending = { $commits ->
+    [true] 协调器 Broker { $coordinator } 已决定提交。
+   *[false] 协调器 Broker { $coordinator } 已决定中止。
+}它会持续发送事务标记，直到 { $partition } 收到；在此之前，这个 ID 不会开始新事务。
+# en: c6a72fa7
+why-txn-marker-not-replicated = 它的事务标记已在 Leader 的日志里，高水位越过后才生效。
+# en: cf1414a5
+why-txn-hangs = 它悬挂了：没有协调器会发送事务标记，所以超时也不会结束它。运维人员可以结束它：kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }。
+# en: 12fb268c
+why-txn-left-out = { $is_marker ->
+    [true] 偏移量 { $offset } 是事务标记。{ $consumer } 跳过了它；应用永远不会收到标记。
+   *[false] 偏移量 { $offset } 属于已中止的事务。{ $consumer } 拉取了它，但略过了（isolation.level=read_committed）。
+}
+# en: 498fc4c4
+why-txn-call-blocks = { $producer } 阻塞在 { $method }() 中，最多再等 { DURATION($ends_in) }（max.block.ms）。
+# en: e1d62a0d
+why-txn-must-repeat = { $producer } 的 { $method }() 已超时。它的应用必须先再次调用它，才能做其他事。
+# en: fe627542
+why-txn-in-error = { $is_fatal ->
+    [true] { $producer } 只能被关闭。
+   *[false] { $producer } 只能中止它的事务。
+}{ error-explained }
+# en: 3bc7c69d
+why-txn-coordinated-in = { $key } 的协调器是 { $partition } 的 Leader，每项变更都必须在那里完成复制。
+# en: 3bc57722
+why-txn-no-internal-topic = { $topic } 还不存在。它在首次使用时创建，需要 { $replication_factor } 个副本，而集群有 { $brokers } 个 Broker。
+# en: 2c50cde9
+why-txn-awaits-verification = 这是该事务首次写入这个分区，所以 Broker { $broker } 先询问 { $transactional_id } 的协调器。
+# en: 07bed944
+why-txn-not-verified = Leader 无法确认该分区在事务中；原因不在它的 ISR。{ error-explained }
+# en: 489fd857
+why-txn-state-not-replicated = Broker { $coordinator } 已把 { $state } 写入 { $partition }，高水位越过后才响应。
+# en: 5dec74ee
+n-voters = { $voters } 个投票者
+# en: a825777b
+why-quorum-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。{ n-voters }中它能连上 { $reached } 个（包括自己），提交需要 { $needed } 个。
+# en: 7d3aff12
+why-quorum-no-majority = 控制器没有多数派：{ n-voters }中有 { $reached } 个能协作，而需要 { $needed } 个。在此之前不会选举 Leader，不会变更 ISR，也不会创建任何东西。
+# en: 637745e3
+why-quorum-electing = 目前没有控制器能做决定。多数投票者可以互相通信，但还没有选出一个。
+# en: 3f48d88a
+why-quorum-follows = { $is_voter ->
+    [true] { CAPITAL_NODE($node) } 在 epoch { $epoch } 跟随 { NODE($leader) }。
+   *[false] { CAPITAL_NODE($node) } 在 epoch { $epoch } 以观察者身份跟随 { NODE($leader) }，没有投票权。
+}
+# en: 011ba28d
+why-quorum-leads = { $is_active ->
+    [true] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举，担任活跃控制器。
+   *[false] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举。多数派有了它的第一条记录后，它才成为活跃控制器。
+}
+# en: d749a21b
+why-quorum-asks-for-votes = { $pre_vote ->
+    [true] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求预投票。
+   *[false] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求投票。
+}它需要 { $needed } 票，已得 { $granted } 票，被拒绝 { $refused } 次。
+# en: 01719aaa
+why-quorum-resigned = { CAPITAL_NODE($node) } 曾是 epoch { $epoch } 的 Leader，现已卸任。
+# en: 4ecf703a
+why-quorum-knows-no-leader = { CAPITAL_NODE($node) } 不知道仲裁组的 Leader，正在向各控制器询问。
+# en: f1cf61aa
+why-quorum-on-another-disk = 投票者集合中登记的是它已不再拥有的磁盘。在被移除并重新加入之前，它没有投票权。
+# en: d7d53615
+why-quorum-uncommitted = { CAPITAL_NODE($node) } 的元数据日志中有 { $records } 条未提交的记录。
+# en: 656f4989
+why-quorum-times-out = { $role ->
+    [leader] { DURATION($ends_in) } 后 { NODE($node) } 将卸任，除非多数派先来拉取。
+    [follower] { DURATION($ends_in) } 后 { NODE($node) } 将发起预投票，除非先有一次拉取成功。
+    [unattached] { DURATION($ends_in) } 后 { NODE($node) } 将发起预投票，除非先得知 Leader。
+    [resigned] { DURATION($ends_in) } 后 { NODE($node) } 将进入下一个 epoch，除非先得知继任者。
+   *[other] { DURATION($ends_in) } 后 { NODE($node) } 将放弃这一轮，除非先有了结果。
+}
+# en: bdc036cb
+why-quorum-answer-waits = { CAPITAL_NODE($node) } 要等元数据日志提交到 { $offset } 才响应 { $api }。高水位是 { $high_watermark }。
+# en: 33eb22c0
+why-quorum-knows-old-leader = { CAPITAL_NODE($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。

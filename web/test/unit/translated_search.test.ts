@@ -1,0 +1,50 @@
+// Finding stories in Spanish and Chinese.
+
+import { beforeEach, expect, it, vi } from 'vitest';
+import catalogue from '../../../crates/scenario/stories.json';
+
+type Translations = Record<string, Record<string, string | null>>;
+
+beforeEach(() => void vi.resetModules());
+
+/** The search of a translated build, over cards like those that it downloads. */
+async function searchIn(code: string) {
+  const language = (await import(`../../../messages/${code}/language.json`)).default;
+  const translations: Translations = (await import(`../../../messages/${code}/stories.json`)).default;
+  vi.doMock('../../src/text/language', () => ({ language }));
+  const { storySearch } = await import('../../src/lesson/search');
+  // By their place and not by their English, so that a change of that cannot fail this test.
+  const cards = catalogue.flatMap(({ stories }) =>
+    stories.map(({ name, keywords }) => {
+      const [question, title, summary] = Object.values(translations[name] ?? {}).map((text) => text ?? '');
+      const words = `${Object.values(translations[`${name} keywords`] ?? {})} ${keywords}`;
+      return {
+        name,
+        group: null,
+        question: question ?? '',
+        title: title ?? '',
+        summary: summary ?? '',
+        keywords: words,
+      };
+    }),
+  );
+  const search = storySearch(cards);
+  return (query: string) => search(query)?.map(({ name }) => name) ?? [];
+}
+
+it('Spanish is found with and without accents, and by English names', async () => {
+  const search = await searchIn('es');
+  expect(search('¿Por qué tengo duplicados?').slice(0, 5)).toContain('response_lost_record_kept');
+  expect(search('transacción colgada')[0]).toBe('a_lost_marker_leaves_a_hanging_transaction');
+  expect(search('TRANSACCION colgada')).toEqual(search('transacción colgada'));
+  expect(search('NOT_ENOUGH_REPLICAS')).toContain('min_isr_refuses_before_the_append');
+});
+
+it('Chinese is found without spaces between its words', async () => {
+  const search = await searchIn('zh');
+  expect(search('为什么消息重复了').slice(0, 5)).toContain('response_lost_record_kept');
+  expect(search('悬挂事务')[0]).toBe('a_lost_marker_leaves_a_hanging_transaction');
+  expect(search('高水位').slice(0, 5)).toContain('high_watermark_waits_for_the_slowest_in_sync_replica');
+  expect(search('acks=1丢数据').slice(0, 5)).toContain('acks_1_record_is_lost_when_its_leader_dies');
+  expect(search('熊猫')).toEqual([]);
+});
