@@ -69,7 +69,7 @@ export class ChallengePlay {
     const { store } = this.context;
     store.send({ want: 'pause' });
     const error = store.act(line);
-    this.#say(error?.reason ?? '');
+    this.say(error?.reason ?? '');
     return error === null;
   }
 
@@ -95,7 +95,7 @@ export class ChallengePlay {
 
   step(): void {
     this.#waitEnd = null;
-    this.context.store.drive((presenter, playing) => oneStep(presenter, playing) || this.#say(words.nothingHappens));
+    this.context.store.drive((presenter, playing) => oneStep(presenter, playing) || this.say(words.nothingHappens));
   }
 
   /** Presses during a wait add up. */
@@ -122,11 +122,11 @@ export class ChallengePlay {
     const [text, { story }] = [store.read((run) => run.story), store.state];
     if (text === null || story === null) return false;
     const error = await store.rerun({ text, byHand }, { ...story, showsSolution }, 'begin');
-    this.#say(error?.reason ?? '');
+    this.say(error?.reason ?? '');
     return error === null;
   }
 
-  #say(notice: string): void {
+  say(notice: string): void {
     this.notice = notice;
     this.context.note({});
   }

@@ -7,7 +7,7 @@ import type { Shown, State } from '../model/state';
 import { withTerms } from '../panel/terms';
 import { frameWords } from '../text/frame';
 import { challengeWords as words } from '../text/learn';
-import { duration } from '../text/quantity';
+import { clock, duration } from '../text/quantity';
 import type { ChallengePlay } from './challenge';
 
 /** µs. */
@@ -25,9 +25,8 @@ const explained = (text: string) => guard([text], () => withTerms(text));
 export function challengeView(play: ChallengePlay, state: State, shown: Shown, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
-  const { caption } = shown;
-  const now = notice || (caption && html`<b>${caption.headline}</b> ${explained(caption.text)}`);
-  return html`<section class="task" aria-labelledby="task" ?data-told=${Boolean(now)}>
+  const now = notice || status(play, state, shown, verdict);
+  return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${explained(challenge.text)}</p>
       <p class="now">${now || words.standsStill}</p>
@@ -37,6 +36,13 @@ export function challengeView(play: ChallengePlay, state: State, shown: Shown, n
       <div class="lesson-help">${help(play, state, verdict)}${navigation}</div>
     </section>
     ${timeControls(play, state, shown)}`;
+}
+
+/** Of the narration only the headline is shown. Its further sentences assume the clients and the pace of free play. */
+function status(play: ChallengePlay, { stopped }: State, { caption, narration }: Shown, verdict: Verdict): unknown {
+  const isStuck = stopped !== null && verdict.solvedAt === null && !verdict.failed && play.challenge.ending === null;
+  const more = isStuck ? words.atRest : narration === null ? (caption?.text ?? '') : '';
+  return caption === null ? more : html`<b>${caption.headline}</b> ${explained(more)}`;
 }
 
 function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict): TemplateResult {
@@ -72,8 +78,11 @@ function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verd
   const { challenge } = play;
   const { ending } = challenge;
   const isOver = solvedAt !== null || failed;
-  const move = ({ label, line }: Challenge['moves'][number], index: number) =>
-    action(keepingNumbers(label), 'move', () => play.move(line), !isOver && available[index] === true);
+  const move = ({ label, line }: Challenge['moves'][number], index: number) => {
+    const isOn = !isOver && available[index] === true;
+    const press = () => (isOn ? play.move(line) : play.say(isOver ? words.failed : words.notNow));
+    return html`<button type="button" class="move" aria-disabled=${!isOn} @click=${press}>${keepingNumbers(label)}</button>`;
+  };
   return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
     <h3>${words.moves}</h3>
     <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.test, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
@@ -89,7 +98,7 @@ function timeControls(play: ChallengePlay, { playing }: State, { time, timeline 
     ${action(words.oneStep, 'primary try', () => play.step())}
     ${playing === null ? action(words.letItRun, 'primary', () => play.run()) : action(words.pause, 'primary', pause)}
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAITS.map(waitButton)}
-      <span class="elapsed">${words.elapsed(((time - timeline.begin.time) / 1_000_000).toFixed(1))}</span></div>
+      <span class="elapsed">${words.elapsed(clock(time - timeline.begin.time))}</span></div>
   </div>`;
 }
 

@@ -65,6 +65,8 @@ export const challengeWords = {
   time: 'Time',
   standsStill: 'Time stands still until you let it run.',
   nothingHappens: 'Nothing but routine happens in the next minute. Make a move, or wait.',
+  atRest: 'The cluster has come to rest, and the goal is not reached. Make a move, or undo one.',
+  notNow: 'That move is used up, or not possible now. A broker takes some seconds to shut down or to start.',
   oneStep: 'One step',
   letItRun: 'Let it run',
   pause: 'Stop time',

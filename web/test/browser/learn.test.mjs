@@ -323,7 +323,9 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await pressAll(page, ['Give me a hint', 'Another hint', 'Show me a solution']);
   await playUntil(page, verdict(page));
   assert.deepEqual(await heard(), []);
-  await pressAll(page, ['Start over', 'Crash broker 1', 'Let it run']);
+  await pressAll(page, ['Start over', 'Let it run']);
+  await playUntil(page, page.locator('.now').getByText('the goal is not reached'));
+  await pressAll(page, ['Crash broker 1', 'Let it run']);
   await playUntil(page, verdict(page).getByText('Solved in 1 move. A search found no shorter way.'));
   const [{ solution, ...solved }, ...more] = await heard();
   assert.deepEqual([solved, more], [{ level: null, moves: 1, fewest: 1 }, []]);
