@@ -102,6 +102,7 @@ compare-note-rewritten = “{ $line }” is played as “{ $changed }”.
 compare-note-unchanged = “{ $line }” cannot take the change: { $reason }.
 compare-note-late = “{ $line }” comes { DURATION($delay) } later, because an act before it takes longer.
 compare-note-refused = “{ $line }” is answered with { $error }.
+compare-note-no-retry = “{ $line }” is played, but no record is sent again: here it drops another message, or none.
 compare-note-no-copy = “{ $line }” is played, but broker { $broker } holds no copy.
 compare-more-notes = { $count ->
     [one] There is { $count } more such note.

@@ -78,7 +78,7 @@ function tools(state: State, send: Send): TemplateResult {
     ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } }, 'acts')}
     ${tool(page.console, hasConsole ? { want: 'close-console' } : { want: 'console', of: closedBefore }, 'console-button', hasConsole)}
     ${tool(page.ledger, { want: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
-    ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } }, 'acts')}
+    ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } })}
     ${tool(page.metrics, { want: 'metrics', open: true })}
     ${tool(frameWords.findLoss, { want: 'find-loss', request: {} })}
     ${tool(page.storyText, { want: 'edit', editing: { tab: 'story', of: null } })}`;

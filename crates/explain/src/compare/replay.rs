@@ -195,7 +195,8 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Notes the acts that were played, but that the controller refused or that aim at a broker without a copy.
+    /// Notes the acts that were played, but that the controller refused, that lose another message, or that aim at a broker
+    /// without a copy.
     fn note_idle_acts(&mut self) {
         let holds_copy = |run: &Runner, broker: i32| {
             let mut lanes = run.history.track().lanes().values();
@@ -206,6 +207,13 @@ impl<'a> Replay<'a> {
             let error = refusal(&self.runner, &self.runner.done[index]);
             if let Some(error) = error.filter(|_| error != refusal(self.first, done)) {
                 self.note(message!("compare-note-refused", line, error));
+            }
+            if let Command::Lose(LinksName::One(link)) = &done.line.command
+                && let NodeName::Client(client) = &link.to
+                && has_retried(self.first, client)
+                && !has_retried(&self.runner, client)
+            {
+                self.note(message!("compare-note-no-retry", line));
             }
             if self.rewriter.change.setting == Setting::Copies {
                 let processes = view::act::processes(done, &self.first.history);
@@ -261,6 +269,12 @@ impl<'a> Replay<'a> {
             self.notes.push(note);
         }
     }
+}
+
+fn has_retried(run: &Runner, producer: &str) -> bool {
+    let world = run.history.world();
+    let sender = world.cluster.client_named(producer).and_then(|client| world.ghosts.senders.get(&client));
+    sender.is_some_and(|sender| sender.batches.iter().any(|batch| batch.attempts > 1))
 }
 
 /// The error with which the controller answered an administrator's request.

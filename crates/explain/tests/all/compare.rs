@@ -173,6 +173,10 @@ step b3>b1:fetch\nproduce t D\nlose b1>producer\nrun 1s";
         notes(&report(story, "acks=0")),
         ["“lose b1>producer” is left out: with acks=0 there is no answer to lose."]
     );
+    // With acks=1 the answer has arrived long before it is to be lost.
+    let slow = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nrun 1s\nslow b2-b1 by=1s\nbegin
+produce t D\nrun 500ms\nlose b1>producer\nrun 5s";
+    assert!(notes(&report(slow, "acks=1"))[0].contains("no record is sent again"));
     let unclean = shipped("unclean_election_loses_committed_records");
     assert_eq!(
         notes(&report(unclean, "unclean.leader.election.enable=true")),
