@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 import { course } from '../../../tools/course.mjs';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
-import { control, desktop, openTool, phone, runText } from './controls.mjs';
+import { control, desktop, openTool, phone, playToRest, runText } from './controls.mjs';
 import { tap, type } from './input_devices.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
@@ -101,7 +101,9 @@ async function visit(options, query, work) {
     await page.goto(site.address + query);
     await shown(page);
     await work(page);
-    assert.deepEqual(problems, []);
+    // Leaving a page aborts what it downloads in the background. A file that is missing is still an error in the console.
+    const errors = problems.filter((problem) => !/^http\S+ failed$/.test(problem));
+    assert.deepEqual(errors, []);
   } finally {
     await page.close();
   }
@@ -157,7 +159,7 @@ async function watchStory(page, press) {
   const open = page.locator('[data-phase=open]:not(:has([aria-pressed=true])) .answer').first();
   while ((await next.textContent()) !== 'Next level') {
     await press((await open.isVisible()) ? open : next);
-    await playUntil(page, async () => (await of(page, 'playing')) === undefined);
+    await playToRest(page);
   }
 }
 
@@ -179,7 +181,7 @@ for (const [device, options, press] of /** @type {const} */ ([
           const lastMove = buttons.findLastIndex((button) => !button.startsWith('Wait'));
           for (const button of buttons.slice(0, lastMove + 1)) await press(control(page, button));
           if (await control(page, 'Let it run').isVisible()) await press(control(page, 'Let it run'));
-          await playUntil(page, verdict(page));
+          await playToRest(page);
         }
         await press(control(page, 'Next level'));
       }
