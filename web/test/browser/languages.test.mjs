@@ -1,0 +1,258 @@
+// The page in Spanish and Chinese. No test here fails because a translation is missing: that text may be English.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { course as chapters } from '../../../tools/course.mjs';
+import { course, page, stories } from '../../../tools/translations/english.mjs';
+import { fluentEntries } from '../../../tools/translations/fluent.mjs';
+import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
+import { desktop } from './controls.mjs';
+import { find, illegibleTexts, openStory, provideChecks } from './legibility.mjs';
+import { collisionsOn } from './sight.mjs';
+import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+
+let site;
+before(async () => {
+  site = await openSite();
+});
+after(() => site.close());
+
+const FIVE_STORIES = [
+  'acks_0_1_and_all_wait_for_different_things',
+  'old_leader_truncates_its_divergent_tail',
+  'the_active_controller_crashes',
+  'a_new_leader_does_not_rebalance_a_group',
+  'read_committed_stops_at_the_last_stable_offset',
+];
+/** HIGHWATER_STORIES=all walks through every story. */
+const storyNames =
+  process.env.HIGHWATER_STORIES === 'all'
+    ? readJson('crates/scenario/stories.json').flatMap(({ stories }) => stories.map(({ name }) => name))
+    : FIVE_STORIES;
+const storyText = (name) => readFileSync(`crates/scenario/stories/${name}.story`, 'utf8').split('\n---\n')[0];
+const translated = (code, file, context, text) => readJson(`messages/${code}/${file}.json`)[context]?.[text] ?? text;
+const wordsOf = (text) => text.toLowerCase().match(/[a-zà-ÿ]{3,}/g) ?? [];
+
+/** The words of a language's translations, and of the English texts that it lacks. */
+function vocabulary(code) {
+  const entries = [
+    ...Object.entries({ page, stories, course }).flatMap(([name, texts]) =>
+      entriesOf(name, texts(), readJson(`messages/${code}/${name}.json`)),
+    ),
+    ...fluentEntries(messages, code),
+  ];
+  const texts = entries.map(({ state, english, translation }) => (state === 'unused' ? '' : (translation ?? english)));
+  return new Set(wordsOf(texts.join('\n').replace(/^[\w-]+ =|\{\w+\}|\$\w+|\[[\w-]+\]|\w+\(/gm, ' ')));
+}
+
+/** Runs in the page: what the step on screen shows. */
+async function lookAtStep() {
+  const root = find('.playground');
+  const stage = find('.st-stage');
+  const size = () => [stage.clientWidth, stage.clientHeight, find('.st-ruler').clientWidth].join();
+  while (stage.dataset.drawnAt !== size()) {
+    stage.dataset.drawnAt = size();
+    for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  }
+  const isCutOff = (element) =>
+    element.checkVisibility() &&
+    (element.scrollWidth > element.clientWidth + 1 || element.getBoundingClientRect().right > innerWidth + 1);
+  const controls = [...root.querySelectorAll(':is(.header, .caption, .time-bar, .lesson) button, #headline')];
+  const nameOf = (element) => [
+    element.classList[0],
+    element.closest('[data-broker]')?.dataset.broker,
+    element.dataset.name,
+    element.dataset.lit,
+  ];
+  return {
+    headline: find('#headline')?.textContent,
+    // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text counts
+    text: root.innerText,
+    lit: [...root.querySelectorAll('[data-lit]')].map((element) => nameOf(element).join()).sort(),
+    faults: [
+      ...illegibleTexts(stage),
+      ...collisionsOn(stage),
+      ...controls.filter(isCutOff).map(({ textContent }) => `"${textContent.trim()}" is cut off`),
+    ],
+  };
+}
+
+/** Runs in the page. */
+async function walk({ name, steps }) {
+  await openStory(name);
+  const looks = [await lookAtStep()];
+  while (looks.length < steps) {
+    find('.caption-way .primary').click();
+    await Promise.resolve();
+    looks.push(await lookAtStep());
+  }
+  return looks;
+}
+
+/** Runs in the page: goes through a level's steps, or reads its hints and plays its solution. */
+async function playLevel({ name, text, nextLevel }) {
+  const element = document.querySelector('highwater-playground');
+  const all = (selector) => /** @type {HTMLElement[]} */ ([...find('.playground').querySelectorAll(selector)]);
+  const press = async (button) => {
+    button.click();
+    await new Promise((resolve) => setTimeout(resolve));
+  };
+  element?.setAttribute('learn', name);
+  await new Promise((resolve) => element?.addEventListener('highwater-ready', resolve, { once: true }));
+  while (!find('.level-nav')) await new Promise((resolve) => setTimeout(resolve, 10));
+  const looks = [await lookAtStep()];
+  const [, solution] = text.match(/^solution "(.*)"/m) ?? [];
+  if (solution === undefined) {
+    while (find('.caption-way .primary').textContent !== nextLevel) {
+      if (looks.length > 30) throw new Error(`${name} does not end`);
+      await press(find('[data-phase=open]:not(:has([aria-pressed=true])) .answer') ?? find('.caption-way .primary'));
+      looks.push(await lookAtStep());
+    }
+    return looks;
+  }
+  for (const _ of text.match(/^hint /gm)) await press(find('.help-buttons button'));
+  looks.push(await lookAtStep());
+  const moves = [...text.matchAll(/^move "(.*?)"/gm)].map(([, line]) => line);
+  for (const line of solution.split('; ')) {
+    const seconds = Number(line.match(/^run (\d+)s/)?.[1] ?? 1);
+    if (moves.includes(line)) await press(all('.move')[moves.indexOf(line)]);
+    else for (let i = 0; i < seconds && !find('.verdict'); i++) await press(all('.waits button')[1]);
+  }
+  if (find('.finish')) await press(find('.finish'));
+  for (let i = 0; i < 5 && !find('.verdict'); i++) await press(all('.waits button')[2]);
+  if (!find('.closing')) throw new Error(`${name} is not solved`);
+  return [...looks, await lookAtStep()];
+}
+
+/** A story's topics, clients and keys, without the words of its commands and captions. */
+const namesIn = (text) => `admin ${text.replace(/^(say|#|expect).*|^\S+|".*"/gm, '')}`;
+
+/** Every step of the stories and of the course's first chapter, on a desktop and on a phone, by its name. */
+async function stepsIn(code) {
+  const { page, problems } = await openPage(site, desktop);
+  await page.goto(`${site.firstStory}&lang=${code}`);
+  await engineThere(page);
+  await provideChecks(page);
+  await page.evaluate(`void (globalThis.lookAtStep = ${lookAtStep})`);
+  const steps = new Map();
+  const nextLevel = translated(code, 'page', 'frame.ts frameWords', 'Next level');
+  for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
+    await page.setViewportSize(viewport);
+    for (const name of storyNames) {
+      const text = storyText(name);
+      const ids = [...text.matchAll(/^say (\S+)/gm)].map(([, id]) => id);
+      for (const [i, look] of (await page.evaluate(walk, { name, steps: ids.length })).entries())
+        steps.set(`${name}/${ids[i]} at ${viewport.width}`, { ...look, names: namesIn(text) });
+    }
+    for (const { name, text } of chapters()[0]?.levels ?? []) {
+      for (const [i, look] of (await page.evaluate(playLevel, { name, text, nextLevel })).entries())
+        steps.set(`${name}/${i} at ${viewport.width}`, { ...look, names: namesIn(text) });
+    }
+    await page.locator('highwater-playground').evaluate((element) => element.removeAttribute('learn'));
+  }
+  await page.close();
+  assert.deepEqual(problems, []);
+  return steps;
+}
+
+test('in each language, stories and the first chapter have no English left, nothing clipped, and the highlights of the English', async () => {
+  const inEnglish = await stepsIn('en');
+  assert.ok([...inEnglish.values()].some(({ lit }) => lit.length > 0));
+  const faults = [];
+  for (const { code } of languages()) {
+    const known = vocabulary(code);
+    const steps = await stepsIn(code);
+    assert.ok([...steps].some(([step, { headline }]) => headline !== inEnglish.get(step).headline));
+    for (const [step, { text, lit, names, ...look }] of steps) {
+      const left = wordsOf(text).filter((word) => !known.has(word) && !names.toLowerCase().includes(word));
+      const { lit: wanted, faults: ofEnglish } = inEnglish.get(step);
+      // What is wrong in English too is no fault of the translation.
+      const kindOf = (fault) => fault.replace(/".*?"/g, '');
+      const found = [
+        ...look.faults.filter((fault) => !ofEnglish.map(kindOf).includes(kindOf(fault))),
+        ...[...new Set(left)].map((word) => `"${word}" is in no translation`),
+        ...(lit.join() === wanted.join() ? [] : [`highlights ${lit.join(' ')} instead of ${wanted.join(' ')}`]),
+      ];
+      faults.push(...found.map((fault) => `${code} ${step}: ${fault}`));
+    }
+  }
+  assert.deepEqual(faults, []);
+});
+
+const languageOf = (page, nth = 0) => page.locator('.playground').nth(nth).getAttribute('lang');
+
+test("the page offers the browser's language once, remembers the choice, keeps the work, and loads no other language", async () => {
+  const { page } = await openPage(site, { ...desktop, locale: 'es-MX' });
+  let scripts = [];
+  page.on('request', (request) => scripts.push(...(request.url().match(/(?<=playground\.)\w+(?=\.js$)/) ?? [])));
+  await page.goto(site.address);
+  await page.locator('.language-offer').waitFor();
+  assert.equal(await languageOf(page), 'en');
+  assert.deepEqual(
+    scripts.filter((name) => /^(es|zh)_/.test(name)),
+    [],
+  );
+  await page.getByRole('button', { name: 'Crash: broker 1' }).click();
+  await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('crash b1'));
+
+  await page.locator('.language-offer .primary').click();
+  await page.locator('.playground[lang=es] .time-bar').waitFor();
+  assert.match(await of(page, 'text'), /crash b1/);
+
+  await page.goto('about:blank');
+  scripts = [];
+  await page.goto(site.address);
+  await page.locator('.language-choice').waitFor({ state: 'attached' });
+  assert.deepEqual([await languageOf(page), await page.locator('html').getAttribute('lang')], ['es', 'es']);
+  assert.deepEqual(
+    scripts.filter((name) => !name.startsWith('es_')),
+    [],
+  );
+
+  await page.locator('.tools-button').click();
+  await page.locator('.language-choice select').selectOption('en');
+  await page.locator('.playground[lang=en]').waitFor();
+  await page.goto(site.address);
+  await page.locator('.language-choice').waitFor({ state: 'attached' });
+  await page.waitForLoadState('networkidle');
+  assert.deepEqual([await languageOf(page), await page.locator('.language-offer').count()], ['en', 0]);
+  await page.close();
+});
+
+test('an embed is English unless it has a lang, plays translated without the engine, and leaves own captions alone', async () => {
+  const own = `cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nsay start "Three copies, one leader." "My own words."`;
+  const element = (attributes, content = '') =>
+    `<highwater-playground controls="minimal" style="height: 450px" ${attributes}>${content}</highwater-playground>`;
+  const body = `<div lang="es">${['', 'lang="ES-mx"', 'lang="fr"'].map((lang) => element(lang)).join('')}</div>`;
+  const { page, problems, asked } = await openEmbed(site, body, {
+    locale: 'es',
+    viewport: { width: 900, height: 1500 },
+  });
+  await shown(page, 2);
+  assert.deepEqual(await Promise.all([0, 1, 2].map((nth) => languageOf(page, nth))), ['en', 'es', 'en']);
+  const headline = 'Three copies, one leader.';
+  assert.deepEqual(await page.locator('#headline').allTextContents(), [
+    headline,
+    translated('es', 'stories', 'the_life_of_a_batch', headline),
+    headline,
+  ]);
+  assert.deepEqual(
+    asked.filter((file) => /wasm|zh/.test(file)),
+    [],
+  );
+
+  await page
+    .locator('highwater-playground')
+    .nth(1)
+    .evaluate((element) => element.setAttribute('lang', 'zh-CN'));
+  await page.locator('.playground[lang=zh-Hans] .st-stage').waitFor();
+
+  const html = element('lang="es"', `<script type="text/x-highwater">${own}</script>`);
+  await page.locator('body').evaluate((body, html) => Object.assign(body, { innerHTML: html }).id, html);
+  await page.locator('.playground[lang=es] .time-bar').waitFor();
+  assert.equal(await page.locator('#headline').textContent(), headline);
+  assert.equal(await page.evaluate(() => localStorage.length), 0);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
