@@ -137,3 +137,5 @@ compare-impossible = { COUNT($notes) ->
 compare-too-long = Esta ejecución es demasiado larga para compararla. El límite es de 100 000 pasos, y menos en un clúster grande.
 # en: a859a8b2
 compare-failed = No se pueden comparar las ejecuciones: { $reason }.
+# en: d979f416
+compare-note-no-retry = “{ $line }” se ejecuta, pero no se reenvía ningún registro: aquí descarta otro mensaje, o ninguno.

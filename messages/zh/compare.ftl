@@ -119,3 +119,5 @@ compare-impossible = { COUNT($notes) ->
 compare-too-long = 本次运行太长，无法对比。上限是 100,000 步，大集群则更少。
 # en: a859a8b2
 compare-failed = 无法对比这两次运行：{ $reason }。
+# en: d979f416
+compare-note-no-retry = “{ $line }”已执行，但没有记录被重发：在这里它丢掉的是另一条消息，或者什么也没丢。
