@@ -7,7 +7,7 @@
 use replication::base::id::BrokerId;
 use replication::message::application::{Answer, Command as ClientCommand};
 use scenario::effort::Effort;
-use scenario::language::command::{Command, Line};
+use scenario::language::command::{Command, Group, Line};
 use scenario::language::declared::Declared;
 use scenario::language::error::{Code, StoryError};
 use scenario::language::line;
@@ -300,7 +300,8 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
     let mut run_both = |time: u64| {
         let mut is_open = false;
         for run in [&mut *first, &mut *second] {
-            let line = Line { command: Command::RunTo { time, steps: None }, ..(*run.done[0].line).clone() };
+            let command = Command::RunTo { time, steps: None };
+            let line = Line { command, group: Group::Time, ..(*run.done[0].line).clone() };
             run.line(&line, false).ok()?;
             is_open |= is_undecided(run);
         }

@@ -249,6 +249,9 @@ isolate b1
 run 1s
 finish
 "#;
+    // Time goes on after the last move too, until the isolated leader is replaced.
+    let unfinished = report(&story.replace("run 1s\nfinish\n", ""), "acks=all");
+    assert!(unfinished.sides.iter().all(|side| side.story.ends_with("\nrun to 50s\n")));
     let report = report(story, "acks=all");
     assert_eq!(outcomes(&report), ["Record D is lost, although its send succeeded.", NO_HARM]);
     assert!(report.sides[1].story.contains("\ncrash b1\n") && notes(&report).is_empty());
