@@ -5,7 +5,7 @@ error-explained = { $error ->
     [OFFSET_OUT_OF_RANGE] { $error }: the log of this broker does not hold that offset.
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }: this broker does not know the partition, or not yet.
     [LEADER_NOT_AVAILABLE] { $error }: the partition has no leader now.
-    [NOT_LEADER_OR_FOLLOWER] { $error }: this broker does not lead the partition. The client looks for the leader again.
+    [NOT_LEADER_OR_FOLLOWER] { $error }: this broker does not lead the partition. Producers and consumers then look for the leader again.
     [REQUEST_TIMED_OUT] { $error }: not enough replicas had it in time. What was written stays written.
     [NETWORK_EXCEPTION] { $error }: the connection was lost before the answer. Whether the request was carried out is not known.
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }: the coordinator is still loading its log, or the broker is waiting for more producer ids. The request is retried.
@@ -26,14 +26,14 @@ error-explained = { $error ->
     [DUPLICATE_VOTER] { $error }: a voter of this id exists. Remove it first, even if its disk is gone.
     [VOTER_NOT_FOUND] { $error }: it is not a voter, or it is the last one.
     [MESSAGE_TOO_LARGE] { $error }: the batch is larger than the broker accepts.
-    [NOT_ENOUGH_REPLICAS] { $error }: the ISR has fewer members than min.insync.replicas asks for. Nothing was written.
+    [NOT_ENOUGH_REPLICAS] { $error }: the ISR has fewer members than min.insync.replicas asks for. This attempt wrote nothing.
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: the ISR fell below min.insync.replicas after the records were written. They stay in the log.
     [INVALID_REQUIRED_ACKS] { $error }: acks may be 0, 1 or all.
     [INVALID_TIMESTAMP] { $error }: the timestamp is outside what the topic allows.
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: the batch does not follow the last one that the leader has of this producer. Nothing was written.
-    [INVALID_PRODUCER_EPOCH] { $error }: a later epoch of the same producer has written here. Nothing was written.
-    [INVALID_TXN_STATE] { $error }: the request does not fit the state of its producer’s transaction. Nothing was written.
-    [TRANSACTION_COORDINATOR_FENCED] { $error }: a later coordinator of the transaction has written here. Nothing was written.
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: the batch does not follow the last one that the leader has of this producer. This attempt wrote nothing.
+    [INVALID_PRODUCER_EPOCH] { $error }: a later epoch of the same producer has written here. This attempt wrote nothing.
+    [INVALID_TXN_STATE] { $error }: the request does not fit the state of its producer’s transaction. This attempt wrote nothing.
+    [TRANSACTION_COORDINATOR_FENCED] { $error }: a later coordinator of the transaction has written here. This attempt wrote nothing.
     [PRODUCER_FENCED] { $error }: the transactional.id has a newer epoch, from another producer or from a time-out.
     [CONCURRENT_TRANSACTIONS] { $error }: the last change of this transactional.id is not finished. The request is retried.
     [TRANSACTION_ABORTABLE] { $error }: the transaction cannot commit any more.
@@ -41,7 +41,7 @@ error-explained = { $error ->
     [INVALID_PRODUCER_ID_MAPPING] { $error }: the coordinator does not know this producer id for the transactional.id.
     [IllegalStateException] { $error }: a transactional producer sends only within a transaction.
     [TransactionAbortedException] { $error }: the transaction was aborted before the record was sent.
-    [INVALID_RECORD] { $error }: the batch is not one that a client may send. Nothing was written.
+    [INVALID_RECORD] { $error }: the batch is not one that a client may send. This attempt wrote nothing.
     [FENCED_LEADER_EPOCH] { $error }: the sender’s leader epoch is older than this broker’s.
     [UNKNOWN_LEADER_EPOCH] { $error }: the sender’s leader epoch is newer than this broker’s.
     [STALE_BROKER_EPOCH] { $error }: the request carries the broker epoch of an earlier registration. The broker has to register again.

@@ -128,7 +128,7 @@ event-acknowledged-after = { $base_offset ->
    *[other] { $producer } was told { OFFSETS($base_offset, $records) } for { $what }, { DURATION($after) } after it sent
 }
 event-send-failed = { $ever_sent ->
-    [true] { $producer } gave up on { $what }. { error-explained } The batch had been sent, so it may still be stored.
+    [true] { $producer } gave up on { $what }. { error-explained } Unless every attempt was refused before the append, the batch may still be stored.
    *[false] { $producer } gave up on { $what }. { error-explained } The batch never left the client.
 }
 event-duplicate-recognised = Broker { $broker } already had sequence number { $sequence } of this producer: { n-records }, at

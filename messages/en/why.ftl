@@ -30,7 +30,7 @@ why-acks-waits = { $acks ->
    *[all] acks=all waits until every in-sync replica has it.
 }
 why-told-failed = { $producer } was told { DURATION($after) } after it sent: { error-explained } { $ever_sent ->
-    [true] The record had been sent, so it may still be stored.
+    [true] Unless every attempt was refused before the append, the record may still be stored.
    *[false] It never left the client.
 }
 why-acknowledged = { $acks ->

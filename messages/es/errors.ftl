@@ -1,10 +1,10 @@
-# en: 4dd3ac71
+# en: 8f9f0ef6
 error-explained = { $error ->
     [NONE] { $error }: sin error.
     [OFFSET_OUT_OF_RANGE] { $error }: el log de este broker no tiene ese offset.
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }: este broker no conoce la partición, o aún no.
     [LEADER_NOT_AVAILABLE] { $error }: la partición no tiene líder ahora.
-    [NOT_LEADER_OR_FOLLOWER] { $error }: este broker no lidera la partición. El cliente vuelve a buscar al líder.
+    [NOT_LEADER_OR_FOLLOWER] { $error }: este broker no lidera la partición. Los productores y consumidores vuelven entonces a buscar al líder.
     [REQUEST_TIMED_OUT] { $error }: no lo tuvieron a tiempo suficientes réplicas. Lo escrito sigue escrito.
     [NETWORK_EXCEPTION] { $error }: la conexión se perdió antes de la respuesta. No se sabe si la petición se llevó a cabo.
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }: el coordinador aún carga su log, o el broker espera más ids de productor. La petición se reintenta.
@@ -25,14 +25,14 @@ error-explained = { $error ->
     [DUPLICATE_VOTER] { $error }: ya hay un votante con este id. Quítalo primero, aunque su disco ya no exista.
     [VOTER_NOT_FOUND] { $error }: no es votante, o es el último.
     [MESSAGE_TOO_LARGE] { $error }: el lote es mayor de lo que acepta el broker.
-    [NOT_ENOUGH_REPLICAS] { $error }: el ISR tiene menos miembros de los que pide min.insync.replicas. No se escribió nada.
+    [NOT_ENOUGH_REPLICAS] { $error }: el ISR tiene menos miembros de los que pide min.insync.replicas. Este intento no escribió nada.
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: el ISR bajó de min.insync.replicas después de escribirse los registros. Quedan en el log.
     [INVALID_REQUIRED_ACKS] { $error }: acks puede ser 0, 1 o all.
     [INVALID_TIMESTAMP] { $error }: la marca de tiempo está fuera de lo que permite el topic.
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: el lote no sigue al último que el líder tiene de este productor. No se escribió nada.
-    [INVALID_PRODUCER_EPOCH] { $error }: aquí ya escribió una época posterior del mismo productor. No se escribió nada.
-    [INVALID_TXN_STATE] { $error }: la petición no encaja con el estado de la transacción de su productor. No se escribió nada.
-    [TRANSACTION_COORDINATOR_FENCED] { $error }: aquí ya escribió un coordinador posterior de la transacción. No se escribió nada.
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: el lote no sigue al último que el líder tiene de este productor. Este intento no escribió nada.
+    [INVALID_PRODUCER_EPOCH] { $error }: aquí ya escribió una época posterior del mismo productor. Este intento no escribió nada.
+    [INVALID_TXN_STATE] { $error }: la petición no encaja con el estado de la transacción de su productor. Este intento no escribió nada.
+    [TRANSACTION_COORDINATOR_FENCED] { $error }: aquí ya escribió un coordinador posterior de la transacción. Este intento no escribió nada.
     [PRODUCER_FENCED] { $error }: el transactional.id tiene una época más nueva, por otro productor o por un plazo vencido.
     [CONCURRENT_TRANSACTIONS] { $error }: el último cambio de este transactional.id no ha terminado. La petición se reintenta.
     [TRANSACTION_ABORTABLE] { $error }: la transacción ya no puede confirmarse.
@@ -40,7 +40,7 @@ error-explained = { $error ->
     [INVALID_PRODUCER_ID_MAPPING] { $error }: el coordinador no conoce este id de productor para el transactional.id.
     [IllegalStateException] { $error }: un productor transaccional solo envía dentro de una transacción.
     [TransactionAbortedException] { $error }: la transacción se abortó antes de enviar el registro.
-    [INVALID_RECORD] { $error }: un cliente no puede enviar un lote así. No se escribió nada.
+    [INVALID_RECORD] { $error }: un cliente no puede enviar un lote así. Este intento no escribió nada.
     [FENCED_LEADER_EPOCH] { $error }: la época de líder del emisor es anterior a la de este broker.
     [UNKNOWN_LEADER_EPOCH] { $error }: la época de líder del emisor es posterior a la de este broker.
     [STALE_BROKER_EPOCH] { $error }: la petición lleva la época de broker de un alta anterior. El broker debe volver a registrarse.

@@ -145,9 +145,9 @@ event-acknowledged-after = { $base_offset ->
     [none] { $producer } recibió el ack para { $what }, { DURATION($after) } después del envío
    *[other] { $producer } recibió el ack ({ OFFSETS($base_offset, $records) }) para { $what }, { DURATION($after) } después del envío
 }
-# en: 5f695129
+# en: 25478d16
 event-send-failed = { $ever_sent ->
-    [true] { $producer } abandonó { $what }. { error-explained } El lote se había enviado, así que aún puede estar guardado.
+    [true] { $producer } abandonó { $what }. { error-explained } Salvo que todos los intentos se rechazaran antes de escribir, el lote aún puede estar guardado.
    *[false] { $producer } abandonó { $what }. { error-explained } El lote nunca salió del cliente.
 }
 # en: 12cff5a7

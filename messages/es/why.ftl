@@ -31,9 +31,9 @@ why-acks-waits = { $acks ->
     [1] acks=1 espera a que el líder lo escriba.
    *[all] acks=all espera a que lo tengan todas las réplicas sincronizadas.
 }
-# en: 1b380387
+# en: 1d7d44dd
 why-told-failed = { $producer } recibió, { DURATION($after) } después del envío: { error-explained } { $ever_sent ->
-    [true] El registro se había enviado, así que aún puede estar guardado.
+    [true] Salvo que todos los intentos se rechazaran antes de escribir, el registro aún puede estar guardado.
    *[false] Nunca salió del cliente.
 }
 # en: 1b1c010c

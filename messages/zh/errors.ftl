@@ -1,10 +1,10 @@
-# en: 4dd3ac71
+# en: 8f9f0ef6
 error-explained = { $error ->
     [NONE] { $error }：没有错误。
     [OFFSET_OUT_OF_RANGE] { $error }：这个 Broker 的日志中没有该偏移量。
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }：这个 Broker 不知道该分区，或者还不知道。
     [LEADER_NOT_AVAILABLE] { $error }：分区目前没有 Leader。
-    [NOT_LEADER_OR_FOLLOWER] { $error }：这个 Broker 不是分区的 Leader。客户端会重新查找 Leader。
+    [NOT_LEADER_OR_FOLLOWER] { $error }：这个 Broker 不是分区的 Leader。生产者和消费者随后会重新查找 Leader。
     [REQUEST_TIMED_OUT] { $error }：没有足够的副本及时得到它。已写入的内容仍然保留。
     [NETWORK_EXCEPTION] { $error }：响应到来之前连接断了。不知道请求是否已执行。
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }：协调器还在加载日志，或 Broker 在等待更多生产者 ID。请求会重试。
@@ -25,14 +25,14 @@ error-explained = { $error ->
     [DUPLICATE_VOTER] { $error }：已有这个 ID 的投票者。即使它的磁盘已经没了，也要先移除它。
     [VOTER_NOT_FOUND] { $error }：它不是投票者，或者是最后一个。
     [MESSAGE_TOO_LARGE] { $error }：批次超过了 Broker 接受的大小。
-    [NOT_ENOUGH_REPLICAS] { $error }：ISR 的成员少于 min.insync.replicas 的要求。没有写入任何内容。
+    [NOT_ENOUGH_REPLICAS] { $error }：ISR 的成员少于 min.insync.replicas 的要求。这次尝试没有写入任何内容。
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }：记录写入之后，ISR 降到了 min.insync.replicas 以下。记录留在日志里。
     [INVALID_REQUIRED_ACKS] { $error }：acks 只能是 0、1 或 all。
     [INVALID_TIMESTAMP] { $error }：时间戳超出了主题允许的范围。
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }：批次没有紧接 Leader 所存的这个生产者的上一个批次。没有写入任何内容。
-    [INVALID_PRODUCER_EPOCH] { $error }：同一生产者更新的 epoch 已在这里写入过。没有写入任何内容。
-    [INVALID_TXN_STATE] { $error }：请求与其生产者的事务状态不符。没有写入任何内容。
-    [TRANSACTION_COORDINATOR_FENCED] { $error }：该事务更新的协调器已在这里写入过。没有写入任何内容。
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }：批次没有紧接 Leader 所存的这个生产者的上一个批次。这次尝试没有写入任何内容。
+    [INVALID_PRODUCER_EPOCH] { $error }：同一生产者更新的 epoch 已在这里写入过。这次尝试没有写入任何内容。
+    [INVALID_TXN_STATE] { $error }：请求与其生产者的事务状态不符。这次尝试没有写入任何内容。
+    [TRANSACTION_COORDINATOR_FENCED] { $error }：该事务更新的协调器已在这里写入过。这次尝试没有写入任何内容。
     [PRODUCER_FENCED] { $error }：这个 transactional.id 有了更新的 epoch，来自另一个生产者或一次超时。
     [CONCURRENT_TRANSACTIONS] { $error }：这个 transactional.id 的上一项变更还没有完成。请求会重试。
     [TRANSACTION_ABORTABLE] { $error }：事务已无法提交。
@@ -40,7 +40,7 @@ error-explained = { $error ->
     [INVALID_PRODUCER_ID_MAPPING] { $error }：协调器不知道这个 transactional.id 对应此生产者 ID。
     [IllegalStateException] { $error }：事务生产者只能在事务中发送。
     [TransactionAbortedException] { $error }：记录发出之前，事务已被中止。
-    [INVALID_RECORD] { $error }：客户端不能发送这样的批次。没有写入任何内容。
+    [INVALID_RECORD] { $error }：客户端不能发送这样的批次。这次尝试没有写入任何内容。
     [FENCED_LEADER_EPOCH] { $error }：发送方的 Leader epoch 比这个 Broker 的旧。
     [UNKNOWN_LEADER_EPOCH] { $error }：发送方的 Leader epoch 比这个 Broker 的新。
     [STALE_BROKER_EPOCH] { $error }：请求带着之前某次注册的 Broker epoch。Broker 必须重新注册。

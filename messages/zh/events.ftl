@@ -117,9 +117,9 @@ event-acknowledged-after = { $base_offset ->
     [none] { $producer } 在发送 { DURATION($after) } 后得知已成功写入{ $what }
    *[other] { $producer } 在发送 { DURATION($after) } 后得知{ $what } 位于{ OFFSETS($base_offset, $records) }
 }
-# en: 5f695129
+# en: 25478d16
 event-send-failed = { $ever_sent ->
-    [true] { $producer } 放弃了{ $what }。{ error-explained }批次已经发出，所以仍可能已存储。
+    [true] { $producer } 放弃了{ $what }。{ error-explained }除非每次尝试都在追加之前被拒绝，否则批次仍可能已存储。
    *[false] { $producer } 放弃了{ $what }。{ error-explained }批次从未离开客户端。
 }
 # en: 12cff5a7

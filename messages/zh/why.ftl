@@ -31,9 +31,9 @@ why-acks-waits = { $acks ->
     [1] acks=1 等待 Leader 写入它。
    *[all] acks=all 要等到每个同步副本都有它。
 }
-# en: 1b380387
+# en: 1d7d44dd
 why-told-failed = { $producer } 在发送 { DURATION($after) } 后得到答复：{ error-explained }{ $ever_sent ->
-    [true] 记录已经发出，所以仍可能已存储。
+    [true] 除非每次尝试都在追加之前被拒绝，否则记录仍可能已存储。
    *[false] 它从未离开客户端。
 }
 # en: 1b1c010c

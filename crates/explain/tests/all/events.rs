@@ -68,7 +68,7 @@ fn a_refusal_explains_its_error_and_names_its_subjects() {
     assert_eq!(
         lines([refused("NOT_ENOUGH_REPLICAS"), refused("UNHEARD_OF")]),
         [
-            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR has fewer members than min.insync.replicas asks for. Nothing was written.",
+            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR has fewer members than min.insync.replicas asks for. This attempt wrote nothing.",
             "Broker 1 refused Produce from shop. UNHEARD_OF.",
         ]
     );
