@@ -21,6 +21,9 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
 /** The usual marks of an element with a story of its own, whose first picture needs the engine. */
 const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
+/** Undefined for English, and for a language without a translation. */
+const scriptsFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
+
 export class HighwaterPlayground extends Base {
   static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang', 'learn'];
 
@@ -64,7 +67,7 @@ export class HighwaterPlayground extends Base {
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (before === now) return;
     if (name !== 'lang') this.#mounted?.attributeChanged(name);
-    else if (this.#wanted) {
+    else if (this.#wanted && scriptsFor(before) !== scriptsFor(now)) {
       // Each language has its own scripts, so the element starts again.
       this.#stop();
       void this.#show();
@@ -166,11 +169,11 @@ export class HighwaterPlayground extends Base {
     if (this.link === null && this.matches(OWN_STORY)) requestEngine();
     this.#notice?.remove();
     const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
-    const { lang } = this;
-    const main = await (translatedScripts[lang.slice(0, 2).toLowerCase()]?.() ?? import('./mounted')).catch(() => null);
+    const scripts = scriptsFor(this.lang);
+    const main = await (scripts?.() ?? import('./mounted')).catch(() => null);
     clearTimeout(slow);
     this.#notice?.remove();
-    if (!this.#wanted || !this.isConnected || this.#mounted !== null || lang !== this.lang) return;
+    if (!this.#wanted || !this.isConnected || this.#mounted !== null || scripts !== scriptsFor(this.lang)) return;
     if (main === null) return this.#fail();
     mainScriptRuns();
     this.#mounted = main.mount(this, { stored, startedDownloads, opensFreePlay }, coming);

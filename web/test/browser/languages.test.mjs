@@ -232,11 +232,25 @@ test('an embed is English unless it has a lang, plays translated without the eng
   await shown(page, 2);
   assert.deepEqual(await Promise.all([0, 1, 2].map((nth) => languageOf(page, nth))), ['en', 'es', 'en']);
   const headline = 'Three copies, one leader.';
+  // A caption is translated as a whole, or not at all.
+  const isCurrent = entriesOf('stories', stories(), readJson('messages/es/stories.json'))
+    .filter(({ context, scope }) => context === 'the_life_of_a_batch' && scope === 'start')
+    .every(({ state }) => state === 'current');
   assert.deepEqual(await page.locator('#headline').allTextContents(), [
     headline,
-    translated('es', 'stories', 'the_life_of_a_batch', headline),
+    isCurrent ? translated('es', 'stories', 'the_life_of_a_batch', headline) : headline,
     headline,
   ]);
+  // Neither French nor German has a translation, so this element has no reason to start again.
+  const positions = await page
+    .locator('highwater-playground')
+    .nth(2)
+    .evaluate((element) => {
+      const before = Reflect.get(element, 'position');
+      element.setAttribute('lang', 'de');
+      return [typeof before, Reflect.get(element, 'position') === before];
+    });
+  assert.deepEqual(positions, ['number', true]);
   assert.deepEqual(
     asked.filter((file) => /wasm|zh/.test(file)),
     [],
