@@ -236,9 +236,9 @@ export class Mounted {
     if ('failed' in engine) return this.#refuse(engine.failed, retry);
     const { room } = engine;
     const opened = await share.openLink(link, room.engine);
+    const level = 'text' in opened ? await this.#written.levelWithText(opened.text) : undefined;
     if (load !== this.#loads) return;
     this.#store ??= this.#makeStore(room);
-    const level = this.#host.getAttribute('learn');
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
     else this.#store.openLink(room, level ? { ...opened, head: { ...opened.head, level } } : opened);
     this.#ready();

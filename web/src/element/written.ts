@@ -41,6 +41,13 @@ export class Written {
     return course === null ? { problem: troubleText(partMissing('course')).text } : course.storyOfLevel(name);
   }
 
+  /** The level that the attribute `learn` names, if this is its text. A link beside it may be of any story. */
+  async levelWithText(text: string): Promise<string | undefined> {
+    const name = this.#host.getAttribute('learn');
+    const level = name ? await this.level(name) : null;
+    return level !== null && 'text' in level && level.text === text ? level.level : undefined;
+  }
+
   end(): void {
     this.#observer.disconnect();
   }
