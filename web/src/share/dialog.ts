@@ -158,6 +158,7 @@ export class ShareDialog {
     const subject = this.#subject;
     if (subject === null) return '';
     const page = pageAddress(this.#host);
+    const comparison = this.#store?.comparison;
     switch (tab) {
       case 'link':
         return this.#link ? page + this.#link : '';
@@ -168,8 +169,9 @@ export class ShareDialog {
           folder: folderOf(embed.folder),
           link: this.#link,
           story: subject.story,
-          at: this.#store?.comparison ? `${this.#store.comparison.time}us` : subject.at,
-          whatIf: this.#store?.comparison && this.#store.state.whatIf?.change,
+          // A comparison can last longer than its story, and opens at its own end by default.
+          at: !comparison ? subject.at : comparison.time < comparison.end ? `${comparison.time}us` : null,
+          whatIf: comparison && this.#store?.state.whatIf?.change,
           picture: subject.embedPicture,
           words: subject.words,
         });

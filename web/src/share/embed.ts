@@ -17,7 +17,7 @@ export interface Embed {
   link: string;
   /** The run as story text, and the moment in it. */
   story: string;
-  at: string;
+  at: string | null;
   /** The change that the run is compared with. */
   whatIf?: string | null | undefined;
   /** An SVG of the moment, and a sentence or two about it. */
@@ -56,7 +56,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
     markdown: [
       ...script,
       [
-        `<highwater-playground at="${inert(at)}"${whatIf}${controls} markdown="1">`,
+        `<highwater-playground${at === null ? '' : ` at="${inert(at)}"`}${whatIf}${controls} markdown="1">`,
         fenced(story),
         image,
         '</highwater-playground>',

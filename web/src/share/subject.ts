@@ -39,7 +39,7 @@ export class Subject {
     this.#store = store;
     this.#shown = shown;
     const untitled = shown.live ? frameWords.freePlay : shareWords.ownStory;
-    this.title = state.story?.name == null ? untitled : storyTitle(state.story.title);
+    this.title = state.story?.name || state.story?.level ? storyTitle(state.story.title) : untitled;
     this.link = makeLink(store);
     this.story = store.storyText ?? '';
     this.begin = timeline.begin.time;
