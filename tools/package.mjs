@@ -24,10 +24,17 @@ export function assemblePackage() {
     'web/package': '.',
     LICENSE: 'LICENSE',
     'docs/embedding.md': 'README.md',
+    'docs/challenges.md': 'challenges.md',
+    'docs/learn.md': 'learn.md',
     'docs/pictures.md': 'pictures.md',
     'docs/stories.md': 'stories.md',
   };
   for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });
+  // The page on embedding is the README here.
+  for (const page of Object.values(sources).filter((file) => file.endsWith('.md'))) {
+    const file = join(folder, page);
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('](embedding.md', '](README.md'));
+  }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   for (const config of ['web/one_file.config.mjs', 'web/cli.config.mjs']) {
     must(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--config', config, '--logLevel', 'warn']);
