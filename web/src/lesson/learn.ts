@@ -212,6 +212,8 @@ export class Learn {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     if (!/^[1-9]$/.test(key) || ctrlKey || altKey || metaKey || isTyping(target) || this.#root.querySelector(':modal'))
       return;
+    // A comparison hides the question.
+    if (this.#store.state.whatIf !== null) return;
     if (this.#lesson instanceof Questions && this.#lesson.answer(Number(key) - 1)) event.preventDefault();
   }
 

@@ -35,7 +35,7 @@ export const lossWords = {
   progress: (faults: number, runs: number) => `Trying ${plural(faults, 'fault')}. Runs so far: ${runs}.`,
   stopped: (runs: number) => `Stopped after ${plural(runs, 'run')}. The search is incomplete, so it has no answer.`,
   failed: (detail: string) => `The search could not be loaded or has failed: ${detail}`,
-  lost: (count: number) => `Yes. An acknowledged record is lost with ${plural(count, 'fault')}.`,
+  lost: (count: number) => `An acknowledged record is lost with ${plural(count, 'fault')}.`,
   fault: ({ kind, broker }: InjectedFault) => faults[kind](broker),
   weakest: (count: number) => `Of ${count} combinations of settings, none loses a record with fewer faults.`,
   play: 'Play it',

@@ -56,7 +56,7 @@ test('the search says what it tried, stops, reads a paste, and plays the loss th
   await page.getByLabel('Open files').setInputFiles({ name: 'app.properties', mimeType: 'text/plain', buffer });
   await page.locator('.loss-result p').waitFor({ state: 'detached' });
   await control(page, 'Search').click();
-  await says(page, 'Yes. An acknowledged record is lost with 1 fault.');
+  await says(page, 'An acknowledged record is lost with 1 fault.');
   await says(page, 'example: 2 copies, acks=1');
   assert.equal(await seriousViolations(page), '');
 

@@ -270,10 +270,12 @@ test("a trainer's challenge and question, from the editor and as a link", async 
     assert.deepEqual(await goalStates(page), ['holds', 'open', 'holds']);
     assert.equal(await of(page, 'playing'), undefined);
     assert.equal(await seriousViolations(page), '');
-    await page.evaluate(() => history.replaceState(history.state, '', '#'));
     await control(page, 'Wait 1 s').click();
-    await page.waitForURL(/#v1/);
-    const link = page.url();
+    // The address follows the run with a delay; Share has the link of this moment.
+    await control(page, 'Share').click();
+    const field = page.getByRole('dialog').getByRole('textbox');
+    await page.waitForFunction((field) => /#v1/.test(Reflect.get(field ?? {}, 'value')), await field.elementHandle());
+    const link = await field.inputValue();
     await page.goto('about:blank');
     await page.goto(link);
     await pressAll(page, ['Wait 10 s']);
