@@ -28,7 +28,7 @@ const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectori
 
 export function buildEngine() {
   startWasmBindgenBuild();
-  const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
+  const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
     CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd]), ...codeSize].join('\x1f'),

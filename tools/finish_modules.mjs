@@ -1,5 +1,5 @@
 // @ts-check
-// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The two modules are processed
+// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The modules are processed
 // side by side, and each only if its input has changed. The argument is the Cargo profile.
 
 import { execFile } from 'node:child_process';
@@ -23,6 +23,7 @@ const modules = [
     passes: ['--reorder-functions-by-name'],
   },
   { name: 'planner', crate: 'planner_bindings', glue: [], passes: [] },
+  { name: 'loss', crate: 'loss_bindings', glue: [], passes: [] },
 ];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */

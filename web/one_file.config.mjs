@@ -29,6 +29,7 @@ export default defineConfig({
   plugins: [
     moduleWithin('engine', 'module.ts'),
     moduleWithin('planner', 'planner_module.ts'),
+    moduleWithin('loss', 'loss_module.ts'),
     noReels(),
     noAddressInGlue(),
     scriptAndModule(),

@@ -79,6 +79,7 @@ function filesBesideTheScript() {
         'index.html': 'index.html',
         'conformance.html': 'web/conformance.html',
         'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
+        'highwater-playground.loss.wasm': 'web/engine/loss_bg.wasm',
         'highwater-playground.planner.wasm': 'web/engine/planner_bg.wasm',
       };
       for (const [fileName, from] of Object.entries(beside)) {

@@ -1,6 +1,6 @@
 // @ts-check
 // "Can my settings lose a record?" on the page: from the press on Search to the answer. Each search starts a fresh worker, and
-// the first also compiles the planner's module.
+// the first also compiles its module.
 
 import { element, engineReady, withSite } from './site.mjs';
 

@@ -1,5 +1,5 @@
-//! The planner as a WebAssembly module of its own. The page loads it when somebody opens *Your cluster* or searches for a
-//! lost record, and the npm package for its `plan` command.
+//! The planner as a WebAssembly module of its own. The page loads it when somebody opens *Your cluster*, and the npm package
+//! for its `plan` command.
 //!
 //! Values cross as JSON text: the reader has a JSON parser anyway, and the module runs in a worker.
 
@@ -48,26 +48,6 @@ impl Planner {
             _ => self.planner.answer(&question)?,
         };
         Ok((&self.planner, &self.last.insert((question, answer)).1))
-    }
-}
-
-/// "Can my settings lose a record?", computed in slices.
-#[wasm_bindgen]
-#[derive(Debug)]
-pub struct LossSearch(planner::loss::LossSearch);
-
-#[wasm_bindgen]
-impl LossSearch {
-    /// Like `advance`, it throws a string that is meant for the user.
-    #[wasm_bindgen(constructor)]
-    pub fn new(text: &str, request: &str) -> Result<LossSearch, String> {
-        console_error_panic_hook::set_once();
-        planner::loss::LossSearch::new(text, serde_json::from_str(request).map_err(message)?).map(LossSearch)
-    }
-
-    /// Goes on for about this many steps of the engine, and returns the report so far.
-    pub fn advance(&mut self, steps: u32) -> Result<String, String> {
-        serde_json::to_string(&self.0.advance(steps.into())?).map_err(message)
     }
 }
 

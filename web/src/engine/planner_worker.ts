@@ -1,3 +1,3 @@
-import { type PlannerRequest, serve } from './planner_service';
+import { serve } from './planner_service';
 
-addEventListener('message', async ({ data }: MessageEvent<PlannerRequest>) => postMessage(await serve(data)));
+addEventListener('message', async ({ data }) => postMessage(await serve(data)));

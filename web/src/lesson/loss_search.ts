@@ -1,13 +1,15 @@
-// A search for a lost record in the planner's worker, and its progress and result on screen.
+// A search for a lost record in a worker, and its progress and result on screen.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { LossClient, loadLossSearch } from '../engine/loss';
 import type { LossReport, LossRequest } from '../engine/plan';
-import { loadPlanner, PlannerClient, PlannerRefusal } from '../engine/planner';
+import { Refusal } from '../engine/worker_client';
 import { fold } from '../panel/controls';
 import { lossWords as words } from '../text/find_loss';
+import { partLoading } from '../text/trouble';
 
 export class LossSearch {
-  readonly #planner = new PlannerClient();
+  readonly #client = new LossClient();
   readonly #changed: () => void;
   /** A new object for each search, so that a late reply to an earlier one is recognised. */
   #request: LossRequest | null = null;
@@ -17,7 +19,7 @@ export class LossSearch {
 
   constructor(changed: () => void) {
     this.#changed = changed;
-    void loadPlanner();
+    void loadLossSearch();
   }
 
   get outcome(): LossReport['outcome'] | null {
@@ -32,20 +34,20 @@ export class LossSearch {
     this.#changed();
     const isCurrent = () => this.#isRunning && this.#request === request;
     try {
-      for await (const report of this.#planner.findLoss(text, request)) {
+      for await (const report of this.#client.search({ text, request })) {
         if (!isCurrent()) return;
         this.#report = report;
         this.#changed();
       }
     } catch (error) {
-      if (isCurrent()) this.#error = error instanceof PlannerRefusal ? error.message : words.failed(String(error));
+      if (isCurrent()) this.#error = error instanceof Refusal ? error.message : words.failed(String(error));
     }
     if (isCurrent()) this.stop();
   }
 
   stop(): void {
     this.#isRunning = false;
-    this.#planner.stop();
+    this.#client.stop();
     this.#changed();
   }
 
@@ -65,7 +67,7 @@ export class LossSearch {
           @click=${() => (this.#isRunning ? this.stop() : start())}>${this.#isRunning ? words.stop : label}</button>
         ${
           this.#isRunning
-            ? html`<label>${progress ? words.progress(progress.faults, runs) : words.starting}
+            ? html`<label>${progress ? words.progress(progress.faults, runs) : partLoading('loss')}
                 <progress max=${progress?.total || 1} value=${progress?.done ?? 0}></progress></label>`
             : nothing
         }

@@ -31,7 +31,6 @@ export const lossWords = {
   most: 'Faults at most',
   search: 'Search',
   stop: 'Stop',
-  starting: 'Starting the search …',
   progress: (faults: number, runs: number) => `Trying ${plural(faults, 'fault')}. Runs so far: ${runs}.`,
   stopped: (runs: number) => `Stopped after ${plural(runs, 'run')}. The search is incomplete, so it has no answer.`,
   failed: (detail: string) => `The search could not be loaded or has failed: ${detail}`,

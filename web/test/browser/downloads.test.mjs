@@ -91,7 +91,16 @@ const onDemand = [
     isDone: sees((page) => page.getByText(/partitions lack a copy/)),
     retry: (page) => control(page, 'Try an example').click(),
   },
-  tool('Can my settings lose a record?', (page) => control(page, 'Search')),
+  {
+    async start(page) {
+      await openTool(page, 'Can my settings lose a record?');
+      control(page, 'Search')
+        .click()
+        .catch(() => {});
+    },
+    isDone: sees((page) => page.locator('.loss-result h3')),
+    retry: (page) => control(page, 'Search').click(),
+  },
   {
     start: (page) =>
       page.locator('highwater-playground').evaluate((one, name) => one.setAttribute('link', name), '#v1.x'),
@@ -220,6 +229,11 @@ const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 const files = readdirSync('dist', { recursive: true })
   .map((name) => String(name).replaceAll('\\', '/'))
   .filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));
+
+test('the module of the search for a lost record comes only with that search', () => {
+  const [search, planner] = ['loss', 'planner'].map((name) => stepOf.get(`highwater-playground.${name}.wasm`));
+  assert.ok(search && planner && onDemand.indexOf(search) > onDemand.indexOf(planner));
+});
 
 test('the tour downloads every file, except the plain module', () => {
   assert.deepEqual(

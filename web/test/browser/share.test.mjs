@@ -127,7 +127,8 @@ test('the story, the picture, the text and the diagram are those of the run', as
       return { wrong: parsed.querySelectorAll('parsererror').length, texts };
     }, svg);
     assert.equal(found.wrong, 0);
-    for (const words of ['broker 1', 'orders.placed-0', 'order-service', 'acks=all']) assert.ok(found.texts.includes(words), words);
+    for (const words of ['broker 1', 'orders.placed-0', 'order-service', 'acks=all'])
+      assert.ok(found.texts.includes(words), words);
     const download = page.waitForEvent('download');
     await dialog(page).getByRole('button', { name: 'Download SVG' }).click();
     const file = await download;

@@ -1,0 +1,27 @@
+//! "Can my settings lose a record?" as a WebAssembly module of its own. The search plays stories, which the planner's module
+//! cannot, and only those who search should download that.
+//!
+//! Values cross as JSON text, as in `planner_bindings`.
+
+use wasm_bindgen::prelude::*;
+
+/// A search that is computed in slices.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct LossSearch(planner::loss::LossSearch);
+
+#[wasm_bindgen]
+impl LossSearch {
+    /// Like `advance`, it throws a string that is meant for the user.
+    #[wasm_bindgen(constructor)]
+    pub fn new(text: &str, request: &str) -> Result<LossSearch, String> {
+        console_error_panic_hook::set_once();
+        let request = serde_json::from_str(request).map_err(|error| error.to_string())?;
+        planner::loss::LossSearch::new(text, request).map(LossSearch)
+    }
+
+    /// Goes on for about this many steps of the engine, and returns the report so far.
+    pub fn advance(&mut self, steps: u32) -> Result<String, String> {
+        serde_json::to_string(&self.0.advance(steps.into())?).map_err(|error| error.to_string())
+    }
+}

@@ -1,0 +1,25 @@
+// The search for a lost record as the page calls it.
+
+import { lossModule } from './loss_module';
+import { type LossInput, serve } from './loss_service';
+import LossWorker from './loss_worker?worker&inline';
+import type { LossReport } from './plan';
+import { loadingOnce, WorkerClient } from './worker_client';
+
+export const loadLossSearch = loadingOnce(lossModule);
+
+export class LossClient extends WorkerClient<LossInput, null> {
+  constructor() {
+    super({ load: loadLossSearch, Worker: LossWorker, serve });
+  }
+
+  /** Reports after each slice of the search. The next slice is computed when its report is asked for. */
+  async *search(input: LossInput): AsyncGenerator<LossReport> {
+    for (;;) {
+      const report = await this.call<LossReport>(input, null);
+      yield report;
+      if (report.outcome.kind !== 'searching') return;
+      if (this.workersFail) await new Promise((resume) => setTimeout(resume));
+    }
+  }
+}

@@ -1,0 +1,3 @@
+import { serve } from './loss_service';
+
+addEventListener('message', async ({ data }) => postMessage(await serve(data)));

@@ -1,0 +1,86 @@
+// Calls a WebAssembly module that runs in a worker, or on the page's thread where workers are forbidden.
+//
+// A worker's script is inlined and started from a blob, because a browser starts no worker from another origin, and the
+// one-file build has no second file.
+
+export interface WorkerRequest<Input, Call> {
+  module: WebAssembly.Module;
+  /** Null means the same as in the request before: a paste can have many megabytes. */
+  input: Input | null;
+  call: Call;
+}
+
+/** `refused` is a message for the user; `failed` is a fault of ours. */
+export type WorkerReply = { json: string } | { refused: string } | { failed: string };
+
+/** The module does not take the input. The message says why. */
+export class Refusal extends Error {}
+
+export interface Service<Input, Call> {
+  load(): Promise<WebAssembly.Module>;
+  Worker: new () => Worker;
+  /** What the worker does with a request. */
+  serve(request: WorkerRequest<Input, Call>): Promise<WorkerReply>;
+}
+
+/** Loads a module once per page; after a failure the next call tries again. */
+export function loadingOnce(load: () => Promise<WebAssembly.Module>): () => Promise<WebAssembly.Module> {
+  let compiling: Promise<WebAssembly.Module> | undefined;
+  return () => {
+    compiling ??= load();
+    compiling.catch(() => {
+      compiling = undefined;
+    });
+    return compiling;
+  };
+}
+
+/** Calls about the same input wait their turn. One about another input stops them, and their promises never settle. */
+export class WorkerClient<Input, Call> {
+  readonly #service: Service<Input, Call>;
+  #worker: Worker | null = null;
+  /** The input that the worker has. */
+  #sent: Input | null = null;
+  #waiting: { resolve: (reply: WorkerReply) => void; reject: (error: unknown) => void }[] = [];
+  protected workersFail = false;
+
+  constructor(service: Service<Input, Call>) {
+    this.#service = service;
+  }
+
+  stop(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#sent = null;
+    this.#waiting = [];
+  }
+
+  protected async call<Result>(input: Input, call: Call): Promise<Result> {
+    const request = { module: await this.#service.load(), input, call };
+    const reply = await this.#inWorker(request).catch(() => {
+      // The host page's content security policy may forbid workers.
+      this.workersFail = true;
+      return this.#service.serve(request);
+    });
+    if ('json' in reply) return JSON.parse(reply.json);
+    if ('refused' in reply) throw new Refusal(reply.refused);
+    for (const { resolve } of this.#waiting) resolve(reply);
+    this.stop();
+    throw new Error(reply.failed);
+  }
+
+  #inWorker(request: WorkerRequest<Input, Call>): Promise<WorkerReply> {
+    if (this.#waiting.length > 0 && request.input !== this.#sent) this.stop();
+    return new Promise((resolve, reject) => {
+      if (this.workersFail) throw new Error('no worker');
+      this.#worker ??= new this.#service.Worker();
+      this.#worker.onerror = (error) => {
+        for (const call of this.#waiting.splice(0)) call.reject(error);
+      };
+      this.#worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.#waiting.shift()?.resolve(data);
+      this.#waiting.push({ resolve, reject });
+      this.#worker.postMessage(request.input === this.#sent ? { ...request, input: null } : request);
+      this.#sent = request.input;
+    });
+  }
+}
