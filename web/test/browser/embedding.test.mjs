@@ -187,7 +187,13 @@ test('the gallery has every story, loads only what is looked at, and plays them 
     await page.evaluate(() => navigator.clipboard.readText()),
     await elements.last().evaluate((one) => one.outerHTML),
   );
-  await elements.evaluateAll((all) => all.map((one) => one.pause()));
+  // One after the other: all at once can keep a reel waiting so long that its element turns to the engine.
+  await elements.evaluateAll(async (all) => {
+    for (const one of all) {
+      one.pause();
+      while (one.position === undefined) await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+  });
   await shown(page, names.length - 1);
   assert.equal(await elements.last().evaluate((one) => getComputedStyle(one).colorScheme), 'dark');
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
