@@ -20,9 +20,11 @@ fn recorded() -> Vec<(String, String, Recording)> {
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
     paths.sort();
     let story_of = |name: &str| {
-        let folders = ["scenario/stories", "scenario/cases", "lab/stories"];
+        // A recording names lines by number. The lab runs a shipped story as it is shipped, without its file's questions.
+        let shipped = scenario::catalog::find(name).ok().map(|listed| listed.text.to_string());
+        let folders = ["scenario/cases", "lab/stories"];
         let texts = folders.map(|folder| fs::read_to_string(crates.join(folder).join(format!("{name}.story"))));
-        texts.into_iter().find_map(Result::ok)
+        shipped.or_else(|| texts.into_iter().find_map(Result::ok))
     };
     let read = |path: &Path| {
         let name = path.file_stem()?.to_str()?.to_string();
