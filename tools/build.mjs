@@ -11,9 +11,6 @@ import { shippedStories } from './shipped_stories.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const node = process.execPath;
-/** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
-const quick = process.env.HIGHWATER_QUICK === '1';
-const profile = quick ? 'quick' : 'wasm';
 
 /** Little inlining and no unrolled loops, also in the crates that are not optimised for size alone. */
 const codeSize = [
@@ -26,7 +23,9 @@ const codeSize = [
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
-export function buildEngine() {
+/** A `quick` build is incremental and has no `wasm-opt`. It behaves like the shipped module, but is larger and slower. */
+export function buildEngine(quick = process.env.HIGHWATER_QUICK === '1') {
+  const profile = quick ? 'quick' : 'wasm';
   startWasmBindgenBuild();
   const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
@@ -49,8 +48,8 @@ export function buildPage() {
   must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
 }
 
-export function build() {
-  if (!keepsEngine) buildEngine();
+export function build({ quick = undefined } = {}) {
+  if (!keepsEngine) buildEngine(quick);
   buildPage();
 }
 

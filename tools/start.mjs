@@ -1,4 +1,5 @@
-// `npm start`: brings what is missing, builds, serves dist and prints the address.
+// `npm start`: installs what is missing, builds, serves dist and prints the address. The engine is the quick
+// build, unless HIGHWATER_QUICK=0.
 
 import { build } from './build.mjs';
 import { script } from './command.mjs';
@@ -6,7 +7,7 @@ import { setup } from './setup.mjs';
 
 await script(async () => {
   setup();
-  build();
+  build({ quick: process.env.HIGHWATER_QUICK !== '0' });
   const { preview } = await import('vite');
   const server = await preview({
     configFile: 'web/vite.config.mjs',
@@ -16,5 +17,7 @@ await script(async () => {
   });
   console.log('\nHighwater is open at');
   for (const address of [...server.resolvedUrls.local, ...server.resolvedUrls.network]) console.log(`  ${address}`);
-  console.log('Stop it with Ctrl+C.');
+  console.log(
+    'Stop it with Ctrl+C. To publish the site, run `npm run build`, which makes the engine smaller and faster.',
+  );
 });
