@@ -1,5 +1,5 @@
-//! Ships the stories without their recorded output: the page plays them, it does not compare them. Their questions
-//! belong to the course, which reads the files themselves.
+//! Copies the shipped stories to `OUT_DIR`, where `catalog` embeds them, and leaves out two parts that the engine does not
+//! need: the recorded output after `---`, and the questions (`ask`, `answer`, `reveal`), which only the course uses.
 
 use std::path::PathBuf;
 use std::{env, fs};

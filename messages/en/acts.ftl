@@ -2,11 +2,11 @@
 
 narration-request-refused = The request was refused.
 narration-unanswered = The request got no answer.
-narration-unanswered-text = The connection was lost, or time ran out. Whether it was carried out is not known to its sender.
+narration-unanswered-text = The connection was lost, or time ran out. The sender does not know whether it was carried out.
 narration-tool = You ran { $program }.
-narration-tool-text = What the tool printed says whether it has succeeded.
+narration-tool-text = Its output shows whether it succeeded.
 narration-other = You changed the run.
-narration-other-text = From here on it goes its own way.
+narration-other-text = From here on it differs from the story.
 
 ## Processes. $nodes is a list of their names.
 
@@ -29,7 +29,7 @@ narration-roll = You restarted { NODE($nodes) }.
 narration-roll-text = { COUNT($nodes) ->
     [1] It is stopped, started and waited for.
    *[other] One after another, each is stopped, started and waited for.
-} Watch the leaderships go, and whether they come back.
+} Watch the leaderships move, and whether they come back.
 narration-pause = You paused { NODE($nodes) }.
 narration-pause-text = A long garbage collection looks like this. { COUNT($nodes) ->
     [1] Connections stay open; when its session ends the controller fences it.
@@ -37,11 +37,11 @@ narration-pause-text = A long garbage collection looks like this. { COUNT($nodes
 }
 narration-resume = You resumed { NODE($nodes) }.
 narration-resume-text = { COUNT($nodes) ->
-    [1] It still believes what it believed before. Watch how it learns what has changed.
-   *[other] They still believe what they believed before. Watch how they learn what has changed.
+    [1] Its metadata is as old as the pause. Watch how it learns what has changed.
+   *[other] Their metadata is as old as the pause. Watch how they learn what has changed.
 }
-narration-power-loss = { CAPITAL_NODE($nodes) } lost power, and all that was not flushed.
-narration-power-loss-text = Kafka flushes almost nothing by itself: the other replicas are what keeps records. { COUNT($nodes) ->
+narration-power-loss = { CAPITAL_NODE($nodes) } lost power. Records that were not flushed are gone.
+narration-power-loss-text = Kafka flushes almost nothing by itself: durability comes from the other replicas. { COUNT($nodes) ->
     [1] Watch where its log ends when it is back.
    *[other] Watch where their logs end when they are back.
 }
@@ -52,13 +52,12 @@ narration-lose-disk = { COUNT($nodes) ->
 narration-lose-disk-text = { COUNT($nodes) ->
     [1] Started again, it has to copy everything from the leaders.
    *[other] Started again, they have to copy everything from the leaders.
-} Watch whether there is one.
+} That needs a leader that still has the records.
 narration-isolate = You isolated { NODE($nodes) }.
 narration-isolate-text = { COUNT($nodes) ->
-    [1] No other broker and no controller can be reached; clients still reach it. If it led, it goes on believing so:
-   *[other] No other broker and no controller can be reached; clients still reach them. Where they led, they go on
-        believing so:
-} watch what the records are worth.
+    [1] No other broker and no controller can be reached; clients still reach it. If it was a leader, it still acts as one:
+   *[other] No other broker and no controller can be reached; clients still reach them. Where they were leaders, they still act as such:
+} watch what happens to records that are sent there.
 narration-slow-disk = { $by ->
     [0] The disk of { NODE($nodes) } is not slowed any more.
    *[other] Each append of { NODE($nodes) } takes { DURATION($by) } longer now.
@@ -86,7 +85,7 @@ narration-cut = You cut the network { $link }.
 narration-cut-text = Nobody is told. What is sent waits, until the cut is healed or the connection is closed. Watch who has to
     wait for it.
 narration-heal = You healed the network { $link }.
-narration-goes-on = What waited goes on.
+narration-goes-on = Waiting messages are delivered.
 narration-slow = { $by ->
     [0] Messages { $link } are not slowed any more.
    *[other] Messages { $link } take { DURATION($by) } longer now.
@@ -132,7 +131,7 @@ narration-rate-text = { $every ->
 narration-consume = You told { $node } to read { $name }.
 narration-consume-text = It gets records only up to the high watermark.
 narration-commit = You asked { $node } to save its offset.
-narration-commit-text = It can go on from there after a restart. A group's offset counts once __consumer_offsets has
+narration-commit-text = It can resume from there after a restart. A group's offset counts once __consumer_offsets has
     replicated it.
 narration-reset-offsets = You asked to reset the offsets of group { $group }.
 narration-delete-group = You asked to delete group { $group }.
@@ -164,8 +163,8 @@ narration-delete-topic = { $done ->
 }
 narration-delete-topic-text = Its records go with it. Each broker removes its logs when it learns of that.
 narration-unregister = { $done ->
-    [true] The controller has forgotten broker { $broker }.
-   *[false] You asked the controller to forget broker { $broker }.
+    [true] The controller has unregistered broker { $broker }.
+   *[false] You asked the controller to unregister broker { $broker }.
 }
 narration-unregister-text = Its replicas stay assigned to it. It takes no part until it is started again.
 narration-elect = { $unclean ->
@@ -212,7 +211,7 @@ narration-change-voter-text = The change is a record of the metadata log. A majo
 narration-alias = From here on, { $name } stands for { NODE($node) }.
 narration-alias-text = It is only a name: nothing changes in the cluster.
 narration-followed = { $name ->
-    [none] what it follows
+    [none] its partitions
    *[other] { $name }
 }
 narration-hold-replica = { $held ->
@@ -226,14 +225,14 @@ narration-hold-replica-text = { $held ->
 narration-retention = You let the records of { $name } below offset { $below } expire on { NODE($node) }.
 narration-retention-text = A broker deletes only what is below its high watermark. The other records keep their offsets.
 narration-configure = You set { AND($settings) } for { NODE($node) }.
-narration-configure-text = It counts from the next time that the process reads it.
+narration-configure-text = It takes effect the next time that the process reads it.
 narration-rule = { $on ->
     [true] The rule { $rule } holds again.
-   *[false] You took the rule { $rule } away.
+   *[false] You switched off the rule { $rule }.
 }
 narration-rule-text = { $on ->
-    [true] What went wrong without it stays as it is.
-   *[false] From here on this is not Kafka. Watch what it was good for.
+    [true] Damage that was done while it was off remains.
+   *[false] From here on this is not Kafka. Watch what the rule prevented.
 }
 
 ## A member of the group $name
@@ -280,7 +279,7 @@ narration-txn-stopped = { $down ->
    *[false] { $node } is paused.
 }
 narration-txn-stopped-text = { $held ->
-    [none] No transaction of it holds back a reader.
+    [none] None of its transactions blocks a consumer.
    *[other] Its transaction stays open until it times out or { $node } returns: { narration-readers-wait }.
 }
 narration-txn-exception = { $node } got { $exception }.
@@ -323,6 +322,6 @@ narration-won-text = It becomes active once a majority has copied the record tha
 narration-candidate = { CAPITAL_NODE($node) } asks for votes in epoch { $epoch }.
 narration-candidate-text = It needs { $majority }, its own included. Nobody votes for a log that is behind its own.
 narration-prospective = { CAPITAL_NODE($node) } asks whether the others would vote for it.
-narration-prospective-text = This pre-vote changes nothing yet. A voter that still counts on its leader says no.
+narration-prospective-text = This pre-vote changes nothing yet. A voter that still hears from its leader refuses.
 narration-no-commit = No controller can commit a change yet.
 narration-no-commit-text = Voters that do not hear from a leader elect a new one. Brokers go on serving meanwhile.

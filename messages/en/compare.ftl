@@ -23,7 +23,7 @@ compare-headline = { $what ->
     [uncommitted] The same acts. One change decides what consumers can read.
     [invariant] The same acts. One change decides whether Kafka’s guarantees hold.
     [wait] The same outcome, but one producer waits longer.
-    [leaderless] The same outcome, but one run is longer without a leader.
+    [leaderless] The same outcome, but one run has no leader for longer.
    *[nothing] The same acts, and the same outcome for the records.
 }
 compare-difference = The runs first differ after { DURATION($time) }.
@@ -78,9 +78,9 @@ compare-waits = { $median ->
    *[other] { $longest }; the median is { DURATION($median) }
 }
 compare-no-wait = none
-compare-fact-leaderless = No leader was named for
+compare-fact-leaderless = Time without a leader
 compare-leaderless = { $time ->
-    [0] no time at all
+    [0] none
    *[other] { $still ->
         [true] { DURATION($time) }, until the end
        *[false] { DURATION($time) }
@@ -111,7 +111,7 @@ compare-more-notes = { $count ->
 
 ## Why there is no comparison
 
-compare-unknown-change = “{ $text }” is no change that can be compared. Choose one from the list.
+compare-unknown-change = “{ $text }” is not a change that can be compared. Choose one from the list.
 compare-impossible = { COUNT($notes) ->
     [0] This run has nothing that the change applies to, or too few brokers for it.
    *[other] This change is not possible here. { JOIN($notes, separator: " ") }

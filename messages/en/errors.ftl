@@ -6,7 +6,7 @@ error-explained = { $error ->
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }: this broker does not know the partition, or not yet.
     [LEADER_NOT_AVAILABLE] { $error }: the partition has no leader now.
     [NOT_LEADER_OR_FOLLOWER] { $error }: this broker does not lead the partition. Producers and consumers then look for the leader again.
-    [REQUEST_TIMED_OUT] { $error }: not enough replicas had it in time. What was written stays written.
+    [REQUEST_TIMED_OUT] { $error }: the request was not completed in time. Records that were appended stay in the log.
     [NETWORK_EXCEPTION] { $error }: the connection was lost before the answer. Whether the request was carried out is not known.
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }: the coordinator is still loading its log, or the broker is waiting for more producer ids. The request is retried.
     [COORDINATOR_NOT_AVAILABLE] { $error }: the coordinator’s partition has no leader, or did not replicate a write in time.
@@ -22,15 +22,15 @@ error-explained = { $error ->
     [FENCED_MEMBER_EPOCH] { $error }: the member’s epoch is not the coordinator’s. It gives up its partitions and joins again.
     [STALE_MEMBER_EPOCH] { $error }: the commit comes from an epoch in which the member did not have the partition.
     [UNSTABLE_OFFSET_COMMIT] { $error }: an open transaction has committed an offset for this partition. The request is retried.
-    [INVALID_VOTER_KEY] { $error }: this controller is not on the disk that the voter set names.
-    [DUPLICATE_VOTER] { $error }: a voter of this id exists. Remove it first, even if its disk is gone.
+    [INVALID_VOTER_KEY] { $error }: this controller’s directory id is not the one in the voter set.
+    [DUPLICATE_VOTER] { $error }: a voter with this id already exists. Remove it first, even if its disk is gone.
     [VOTER_NOT_FOUND] { $error }: it is not a voter, or it is the last one.
     [MESSAGE_TOO_LARGE] { $error }: the batch is larger than the broker accepts.
     [NOT_ENOUGH_REPLICAS] { $error }: the ISR has fewer members than min.insync.replicas asks for. This attempt wrote nothing.
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: the ISR fell below min.insync.replicas after the records were written. They stay in the log.
-    [INVALID_REQUIRED_ACKS] { $error }: acks may be 0, 1 or all.
+    [INVALID_REQUIRED_ACKS] { $error }: acks must be 0, 1 or all.
     [INVALID_TIMESTAMP] { $error }: the timestamp is outside what the topic allows.
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: the batch does not follow the last one that the leader has of this producer. This attempt wrote nothing.
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: the batch’s sequence number is not the next one that the leader expects from this producer. This attempt wrote nothing.
     [INVALID_PRODUCER_EPOCH] { $error }: a later epoch of the same producer has written here. This attempt wrote nothing.
     [INVALID_TXN_STATE] { $error }: the request does not fit the state of its producer’s transaction. This attempt wrote nothing.
     [TRANSACTION_COORDINATOR_FENCED] { $error }: a later coordinator of the transaction has written here. This attempt wrote nothing.
@@ -52,7 +52,7 @@ error-explained = { $error ->
     [OPERATION_NOT_ATTEMPTED] { $error }: the change before it failed, so this one was not tried.
     [NOT_CONTROLLER] { $error }: this node is not the active controller.
     [PREFERRED_LEADER_NOT_AVAILABLE] { $error }: the preferred leader is not in the ISR or not alive.
-    [ELIGIBLE_LEADERS_NOT_AVAILABLE] { $error }: no replica may lead.
+    [ELIGIBLE_LEADERS_NOT_AVAILABLE] { $error }: no replica is eligible to lead.
     [ELECTION_NOT_NEEDED] { $error }: the requested replica is already the leader.
     [TimeoutException] { $error }: the delivery timeout expired.
    *[other] { $error }.

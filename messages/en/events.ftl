@@ -148,7 +148,7 @@ event-answered = { $error ->
 event-copied = Broker { $broker } appended { $what }, copied from broker { $leader }.
     Broker { $leader } does not know yet.
 event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }: its first fetch in this epoch.
-    Now broker { $leader } knows how far it is.
+    Now broker { $leader } knows its log end offset.
 event-fetched-more = Broker { $broker } fetched from offset { $fetch_offset }. That told broker { $leader } that it has
     everything below: { $knew } → { $fetch_offset }.
 event-fetched-less = Broker { $broker } fetched from offset { $fetch_offset }. That told broker { $leader } that it has less
@@ -218,7 +218,7 @@ event-log-removed = Broker { $broker } removed the directory of its deleted repl
 event-stray-log-found = Broker { $broker } found a log of { $partition } that is no longer its own, and renamed it as stray.
     It stays on disk until an operator removes it.
 event-log-start-moved = Broker { $broker } deleted the first records of { $partition }: its log begins at { $to } instead of { $from }.
-event-log-start-restored = Broker { $broker } has deleted records of { $partition } again: its log begins at { $to } instead
+event-log-start-restored = Deleted records of { $partition } reappeared on broker { $broker }: its log begins at { $to } instead
     of { $from }. The log start offset was not on disk yet when it crashed.
 
 ## Processes and connections
@@ -345,4 +345,4 @@ event-voters-changed = { $added ->
 } It counts at once, before it is committed.
 event-controller-found = Broker { $broker } learnt that { NODE($controller) } leads the quorum.
 event-not-controller = { CAPITAL_NODE($asker) } got NOT_CONTROLLER from { NODE($controller) }. It will ask again.
-event-raft-halted = { CAPITAL_NODE($node) } halted. What the quorum told it contradicts its own disk.
+event-raft-halted = { CAPITAL_NODE($node) } halted. The quorum's log conflicts with the one on its disk.

@@ -40,7 +40,7 @@ means-fenced = It is running, but the controller has fenced it, so it leads noth
 means-stopping = It is in controlled shutdown: the controller moves its leaderships away first.
 means-paused = The process is paused. It keeps its memory and connections, and nobody is notified.
 means-down = The process is not running. It will restart from what is on its disk.
-means-is-fenced = According to the controller. A fenced broker may neither lead nor join an ISR.
+means-is-fenced = Whether the controller has fenced it. A fenced broker may neither lead nor join an ISR.
 value-session-ends = ends in { DURATION($micros) }
 value-session-ended = ended
 value-no-session = no session
@@ -85,8 +85,8 @@ means-quorum-role = { $role ->
 }
 means-quorum-epoch = Rises with every election in the quorum. Each epoch has at most one leader.
 means-vote = Its vote in that election. It is kept on disk.
-means-quorum-log-end = An idle quorum appends empty records, which the stage leaves out.
-means-quorum-high-watermark = A majority has everything below, as far as it knows.
+means-quorum-log-end = Where its metadata log ends. An idle quorum appends empty records, which the stage leaves out.
+means-quorum-high-watermark = As far as it knows, a majority of the voters has every record below this offset.
 inspect-metadata-changes = Newest changes in its metadata log
 label-offsets = { OFFSETS($offset, $records) }
 value-epoch = epoch { $epoch }
@@ -118,7 +118,7 @@ means-replicas = The assignment. The first, broker { $preferred }, is the prefer
 means-isr = In-sync replicas: acks=all waits for these, and the next leader is one of them.
 means-elr = Eligible leader replicas: out of the ISR, yet known to hold every committed record.
 means-last-known-elr = The broker that led when the partition lost its last leader.
-value-capped-min-isr = { $configured }, which counts as { $effective }: no more are assigned
+value-capped-min-isr = { $configured }, which counts as { $effective }: the partition has only that many replicas
 means-min-isr = With fewer in the ISR, acks=all is refused and the high watermark cannot advance.
 means-under-min-isr = The ISR has { n-members }: acks=all is refused, and the high watermark cannot advance.
 
@@ -131,10 +131,10 @@ inspect-replica-follows = { $leader ->
    *[other] It is not the leader: broker { $leader } is, in epoch { $epoch }.
 }
 inspect-replica-stale-leader = It still believes that it leads.
-means-role-leader = The role in its own metadata: it accepts writes.
-means-role-follower = The role in its own metadata: it fetches from the leader.
+means-role-leader = Its role according to this broker's metadata: it accepts writes.
+means-role-follower = Its role according to this broker's metadata: it fetches from the leader.
 means-role-offline = Its process is down, or it has not created the replica yet. The log shown is what is on its disk.
-means-replica-epoch = The leader epoch in its own metadata.
+means-replica-epoch = The leader epoch according to this broker's metadata.
 means-in-isr = It is in the ISR.
 means-out-of-isr = It is not in the ISR: acks=all does not wait for it.
 means-joining-isr = The leader has asked the controller to add it, and counts it already.
@@ -144,11 +144,11 @@ means-in-elr = It holds every committed record, and may lead when no ISR member 
 means-preferred = It is first in the assignment.
 means-log-start-offset = The first offset still in its log.
 means-log-end-offset = The offset its next record will get.
-means-high-watermark = As this replica knows it. A follower hears of it one fetch late.
+means-high-watermark = As this replica knows it. A follower learns it with the next fetch response.
 means-last-stable-offset = Where read_committed consumers stop.
-means-recovery-point = Everything below it is flushed to disk. acks waits for copies, not for this.
+means-recovery-point = Everything below it is flushed to disk. acks waits for replication, not for a flush.
 label-leader-knows = logEndOffset at the leader
-value-not-heard = not heard yet
+value-not-heard = no fetch yet
 means-leader-knows = Its position as the leader knows it: the offset of its last fetch.
 means-caught-up = When the leader last found it caught up. After replica.lag.time.max.ms it leaves the ISR.
 value-epochs = { COUNT($epochs) ->
@@ -178,8 +178,8 @@ means-value = The record's payload.
 label-header = header { $key }
 means-header = Stored beside the value. Brokers do not read it.
 value-timestamp = { $millis } ms
-means-timestamp = When the producer created it, since the story began.
-means-flushed = On this broker's disk, or only in its page cache.
+means-timestamp = When the producer created it, counted from the start of the story.
+means-flushed = Whether it is on this broker's disk, or only in the page cache.
 value-sender = { $producer }, record { $n }
 means-sender = Who sent it. The log itself does not store this.
 
@@ -200,7 +200,7 @@ inspect-parked-fetch = From { NODE($from) }. A follower's fetch waits for record
 inspect-parked-consumer-fetch = From { NODE($from) }. A consumer's fetch waits for records it may read.
 label-waiting-for = has waited
 label-ends-in = ends in
-means-produce-timeout = Then the answer is REQUEST_TIMED_OUT; what was written stays written.
+means-produce-timeout = Then the response is REQUEST_TIMED_OUT. The records stay in the log.
 means-fetch-timeout = Then the answer goes out with whatever is available.
 label-required-offset = required offset
 means-required-offset = The high watermark has to reach it.
@@ -220,7 +220,7 @@ means-link-slow = Each message takes longer.
 
 ## Producers
 
-inspect-producer = A Java producer: it batches, retries, and knows offsets only from answers.
+inspect-producer = A Java producer. It batches records and retries failed requests.
 means-acks = { $acks ->
     [0] It waits for no answer and never learns what became of its records.
     [1] The leader answers once it has written them itself.
@@ -229,7 +229,7 @@ means-acks = { $acks ->
 label-sent = sent
 means-sent = Passed to send() so far.
 label-acknowledged = acknowledged
-means-acknowledged = It was told that they are stored.
+means-acknowledged = Records that a broker has acknowledged.
 label-failed = failed
 means-failed = It got an error, or delivery.timeout.ms expired. Some may be stored nevertheless.
 label-in-accumulator = in the accumulator
@@ -239,16 +239,16 @@ means-in-flight = Sent, without an answer yet.
 inspect-transaction = Its transaction
 means-transactional-id = A new producer with this id fences the old one.
 means-producer-state = The producer's own state.
-means-exception = What its last call threw.
+means-exception = The exception that its last transactional call threw.
 inspect-at-coordinator = At its coordinator, broker { $broker }
 means-transaction-state = Stored in { $partition }.
-means-producer-id = Identifies it in the logs.
-means-producer-epoch = Batches with an older one are refused.
+means-producer-id = Identifies the producer in the batches that it writes.
+means-producer-epoch = Batches with an older producer epoch are refused.
 means-transaction-partitions = Each gets a marker when the transaction ends.
 
 ## Consumers and groups
 
-inspect-consumer = A Java consumer. It reads below the high watermark only. Reading a record or saving an offset makes no copy of the record.
+inspect-consumer = A Java consumer. It reads below the high watermark only. Reading a record does not add a replica of it.
 means-isolation = { $isolation ->
     [read_committed] It reads up to the last stable offset.
    *[read_uncommitted] It reads up to the high watermark, including transactions that may yet be aborted.
@@ -285,8 +285,8 @@ means-coordinator = { $loading ->
 }
 label-owner = owner
 value-nobody = nobody
-means-owner = According to the coordinator.
+means-owner = The member that the coordinator has assigned it to.
 means-current-offset = The group's committed offset, from which the next owner resumes.
 label-pending = pending
-means-pending = It is saved if its transaction commits.
+means-pending = An offset that is committed only if its transaction commits.
 means-group-lag = The high watermark minus the saved offset. Markers and aborted records count.

@@ -3,8 +3,8 @@
 ## Why a record is lost
 
 loss-request-reached-nobody = { $sent_to ->
-    [none] Its request reached nobody, and with acks=0 the producer does not wait for an answer.
-   *[other] Its request to broker { $sent_to } reached nobody, and with acks=0 the producer does not wait for an answer.
+    [none] Its request reached no broker, and with acks=0 the producer does not wait for an answer.
+   *[other] Its request did not reach broker { $sent_to }, and with acks=0 the producer does not wait for an answer.
 }
 loss-not-appended = { $led ->
     [true] Broker { $broker } refused it.
@@ -41,17 +41,17 @@ remedies-title = { $count ->
     [1] This would have changed it:
    *[other] Any one of these would have changed it:
 }
-remedies-not-needed = No setting was missing: an application that is told failure sends again.
+remedies-not-needed = No setting was missing: the producer did not report success, so the application can send it again.
 remedy-setting = { $name }={ $value }
 remedy-rule = rule { $name }
-remedy-rule-reason = as Kafka has it.
+remedy-rule-reason = Kafka always applies this rule.
 remedy-acks-all = the producer is told only when every in-sync replica has it; until then it sends again, to the next leader too.
 remedy-acks = the producer waits for an answer, learns of the failure and sends again.
 remedy-min-insync-replicas = with fewer than { $value } in-sync replicas the produce is refused; with as many, another complete replica may lead.
 remedy-clean-election = the partition stays offline until a replica that has it is back.
 remedy-replication-factor = two other brokers have it as well, and one of them leads.
 remedy-flush = each record is forced to disk as it is appended.
-remedy-elr = a replica that left the ISR complete may lead in place of one that lost records.
+remedy-elr = a replica that left the ISR with all committed records may lead in place of one that lost records.
 remedy-idempotence = the leader recognises the batch by its sequence number and does not append it again.
 
 ## Totals
@@ -67,18 +67,18 @@ ledger-count-undecided = { $count } undecided
 ledger-count-not-stored = { $count } not stored
 ledger-count-lost = { $count } lost
 ledger-count-lost-after-success = { $promised ->
-    [0] { $count } lost, none of them promised
-   *[other] { $count } lost, { $promised } of them after success
+    [0] { $count } lost, none of them acknowledged
+   *[other] { $count } lost, { $promised } of them acknowledged
 }
-ledger-count-duplicated = { $count } there twice
+ledger-count-duplicated = { $count } duplicated
 ledger-count-aborted = { $count } in aborted transactions
 ledger-omitted = { $count ->
     [one] { $count } older record has no row;
    *[other] { $count } older records have no row;
 } { $harmed ->
-    [0] none of them is lost or there twice.
-    [one] { $harmed } of them is lost or there twice.
-   *[other] { $harmed } of them are lost or there twice.
+    [0] none of them is lost or duplicated.
+    [one] { $harmed } of them is lost or duplicated.
+   *[other] { $harmed } of them are lost or duplicated.
 }
 
 ## One record's history
@@ -88,18 +88,18 @@ history-at = { $before_begin ->
    *[false] at { CLOCK($time) } s
 }
 history-sent = { $producer } sent it { $at }, with acks={ $acks }.
-history-sent-repeatedly = { history-sent } { $attempts } requests carried it, one after the other.
-history-not-sent-yet = { history-sent } No request has carried it yet.
-history-told-nothing = Its producer has been told nothing yet.
-history-told-success = Its producer was told success { DURATION($after) } later, and offset { $offset }.
+history-sent-repeatedly = { history-sent } It took { $attempts } attempts.
+history-not-sent-yet = { history-sent } It has not left the producer yet.
+history-told-nothing = Its producer has no result yet.
+history-told-success = Its producer reported success { DURATION($after) } later, with offset { $offset }.
 history-told-unasked = With acks=0 it counted as done { DURATION($after) } later, when it was sent. No broker told the producer anything.
-history-told-failure = Its producer was told failure { DURATION($after) } later. { error-explained }
+history-told-failure = Its producer reported a failure { DURATION($after) } later. { error-explained }
 history-told-failure-but-stored = { history-told-failure } The record is stored nevertheless.
 history-timed-out = Its producer gave up on it { DURATION($after) } later (TimeoutException). { $ever_sent ->
     [true] It had been sent, so the producer cannot know whether it is stored.
    *[false] It had never been sent.
 }
-history-connection-lost = The connection was lost before an answer came, and nobody tries again.
+history-connection-lost = The connection was lost before an answer came, and the request is not retried.
 history-never-appended = No leader ever appended it.
 history-appended = { $again ->
     [true] Broker { $broker } appended it again { $at }, at offset { $offset } in epoch { $epoch }.
@@ -111,7 +111,7 @@ history-holder = { $down ->
    *[false] { $broker }
 }
 history-flushed = Forced to disk on { broker-list }.
-history-in-page-cache = In the page cache only, on { broker-list }: a power loss there can take it.
+history-in-page-cache = In the page cache only, on { broker-list }: a power loss there would remove it.
 history-committed = Committed { $at }: the high watermark had passed it. { history-readers }
 history-never-committed = It was never committed. { history-readers }
 history-not-committed = Not committed yet. { history-readers }
@@ -137,7 +137,7 @@ history-copied-again = { $removal } It has the record again.
 history-lost = Lost since { CLOCK($time) } s. { $cause } { $belief }
 history-belief-none = Nothing was promised: its producer was not told that it is stored.
 history-belief-assumed = Its producer assumes that it is stored.
-history-belief-success = Its producer was told success, and never learns of the loss.
+history-belief-success = Its producer reported success, and never learns of the loss.
 history-duplicated = { COUNT($offsets) ->
     [2] It is there twice, at offsets { AND($offsets) }:
    *[other] It is there { COUNT($offsets) } times, at offsets { AND($offsets) }:

@@ -61,7 +61,7 @@ narration-back-with-tail = { $alone ->
     [true] Broker { $broker } is back, with a tail that the leader never had.
    *[false] Broker { $broker } is back, with a tail that the leader lacks.
 }
-narration-logs-part = It follows broker { $leader } now. Its first fetch shows that their logs part at offset { $offset }.
+narration-logs-part = It follows broker { $leader } now. Its first fetch shows that their logs diverge at offset { $offset }.
 narration-cuts-tail = { $alone ->
     [true] Broker { $broker } cuts off what only it had.
    *[false] Broker { $broker } cuts off what the leader lacks.
@@ -77,13 +77,13 @@ narration-tail-gone = { $alone ->
 
 ## The user's record. Its $name is its key, or a letter.
 
-narration-sets-out = Your record sets out for the leader.
+narration-sets-out = Your record is on its way to the leader.
 narration-waits-for = { $acks ->
     [0] With acks=0 the producer waits for nobody.
     [1] With acks=1 the producer waits for the leader.
    *[all] With acks=all the producer waits for every copy in sync.
 }
-narration-turned-away = A broker turned it away, so the producer looks up the leader and tries again.
+narration-turned-away = A broker refused it, so the producer looks up the leader and tries again.
 narration-leader-obstacle = { $obstacle ->
     [cut] The producer is cut off from the leader, broker { $broker }.
     [held] Messages between the producer and the leader, broker { $broker }, are held.
@@ -100,7 +100,7 @@ narration-at-risk = With acks={ $acks } the producer is done. If this broker cra
 narration-done-without-copy = With acks={ $acks } the producer is done, although no follower has the record yet.
 narration-fetch-tells = A follower tells the leader that it has a record by fetching the next one.
 narration-stands-still = Too few copies are in sync: the high watermark stands still, and no consumer can read it.
-narration-counts-on = It is not safe while the leader still counts on { broker-list }.
+narration-counts-on = It is not safe while the leader still waits for { broker-list }.
 narration-follower-obstacle = { $obstacle ->
     [cut] The leader waits for broker { $broker }, which is cut off from it.
     [held] The leader waits for broker { $broker }, whose messages are held.
@@ -125,18 +125,18 @@ narration-duplicate = { $count ->
     [2] Record { $name } is in the log twice.
    *[other] Record { $name } is in the log { $count } times.
 }
-narration-duplicate-why = The producer got no success and sent it again. It is not idempotent, so the leader cannot tell a
+narration-duplicate-why = The producer got no acknowledgement and sent it again. It is not idempotent, so the leader cannot tell a
     retry from a new record.
 narration-refused = Refused: too few copies are in sync.
 narration-refused-why = acks=all needs { $needed } (min.insync.replicas). Nothing was written; the producer keeps trying.
 narration-send-failed = Your record was refused.
 narration-gave-up = The producer has given up on your record.
-narration-gave-up-why = It got no success in time, and tells its application so.
+narration-gave-up-why = No attempt succeeded in time, so it reports a failure to its application.
 narration-no-leader-for-record = No leader is there to take your record.
 narration-keeps-trying = The producer keeps it, and tries again until a leader answers.
 narration-sent-once = With acks={ $acks } the producer does not send it again.
 narration-undecided = What becomes of record { $name } is not decided yet.
-narration-undecided-why = It stays only if the next leader has it.
+narration-undecided-why = It survives only if the next leader has it.
 narration-safe-now = Record { $name }, which was under way, is safe now.
 narration-not-safe-yet = Record { $name } is not safe yet.
 narration-still-has-it = The producer still has your record, and tries again.
@@ -152,7 +152,7 @@ narration-records-lost = { narration-lost-count } records are lost.
 narration-only-it-had = Only broker { $broker } had it.
 narration-never-finds-out = { $acks ->
     [0] With acks=0 the producer never finds out.
-   *[other] The producer was told success (acks={ $acks }), and never finds out.
+   *[other] The producer reported success (acks={ $acks }), and never finds out.
 }
 
 ## The list of changes. $node is whom it happened to, and $other the previous leader or the broker that refused.
@@ -188,8 +188,7 @@ narration-was-elected = { CAPITAL_NODE($node) } was elected leader of { $partiti
 narration-change-controller = { CAPITAL_NODE($node) } became the active controller: a majority of the voters elected it.
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } cut { OFFSETS($first, $count) } off { $partitions }, to match the leader's log.
-    [power-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } with its power: nothing had
-        flushed that part.
+    [power-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } in the power loss: that part was not flushed.
    *[disk-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } with its disk.
 }
 narration-change-metadata-truncated = { CAPITAL_NODE($node) } cut the end off its metadata log, to match its leader's.

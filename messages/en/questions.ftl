@@ -23,8 +23,8 @@ ask-membership = { $partition ->
    *[other] Is broker { $broker } in the ISR of { $partition }, and why?
 }
 ask-last-stable-offset = { $partition ->
-    [none] Who holds the last stable offset?
-   *[other] Who holds the last stable offset of { $partition }?
+    [none] What holds back the last stable offset?
+   *[other] What holds back the last stable offset of { $partition }?
 }
 ask-lag = Does group { $group } lag in { $partition }, and why?
 ask-rebalance = Is group { $group } rebalancing, and why?
@@ -48,7 +48,7 @@ asked-whether-committed = Is { $record } committed?
 asked-where-offset = Where is { $record }?
 asked-has-read = Has { $consumer } read offset { $offset }?
 asked-may-read = May { $consumer } read { $record }?
-asked-not-told = Why has the producer heard nothing of { $record } yet?
+asked-not-told = Why does the producer have no result for { $record } yet?
 asked-told = What was the producer told about { $record }?
 asked-fate = What became of { $record }?
 asked-where-record = Where is { $record }?

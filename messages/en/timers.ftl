@@ -37,42 +37,42 @@ timer-name = { $kind ->
     [quorum-timeout] time-out in the quorum
     [begin-quorum-epoch] BeginQuorumEpoch
     [metadata-write] write to the metadata log
-    [quorum-shutdown] end of a stopping controller
+    [quorum-shutdown] end of a controller’s shutdown
     [max-block] end of max.block.ms
     [coordinator-load] loading of a coordinator
     [coordinator-write] time-out of a coordinator’s write
     [group-deadline] time-out in a group
     [group-poll] heartbeat or commit of a member
     [producer-id-retry] request for a producer id
-    [txn-timeout-check] check for transactions
+    [txn-timeout-check] check for timed-out transactions
     [txn-retry] retry in a transaction
     [txn-max-block] end of a transactional call
-    [producer-id-expiration] check for producers to forget
+    [producer-id-expiration] expiry of producer ids
     [log-start-checkpoint] checkpoint of the log start offsets
     [directory-assignment] report of a new disk
     [rebootstrap] check for overdue metadata
     [admin-retry] retry of an admin call
     [feed] next record
-    [late] call that waited
+    [late] delayed call
    *[other] { $kind }
 }
 timer-effect = { $kind ->
-    [broker-heartbeat] broker.heartbeat.interval.ms after the one before.
+    [broker-heartbeat] The broker sends one every broker.heartbeat.interval.ms.
     [initial-registration] A broker that has not registered by then exits.
     [controlled-shutdown] The broker stops without the controller's permission.
-    [log-deletion] log.segment.delete.delay.ms after it was renamed.
+    [log-deletion] Its directory is removed log.segment.delete.delay.ms after it was renamed.
     [isr-expiration] Members that lag for longer than replica.lag.time.max.ms are proposed for removal.
     [delayed-produce] What is not replicated by then is answered with REQUEST_TIMED_OUT.
     [delayed-delete-records] It is answered with REQUEST_TIMED_OUT if a live replica's log still starts below the offset.
     [delayed-fetch] It is answered with whatever is available.
     [alter-partition-retry] The leader proposes its ISR again.
     [fetch-backoff] The follower fetches the partition again.
-    [fetch-timeout] It would be given up after request.timeout.ms.
+    [fetch-timeout] A fetch without a response fails after request.timeout.ms.
     [high-watermark-checkpoint] They are written to disk: replica.high.watermark.checkpoint.interval.ms.
     [recovery-point-checkpoint] They are written to disk: log.flush.offset.checkpoint.interval.ms.
-    [request-timeout] It would be given up, and its connection closed.
+    [request-timeout] A request without a response fails, and its connection is closed.
     [metadata-fetch-retry] It is tried again after a lost connection.
-    [fence-stale-broker] A broker not heard of for broker.session.timeout.ms would be fenced.
+    [fence-stale-broker] A broker without a heartbeat for broker.session.timeout.ms is fenced.
     [preferred-leader-check] Leadership returns to the preferred replicas: leader.imbalance.check.interval.seconds.
     [unclean-election-check] Partitions without a leader get one where unclean.leader.election.enable allows it.
     [delayed-metadata-fetch] It is answered with whatever is available.
@@ -85,14 +85,14 @@ timer-effect = { $kind ->
     [quorum-timeout] A voter without a leader asks for votes; a leader without a majority resigns.
     [begin-quorum-epoch] The leader announces itself to voters that do not fetch.
     [metadata-write] The leader writes what it has collected, or a NoOp record.
-    [quorum-shutdown] It exits without having seen a successor.
+    [quorum-shutdown] The controller exits, even if no successor has been elected.
     [max-block] A send() that still waits for metadata has failed.
     [coordinator-load] The new leader has read its log and serves clients.
     [coordinator-write] The client gets an error. The record stays in the log.
     [group-deadline] The coordinator ends a session or a rebalance that is due.
     [group-poll] The consumer contacts its group’s coordinator.
     [producer-id-retry] The producer asks again after retry.backoff.ms.
-    [txn-timeout-check] The coordinator aborts those older than their transaction.timeout.ms.
+    [txn-timeout-check] The coordinator aborts transactions that are older than their transaction.timeout.ms.
     [txn-retry] A request to a coordinator, or a marker, is sent again.
     [txn-max-block] It throws TimeoutException after max.block.ms.
     [producer-id-expiration] Producers that have not written for producer.id.expiration.ms are removed: producer.id.expiration.check.interval.ms.
@@ -102,6 +102,6 @@ timer-effect = { $kind ->
     [admin-retry] It is sent again until default.api.timeout.ms is over.
     [feed] The application hands it to its producer.
     [message] It arrives.
-    [late] The process gets it now that it runs again.
+    [late] The call was made while the process was paused, and is handled now.
    *[other] { "" }
 }

@@ -71,7 +71,7 @@ why-lies-on = { COUNT($brokers) ->
 why-flushed-nowhere = No broker has flushed it to disk: Kafka leaves that to the operating system.
 why-flushed-everywhere = Every copy is flushed to disk.
 why-flushed-on = It is flushed to disk on { broker-list }.
-why-lies-nowhere = No replica's log has it any more, or none ever did: nobody holds offset { $offset } of { $partition }.
+why-lies-nowhere = No replica's log has offset { $offset } of { $partition }.
 why-never-stored = No leader ever wrote it. Only { $producer } may still have a copy.
 why-sender-gone = The process of { $producer } that sent it has exited, so nobody is left to receive the answer.
 
@@ -97,7 +97,7 @@ why-has-more-than-leader-knows = { $leader_knows ->
    *[other] Its own log ends at { $log_end_offset } already. The leader has heard of { $leader_knows } and learns the rest by its next fetch.
 }
 why-follower-high-watermark = Broker { $broker } has a high watermark of { $high_watermark }; its leader, broker { $leader },
-    is at { $leaders }. A follower hears of it only with the answer to a fetch.
+    is at { $leaders }. A follower learns it only from a fetch response.
 why-follower-has-high-watermark = Broker { $broker } knows the high watermark of its leader, { $high_watermark }. It hears of
     the next one with the answer to its fetch.
 why-told-with-divergence = Broker { $leader } already sent { $high_watermark }, in the response that made broker { $broker }
@@ -134,8 +134,7 @@ why-fetch-parked = The fetch of broker { $broker } for { $partition } at { $fetc
 why-fetch-without-it = The current fetch of broker { $broker } was sent to broker { $leader } before it had to fetch
     { $partition }. The next one includes it.
 why-fetching-stopped = Broker { $broker } has stopped fetching { $partition } after an error. It starts again with a new leader epoch.
-why-replica-held-back = Broker { $broker } is held back in { $partition }, as by a backlog or a throttle. It fetches again when
-    you let the replica catch up.
+why-replica-held-back = Broker { $broker } is held back in { $partition } by hold-replica. It fetches again when you let the replica catch up.
 why-fetch-waits = There is no record at { $fetch_offset } of { $partition } yet. The first one is sent at once; without one the
     answer goes out empty in { DURATION($ends_in) }.
 why-fetch-waits-for-bytes = { $min_bytes ->
@@ -164,7 +163,7 @@ why-leaving = { $caught_up_ago ->
 } It is a member until the controller confirms the change.
 why-needs-high-watermark = It first has to reach the high watermark, { $high_watermark }. It is at { $log_end_offset }.
 why-needs-epoch-start = It first has to reach { $epoch_start_offset }, where the leader's epoch began. It is at { $log_end_offset }.
-why-never-fetched-in-epoch = Broker { $broker } has not fetched in epoch { $epoch } yet, so the leader does not know how far it is.
+why-never-fetched-in-epoch = Broker { $broker } has not fetched in epoch { $epoch } yet, so the leader does not know its log end offset.
 why-fetched-as-former = The leader's last fetch from broker { $broker } came before that broker restarted. It does not count.
 why-joins-with-next-fetch = It meets the conditions for joining. The leader proposes it to the controller at its next fetch.
 why-isr-needs-controller = Nobody leaves or joins the ISR of { $partition } before the controller hears of it from
@@ -213,7 +212,7 @@ why-ground-first-in-elr = The ISR was empty, and broker { $broker } was the firs
 why-ground-last-known-leader = ISR and ELR were empty, and it was the last known leader. It may lack records that were committed.
 why-ground-unclean = The election was unclean: it was neither in the ISR nor in the ELR, and may lack committed records.
 why-ground-without-consent = It was neither in the ISR nor in the ELR, and nobody allowed that: Kafka would not have elected it.
-why-does-not-act-yet = The controller has broker { $broker } as leader of { $partition } in epoch { $epoch }, but the broker does not act as one.
+why-does-not-act-yet = The controller has elected broker { $broker } leader of { $partition } in epoch { $epoch }, but the broker does not act as one.
 why-still-acts = Broker { $broker } still believes that it leads { $partition }, in epoch { $epoch }. It continues until it hears otherwise.
 why-no-leader = Nobody leads { $partition }. ISR: { $isr }. ELR: { $elr }. The next leader has to be one of these.
 why-no-candidates = { $last_known ->

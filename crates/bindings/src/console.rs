@@ -4,7 +4,7 @@ use view::console::{self, Cursor};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Session, out, whole};
+use crate::{Session, to_js, to_u64};
 
 #[wasm_bindgen]
 #[derive(Debug, Default)]
@@ -17,7 +17,7 @@ pub fn start_shell() -> Shell {
 }
 
 fn cursor(position: f64, wait_until: Option<f64>) -> Cursor {
-    Cursor { position: whole(position), wait_until: wait_until.map(whole) }
+    Cursor { position: to_u64(position), wait_until: wait_until.map(to_u64) }
 }
 
 #[wasm_bindgen]
@@ -30,23 +30,23 @@ impl Shell {
         text: &str,
         playing: bool,
     ) -> JsValue {
-        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.enter(host, text, playing)))
+        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.enter(host, text, playing)))
     }
 
     pub fn resume(&mut self, session: &mut Session, position: f64, wait: Option<f64>, rest: &str) -> JsValue {
-        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.resume(host, rest)))
+        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.resume(host, rest)))
     }
 
     pub fn stop(&mut self, session: &mut Session, position: f64, wait: Option<f64>, job: Option<u32>) -> JsValue {
-        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.stop(host, job)))
+        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.stop(host, job)))
     }
 
     pub fn jobs(&self, session: &mut Session, position: f64) -> JsValue {
-        out(&session.showing.console_jobs(&self.0, whole(position)))
+        to_js(&session.view.console_jobs(&self.0, to_u64(position)))
     }
 
     pub fn complete(&self, session: &mut Session, position: f64, before_cursor: Option<String>) -> JsValue {
-        out(&session.showing.complete(&self.0, whole(position), before_cursor.as_deref()))
+        to_js(&session.view.complete(&self.0, to_u64(position), before_cursor.as_deref()))
     }
 
     #[wasm_bindgen(js_name = needsMore)]
@@ -57,13 +57,13 @@ impl Shell {
 
     #[must_use]
     pub fn annotate(&self, output: &str) -> JsValue {
-        out(&explain::console::spans(output))
+        to_js(&explain::console::spans(output))
     }
 
     /// Pairs of name and content.
     #[must_use]
     pub fn files(&self) -> JsValue {
-        out(&Vec::from_iter(self.0.files()))
+        to_js(&Vec::from_iter(self.0.files()))
     }
 
     #[wasm_bindgen(js_name = writeFile)]

@@ -4,20 +4,20 @@ use view::editing;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::out;
+use crate::to_js;
 
 /// Completions at the end of `text`, which is a story up to the caret.
 #[wasm_bindgen]
 #[must_use]
 pub fn complete(text: &str) -> JsValue {
-    out(&editing::complete(text))
+    to_js(&editing::complete(text))
 }
 
 /// The styled pieces of each line. `errors` has a line and a column for each error to mark.
 #[wasm_bindgen]
 #[must_use]
 pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
-    out(&editing::highlight(text, &Vec::from_iter(errors.chunks_exact(2).map(|at| (at[0], at[1])))))
+    to_js(&editing::highlight(text, &Vec::from_iter(errors.chunks_exact(2).map(|at| (at[0], at[1])))))
 }
 
 #[wasm_bindgen(js_name = isImported)]
@@ -35,7 +35,7 @@ pub fn story_summary(text: &str) -> String {
 /// Throws a `StoryError`.
 #[wasm_bindgen(js_name = withControllers)]
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, JsValue> {
-    editing::with_controllers(text, count, combined).map_err(|mistake| out(&mistake))
+    editing::with_controllers(text, count, combined).map_err(|mistake| to_js(&mistake))
 }
 
 #[wasm_bindgen(js_name = hasPastedNames)]
@@ -47,7 +47,7 @@ pub fn has_pasted_names(text: &str) -> bool {
 /// The story and the user's lines, as a pair.
 #[wasm_bindgen(js_name = withReplacedNames)]
 #[must_use]
-pub fn with_replaced_names(text: &str, by_hand: &str) -> JsValue {
-    let (text, by_hand) = editing::with_replaced_names(text, by_hand);
-    out(&vec![text, by_hand])
+pub fn with_replaced_names(text: &str, user_actions: &str) -> JsValue {
+    let (text, user_actions) = editing::with_replaced_names(text, user_actions);
+    to_js(&vec![text, user_actions])
 }

@@ -5,55 +5,55 @@ use serde::Deserialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Session, out, request, whole};
+use crate::{Session, request, to_js, to_u64};
 
 #[wasm_bindgen]
 impl Session {
     /// `happened`, as lines of the event log.
     pub fn log(&mut self, position: f64, count: u32) -> JsValue {
-        out(&explain::event::log(&self.showing.happened(whole(position), count as usize)))
+        to_js(&explain::event::log(&self.view.latest_events(to_u64(position), count as usize)))
     }
 
     /// The lines of the text export. Empty if nothing happened.
     #[wasm_bindgen(js_name = exportText)]
     pub fn export_text(&mut self, from: f64, to: f64) -> JsValue {
-        out(&explain::export::text(&mut self.showing, whole(from), whole(to)))
+        to_js(&explain::export::text(&mut self.view, to_u64(from), to_u64(to)))
     }
 
     /// The statements of a Mermaid sequence diagram. Empty if nothing happened.
     #[wasm_bindgen(js_name = exportDiagram)]
     pub fn export_diagram(&mut self, from: f64, to: f64, routine: bool) -> JsValue {
-        out(&explain::export::diagram(&mut self.showing, whole(from), whole(to), routine))
+        to_js(&explain::export::diagram(&mut self.view, to_u64(from), to_u64(to), routine))
     }
 
     /// `why`, as messages. Null if the question is malformed.
     pub fn answer(&mut self, question: JsValue) -> JsValue {
-        out(&request::question(question).map(|question| explain::why::ask(&mut self.showing, &question)))
+        to_js(&request::question(question).map(|question| explain::why::ask(&mut self.view, &question)))
     }
 
     /// Null if the selection is malformed.
     pub fn inspect(&mut self, position: f64, viewport: JsValue, selected: JsValue) -> Result<JsValue, JsValue> {
-        let board = self.showing.board(whole(position), &request::viewport(viewport)?);
-        Ok(out(&selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
+        let board = self.view.board(to_u64(position), &request::viewport(viewport)?);
+        Ok(to_js(&selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
     }
 
     /// `ledger`, with its totals and the history of the `n`-th record of `producer`.
     #[wasm_bindgen(js_name = explainLedger)]
     #[must_use]
     pub fn explain_ledger(&self, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {
-        out(&explain::ledger::explain(self.showing.ledger(newest as usize), producer.as_deref().zip(n)))
+        to_js(&explain::ledger::explain(self.view.ledger(newest as usize), producer.as_deref().zip(n)))
     }
 
     #[wasm_bindgen(js_name = explainMetrics)]
     #[must_use]
     pub fn explain_metrics(&self, process: &str) -> JsValue {
-        out(&Vec::from_iter(self.showing.metrics(process).iter().map(explain::metric::explain)))
+        to_js(&Vec::from_iter(self.view.metrics(process).iter().map(explain::metric::explain)))
     }
 
     #[wasm_bindgen(js_name = nextTimer)]
     #[must_use]
     pub fn next_timer(&self, now: f64) -> JsValue {
-        out(&explain::timer::next(&self.showing.scheduled(), now as i64))
+        to_js(&explain::timer::next(&self.view.scheduled(), now as i64))
     }
 }
 

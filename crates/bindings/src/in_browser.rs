@@ -28,7 +28,7 @@ fn session_at_its_end() -> (crate::Session, f64) {
 }
 
 #[wasm_bindgen_test]
-fn engine_tells_its_version() {
+fn engine_reports_its_version() {
     assert_eq!(crate::engine_version(), env!("CARGO_PKG_VERSION"));
 }
 
@@ -51,7 +51,7 @@ fn the_digest_of_a_value_is_that_of_other_machines() {
 }
 
 #[wasm_bindgen_test]
-fn random_walks_come_to_the_digests_of_other_machines() {
+fn fuzz_runs_have_the_same_digests_as_natively() {
     assert_eq!(explorer::digests(), include_str!("../../explorer/digests.txt"));
 }
 

@@ -1,4 +1,5 @@
-//! WebAssembly exports of the engine. The planner has its own, in `planner_bindings`.
+//! WebAssembly exports of the engine. The planner and the search for a loss have modules of their own, in
+//! `planner_bindings` and `loss_bindings`.
 //!
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 
@@ -16,7 +17,7 @@ mod request;
 pub use opening::{open, start_opening};
 use replication::base::time::Micros;
 use serde::Serialize;
-use simulation::workload::{Shape, Workload, fast_forward};
+use simulation::workload::{Workload, WorkloadConfig, fast_forward};
 use view::lane::Columns;
 use view::session_view::{self, SessionView};
 use wasm_bindgen::JsValue;
@@ -43,217 +44,223 @@ pub fn engine_version() -> String {
 #[wasm_bindgen]
 #[must_use]
 pub fn commands() -> JsValue {
-    out(&view::command::commands())
+    to_js(&view::command::commands())
 }
 
 /// Kafka's safety rules that a run may switch off.
 #[wasm_bindgen]
 #[must_use]
 pub fn rules() -> JsValue {
-    out(&view::rule::rules())
+    to_js(&view::rule::rules())
 }
 
-/// The rules that events follow.
+/// For each kind of event, the rule of Kafka that causes it.
 #[wasm_bindgen(js_name = eventRules)]
 #[must_use]
 pub fn event_rules() -> JsValue {
-    out(&view::event_rule::event_rules())
+    to_js(&view::event_rule::event_rules())
 }
 
 /// Every setting of the model.
 #[wasm_bindgen]
 #[must_use]
 pub fn configs() -> JsValue {
-    out(&view::config::configs())
+    to_js(&view::config::configs())
 }
 
 /// Every error in a story that can be found without running it.
 #[wasm_bindgen]
 #[must_use]
 pub fn mistakes(text: &str) -> JsValue {
-    out(&session_view::mistakes(text))
+    to_js(&session_view::mistakes(text))
 }
 
 /// Runs a story with its expectations and all invariants, and returns its recorded output. Throws a `StoryError`.
 #[wasm_bindgen(js_name = checkStory)]
 pub fn check_story(text: &str) -> Result<String, JsValue> {
-    view::check::check_story(text).map_err(|mistake| out(&mistake))
+    view::check::check_story(text).map_err(|mistake| to_js(&mistake))
 }
 
-/// A story with another setting of the process `whose`, of all when that is empty. Throws a `StoryError`.
+/// The story with one setting changed for the process `owner`, or for all brokers and the controller if that is empty.
+/// Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
-pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, JsValue> {
-    session_view::with_setting(text, whose, name, value).map_err(|mistake| out(&mistake))
+pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, JsValue> {
+    session_view::with_setting(text, owner, name, value).map_err(|mistake| to_js(&mistake))
 }
 
-/// A story with its `expect` lines commented out.
+/// The story with its `expect` and `show` lines and its questions commented out.
 #[wasm_bindgen(js_name = withoutExpectations)]
 #[must_use]
 pub fn without_expectations(text: &str) -> String {
     session_view::without_expectations(text)
 }
 
-/// Every kind of moment, in the order by which a time line speaks of them.
+/// Every kind of moment. The time line refers to a kind by its index in this list.
 #[wasm_bindgen(js_name = momentKinds)]
 #[must_use]
 pub fn moment_kinds() -> JsValue {
-    out(&view::read_timeline::moment_kinds())
+    to_js(&view::read_timeline::moment_kinds())
 }
 
-/// What a connection may be narrowed to.
+/// The kinds of traffic that can follow the colon in `b2>b1:fetch`.
 #[wasm_bindgen]
 #[must_use]
 pub fn purposes() -> JsValue {
-    out(&view::command::purposes())
+    to_js(&view::command::purposes())
 }
 
-/// The load that the engine is measured by: steady produce for so many model seconds. Returns the steps it took.
+/// The engine's benchmark: produces at a steady rate for `seconds` of model time. Returns the number of steps.
 #[wasm_bindgen(js_name = steadyProduce)]
 #[must_use]
 pub fn steady_produce(brokers: i32, partitions: i32, seconds: u32) -> f64 {
-    let workload = Workload::start(Shape { brokers, partitions, ..Shape::default() });
+    let workload = Workload::start(WorkloadConfig { brokers, partitions, ..WorkloadConfig::default() });
     let (mut world, mut load) = (workload.history.world().clone(), workload.load);
     fast_forward(&mut world, &mut load, Micros(1_000_000 * u64::from(seconds))).steps as f64
 }
 
-/// One run.
+/// One interactive run of a story. Positions count steps, and times are in µs.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Session {
-    showing: SessionView,
+    view: SessionView,
 }
 
 #[wasm_bindgen]
 impl Session {
     #[must_use]
     pub fn configs(&self) -> JsValue {
-        out(&self.showing.configs())
+        to_js(&self.view.configs())
     }
 
     #[wasm_bindgen(js_name = partitionFor)]
     #[must_use]
     pub fn partition_for(&self, topic: &str, key: &str) -> Option<i32> {
-        self.showing.partition_for(topic, key)
+        self.view.partition_for(topic, key)
     }
 
     pub fn timeline(&mut self, from: f64) -> JsValue {
-        out(&self.showing.timeline(whole(from)))
+        to_js(&self.view.timeline(to_u64(from)))
     }
 
     /// `edges` are pairs of time and position.
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
-        let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, whole(edge[1])));
+        let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, to_u64(edge[1])));
         let columns = Columns { edges: edges.collect(), per_mark };
-        out(&self.showing.lanes(&columns, full, others))
+        to_js(&self.view.lanes(&columns, full, others))
     }
 
     #[must_use]
     pub fn scheduled(&self) -> JsValue {
-        out(&self.showing.scheduled())
+        to_js(&self.view.scheduled())
     }
 
     /// An independent clone of the run.
     #[must_use]
     pub fn fork(&self) -> Session {
-        Session { showing: self.showing.clone() }
+        Session { view: self.view.clone() }
     }
 
     /// Seeks to a position and returns the part of its state that is in the viewport. Throws if that is malformed.
     pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
-        Ok(out(&self.showing.board(whole(position), &request::viewport(viewport)?)))
+        Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
     }
 
     #[wasm_bindgen(js_name = positionAt)]
     pub fn position_at(&mut self, time: f64) -> JsValue {
-        out(&self.showing.position_at(time as i64))
+        to_js(&self.view.position_at(time as i64))
     }
 
+    /// The last `count` events up to a position.
     pub fn happened(&mut self, position: f64, count: u32) -> JsValue {
-        out(&self.showing.happened(whole(position), count as usize))
+        to_js(&self.view.latest_events(to_u64(position), count as usize))
     }
 
     /// The chain of causes. Empty if the question is malformed.
     pub fn why(&mut self, question: JsValue) -> JsValue {
         let question = request::question(question);
-        out(&question.map_or_else(Vec::new, |question| self.showing.why(&question)))
+        to_js(&question.map_or_else(Vec::new, |question| self.view.why(&question)))
     }
 
-    /// A row for each of the `newest` records, and for those that are lost or there twice.
+    /// A row for each of the `newest` records, and for those that are lost or duplicated.
     #[must_use]
     pub fn ledger(&self, newest: u32) -> JsValue {
-        out(&self.showing.ledger(newest as usize))
+        to_js(&self.view.ledger(newest as usize))
     }
 
     /// The JMX metrics of one broker or controller.
     #[must_use]
     pub fn metrics(&self, process: &str) -> JsValue {
-        out(&self.showing.metrics(process))
+        to_js(&self.view.metrics(process))
     }
 
     pub fn print(&mut self, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
-        let printed = if in_full == Some(true) { self.showing.print_in_full(line) } else { self.showing.print(line) };
+        let printed = if in_full == Some(true) { self.view.print_in_full(line) } else { self.view.print(line) };
         match printed {
-            Ok(printed) => Ok(out(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
-            Err(mistake) => Err(out(&mistake)),
+            Ok(printed) => Ok(to_js(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
+            Err(mistake) => Err(to_js(&mistake)),
         }
     }
 
     pub fn act(&mut self, position: f64, line: &str) -> Result<JsValue, JsValue> {
-        match self.showing.act(whole(position), line) {
-            Ok(end) => Ok(out(&end)),
-            Err(mistake) => Err(out(&mistake)),
+        match self.view.act(to_u64(position), line) {
+            Ok(end) => Ok(to_js(&end)),
+            Err(mistake) => Err(to_js(&mistake)),
         }
     }
 
     #[wasm_bindgen(js_name = undoTo)]
     pub fn undo_to(&mut self, position: f64) -> JsValue {
-        out(&self.showing.undo_to(whole(position)))
+        to_js(&self.view.undo_to(to_u64(position)))
     }
 
     #[wasm_bindgen(js_name = runOn)]
     pub fn run_on(&mut self, micros: f64) -> JsValue {
-        out(&self.showing.run_on(whole(micros)))
+        to_js(&self.view.run_on(to_u64(micros)))
     }
 
+    /// Extends the run towards a position, by a bounded number of steps. Returns the new end.
     pub fn reach(&mut self, position: f64) -> JsValue {
-        out(&self.showing.reach(whole(position)))
+        to_js(&self.view.reach(to_u64(position)))
     }
 
     pub fn text(&mut self) -> String {
-        self.showing.text()
+        self.view.text()
     }
 
+    /// The user's actions as text, for a link.
     #[wasm_bindgen(js_name = byHand)]
     pub fn by_hand(&mut self) -> String {
-        self.showing.by_hand()
+        self.view.by_hand()
     }
 
-    pub fn travelled(&mut self, from: f64, to: f64, idle: bool, most: u32) -> JsValue {
-        out(&self.showing.travelled(whole(from), whole(to), idle, most as usize))
+    /// The messages delivered between two positions, at most `limit` of them.
+    pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
+        to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }
 
-    /// 16 hex digits.
+    /// A hash of the whole state, as 16 hex digits.
     #[must_use]
     pub fn digest(&self) -> String {
-        format!("{:016x}", self.showing.state_digest())
+        format!("{:016x}", self.view.state_digest())
     }
 
-    /// 16 hex digits.
+    /// A hash of the leaders, logs and client results, as 16 hex digits.
     #[wasm_bindgen(js_name = outcomeDigest)]
     #[must_use]
     pub fn outcome_digest(&self) -> String {
-        format!("{:016x}", self.showing.outcome_digest())
+        format!("{:016x}", self.view.outcome_digest())
     }
 }
 
 /// Converts a JavaScript number to an integer, saturating; NaN becomes 0.
-fn whole(number: f64) -> u64 {
+fn to_u64(number: f64) -> u64 {
     number as u64
 }
 
-/// Through JSON text: one call of the browser's parser is faster than a call into JavaScript for every field.
-fn out(value: &impl Serialize) -> JsValue {
+/// Converts a value to a JavaScript object through JSON text: one call of the browser's parser is faster than a call
+/// into JavaScript for every field.
+fn to_js(value: &impl Serialize) -> JsValue {
     let json = serde_json::to_string(value).expect("view types are plain data");
     js_sys::JSON::parse(&json).expect("it was just written")
 }

@@ -4,18 +4,18 @@ use explain::narration::{self, Audience};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Session, out, whole};
+use crate::{Session, to_js, to_u64};
 
 #[wasm_bindgen]
 impl Session {
     /// `null` while the story's own caption holds.
     pub fn narration(&mut self, position: f64) -> JsValue {
-        self.showing.seek(whole(position));
-        out(&narration::narrate(&mut self.showing, Audience::Page))
+        self.view.seek(to_u64(position));
+        to_js(&narration::narrate(&mut self.view, Audience::Page))
     }
 
     pub fn suggestion(&mut self, position: f64) -> JsValue {
-        self.showing.seek(whole(position));
-        out(&narration::suggest(&mut self.showing))
+        self.view.seek(to_u64(position));
+        to_js(&narration::suggest(&mut self.view))
     }
 }

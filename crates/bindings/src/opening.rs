@@ -1,12 +1,12 @@
 //! Opening a story and acting in it, at once or in slices.
 
 use js_sys::Reflect;
-use view::session_view::{self, SessionView, Wanted, told};
+use view::session_view::{self, OpenOptions, SessionView, story_error};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Performance;
 
-use crate::{Session, out, whole};
+use crate::{Session, to_js, to_u64};
 
 /// In steps of a small cluster; well under a millisecond.
 const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
@@ -16,30 +16,30 @@ const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
 #[wasm_bindgen]
 pub fn open(
     text: &str,
-    by_hand: Option<String>,
+    user_actions: Option<String>,
     until: Option<f64>,
-    most_work: Option<f64>,
+    work_limit: Option<f64>,
     is_shipped: Option<bool>,
 ) -> Result<Session, JsValue> {
-    start_opening(text, by_hand, until, most_work, is_shipped)?.finish()
+    start_opening(text, user_actions, until, work_limit, is_shipped)?.finish()
 }
 
 /// Like `open`, but leaves it to the caller to play the story slice by slice.
 #[wasm_bindgen(js_name = startOpening)]
 pub fn start_opening(
     text: &str,
-    by_hand: Option<String>,
+    user_actions: Option<String>,
     until: Option<f64>,
-    most_work: Option<f64>,
+    work_limit: Option<f64>,
     is_shipped: Option<bool>,
 ) -> Result<Opening, JsValue> {
-    let wanted = Wanted {
-        by_hand: by_hand.as_deref().unwrap_or_default(),
-        until: until.map_or(0, whole),
-        most_work: most_work.map(whole),
+    let options = OpenOptions {
+        user_actions: user_actions.as_deref().unwrap_or_default(),
+        until: until.map_or(0, to_u64),
+        work_limit: work_limit.map(to_u64),
         is_shipped: is_shipped == Some(true),
     };
-    session_view::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
+    session_view::SessionLoader::new(text, options).map(Opening).map_err(|mistake| to_js(&story_error(&mistake)))
 }
 
 #[wasm_bindgen]
@@ -47,28 +47,28 @@ impl Session {
     /// Like `act`, but on a copy that the caller plays slice by slice.
     #[wasm_bindgen(js_name = startAct)]
     pub fn start_act(&self, position: f64, line: &str) -> Result<Opening, JsValue> {
-        self.showing.start_act(whole(position), line).map(Opening).map_err(|mistake| out(&mistake))
+        self.view.start_act(to_u64(position), line).map(Opening).map_err(|mistake| to_js(&mistake))
     }
 
     /// Adopts and frees what `startAct` returned for this position.
     #[wasm_bindgen(js_name = finishAct)]
     pub fn finish_act(&mut self, position: f64, act: Opening) -> Result<JsValue, JsValue> {
-        self.showing.finish_act(whole(position), act.0).map(|end| out(&end)).map_err(|mistake| out(&mistake))
+        self.view.finish_act(to_u64(position), act.0).map(|end| to_js(&end)).map_err(|mistake| to_js(&mistake))
     }
 }
 
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Opening(session_view::Opening);
+pub struct Opening(session_view::SessionLoader);
 
 #[wasm_bindgen]
 impl Opening {
-    /// Plays about so many units of work and returns whether everything is played. Throws a `StoryError`.
+    /// Plays about `work` units and returns whether everything is played. Throws a `StoryError`.
     pub fn advance(&mut self, work: u32) -> Result<bool, JsValue> {
-        self.0.advance(work.into()).map_err(|mistake| out(&told(&mistake)))
+        self.0.advance(work.into()).map_err(|mistake| to_js(&story_error(&mistake)))
     }
 
-    /// Plays until everything is played, which it returns, or until `performance.now()` reaches the deadline. It always
+    /// Plays until `performance.now()` reaches the deadline, and returns whether everything is played. It always
     /// makes progress. Throws a `StoryError`.
     #[wasm_bindgen(js_name = advanceUntil)]
     pub fn advance_until(&mut self, deadline: f64) -> Result<bool, JsValue> {
@@ -90,6 +90,6 @@ impl Opening {
 
     /// Plays whatever is left, and frees this object.
     pub fn finish(self) -> Result<Session, JsValue> {
-        SessionView::finish(self.0).map(|showing| Session { showing }).map_err(|mistake| out(&mistake))
+        SessionView::finish(self.0).map(|view| Session { view }).map_err(|mistake| to_js(&mistake))
     }
 }

@@ -3,7 +3,7 @@
 //! Numbers arrive as `f64` and are converted with saturation, so `Infinity` means "all".
 
 use serde::Deserialize;
-use view::seen::Seen;
+use view::viewport::Viewport;
 use view::why::Question;
 use wasm_bindgen::JsValue;
 
@@ -23,11 +23,22 @@ struct ViewportFields {
     message: Option<String>,
 }
 
-pub fn viewport(value: JsValue) -> Result<Seen, JsValue> {
+pub fn viewport(value: JsValue) -> Result<Viewport, JsValue> {
     let ViewportFields { records, whole, first, count, open, unfolded, find, troubled, idle, fields, message } =
         serde_wasm_bindgen::from_value(value)?;
     let [records, whole, first, count, fields] = [records, whole, first, count, fields].map(|number| number as usize);
-    Ok(Seen { records, whole, first, count, open, unfolded, find, troubled, idle, fields, message })
+    Ok(Viewport {
+        records,
+        pagination_threshold: whole,
+        rows: first..first.saturating_add(count),
+        open_partitions: open,
+        expanded_topics: unfolded,
+        name_filter: find,
+        unhealthy_only: troubled,
+        routine_messages: idle,
+        max_fields: fields,
+        selected_message: message,
+    })
 }
 
 /// The fields of all kinds of question. A tagged enum would bring serde's buffering code into the module.

@@ -40,9 +40,9 @@ fn invariants_page() -> String {
 
 # Invariants
 
-`highwater check` and `highwater fuzz` test these after every step. A violation is a *finding*. Losses that Kafka permits,
-such as those of an unclean election, are not findings. A story that switches a rule off names the findings it expects by
-number: `expect finding I-10 I-12`.
+`highwater check` and `highwater fuzz` test these properties. Those that read whole logs are tested at the end of a run, and by `fuzz`
+every 1,000 steps; the others after every step. [Losses that Kafka permits](kafka-gaps.md), such as those of an unclean election, are
+not violations. A story that switches a rule off lists the violations that it expects by number: `expect finding I-10 I-12`.
 
 | number | what must hold | source |
 | --- | --- | --- |

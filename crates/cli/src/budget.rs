@@ -11,7 +11,7 @@ use std::time::Instant;
 use replication::base::time::Micros;
 use scenario::story::Story;
 use simulation::history::Position;
-use simulation::workload::{Figures, Shape, Workload, fast_forward};
+use simulation::workload::{StepCounts, Workload, WorkloadConfig, fast_forward};
 
 const SECOND: u64 = 1_000_000;
 /// Each rate is the best of this many samples, since other load can only slow a sample down.
@@ -85,7 +85,7 @@ struct Rate {
 }
 
 fn rate(brokers: i32, partitions: i32) -> Rate {
-    let shape = Shape { brokers, partitions, ..Shape::default() };
+    let shape = WorkloadConfig { brokers, partitions, ..WorkloadConfig::default() };
     let mut workload = Workload::start(shape);
     workload.produce_for(Micros(2 * SECOND));
     let mut world = workload.history.world().clone();
@@ -95,7 +95,7 @@ fn rate(brokers: i32, partitions: i32) -> Rate {
     let mut best = Rate { per_second: 0.0, idle_share: 0.0, acknowledged_per_second: 0.0 };
     for _ in 0..SAMPLES {
         let begin = Instant::now();
-        let Figures { steps, idle_steps, acknowledged } = fast_forward(&mut world, &mut load, length);
+        let StepCounts { steps, idle_steps, acknowledged } = fast_forward(&mut world, &mut load, length);
         let seconds = begin.elapsed().as_secs_f64();
         if steps as f64 / seconds > best.per_second {
             best = Rate {
@@ -111,7 +111,7 @@ fn rate(brokers: i32, partitions: i32) -> Rate {
 /// Ten model minutes of steady produce, and seeks all over them.
 fn seeks(line: &mut impl FnMut(String)) {
     const LENGTH: u64 = 600;
-    let mut workload = Workload::start(Shape::default());
+    let mut workload = Workload::start(WorkloadConfig::default());
     let begin = Instant::now();
     workload.produce_for(Micros(LENGTH * SECOND));
     let played = begin.elapsed().as_secs_f64();

@@ -12,7 +12,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use explorer::{Found, GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as walk};
+use explorer::{
+    Failure, FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as fuzz_seed,
+};
 use indicatif::ProgressBar;
 use replication::base::rule::Rule;
 use scenario::language::limits::CONTROLLERS;
@@ -20,8 +22,8 @@ use simulation::invariant::Coverage;
 
 use crate::progress;
 
-/// The folder for stories that reproduce a finding.
-const FINDINGS_FOLDER: &str = "target/fuzz";
+/// The folder for stories that reproduce a violation.
+const VIOLATIONS_FOLDER: &str = "target/fuzz";
 /// A story lasts at most an hour, and the cluster needs time to settle after the faults.
 const MAX_MINUTES: u64 = 50;
 
@@ -67,11 +69,11 @@ struct Options {
 }
 
 impl Options {
-    fn plan(&self) -> Plan {
+    fn plan(&self) -> FuzzOptions {
         if self.minutes > MAX_MINUTES {
             eprintln!("warning: --minutes {} is above the limit; running {MAX_MINUTES} minutes", self.minutes);
         }
-        Plan {
+        FuzzOptions {
             length: self.minutes.min(MAX_MINUTES) * 60_000_000,
             without: self.without.clone(),
             controllers: self.controllers,
@@ -83,7 +85,7 @@ impl Options {
 
 fn rule_parser() -> impl TypedValueParser<Value = &'static str> {
     let names = || Rule::ALL.iter().map(|rule| rule.name());
-    PossibleValuesParser::new(Rule::ALL.iter().map(|rule| PossibleValue::new(rule.name()).help(rule.says())))
+    PossibleValuesParser::new(Rule::ALL.iter().map(|rule| PossibleValue::new(rule.name()).help(rule.description())))
         .map(move |typed| names().find(|name| *name == typed).expect("clap accepts only the names of rules"))
 }
 
@@ -133,7 +135,7 @@ fn mutations(options: &Options) -> Result<(), String> {
         &MUTATIONS
     };
     for (index, mutation) in mutations.iter().enumerate() {
-        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        let plan = FuzzOptions { without: mutation.rules.to_vec(), ..plan.clone() };
         let rules = mutation.rules.join(", ");
         let label = format!("({} of {}) without {rules}", index + 1, mutations.len());
         let results = run_seeds(from, seeds, &plan, 1, &progress::bar(seeds, "seeds").with_message(label));
@@ -143,7 +145,7 @@ fn mutations(options: &Options) -> Result<(), String> {
         match results.found.first() {
             Some((seed, found)) => {
                 let path = save_story(*seed, found)?;
-                outln!("without {rules}: {} at seed {seed}, in run {}; {path}", found.what, seed - from + 1);
+                outln!("without {rules}: {} at seed {seed}, in run {}; {path}", found.code, seed - from + 1);
             }
             None => {
                 outln!("without {rules}: nothing in {seeds} seeds");
@@ -167,7 +169,7 @@ struct Results {
     exempt_time: u128,
     /// The highest exempt share of any run, with its seed.
     most_exempt: (f64, u64),
-    found: Vec<(u64, Found)>,
+    found: Vec<(u64, Failure)>,
     panicked: Vec<u64>,
 }
 
@@ -187,7 +189,7 @@ fn percent(part: u128, whole: u128) -> f64 {
 }
 
 /// Runs seeds until all are done or `enough` of them have failed.
-fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &ProgressBar) -> Results {
+fn run_seeds(from: u64, seeds: u64, plan: &FuzzOptions, enough: usize, progress: &ProgressBar) -> Results {
     let next = AtomicU64::new(from);
     let results = Mutex::new(Results::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
@@ -201,7 +203,7 @@ fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &Progr
                         return;
                     }
                     // The panic's message is printed; the other seeds of a long run still count.
-                    let outcome = std::panic::catch_unwind(|| walk(seed, plan));
+                    let outcome = std::panic::catch_unwind(|| fuzz_seed(seed, plan));
                     let mut results = results.lock().expect("no thread panics while it holds this");
                     results.seeds += 1;
                     progress.inc(1);
@@ -211,7 +213,7 @@ fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &Progr
                     };
                     results.steps += outcome.steps;
                     results.add_coverage(seed, outcome.coverage);
-                    results.found.extend(outcome.found.map(|found| (seed, found)));
+                    results.found.extend(outcome.failure.map(|found| (seed, found)));
                 }
             });
         }
@@ -222,9 +224,9 @@ fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &Progr
 }
 
 /// Saves the reproducing story and returns its path.
-fn save_story(seed: u64, found: &Found) -> Result<String, String> {
-    let path = PathBuf::from(FINDINGS_FOLDER).join(format!("seed_{seed}_{}.story", found.what.to_lowercase()));
-    let written = fs::create_dir_all(FINDINGS_FOLDER).and_then(|()| fs::write(&path, &found.story));
+fn save_story(seed: u64, found: &Failure) -> Result<String, String> {
+    let path = PathBuf::from(VIOLATIONS_FOLDER).join(format!("seed_{seed}_{}.story", found.code.to_lowercase()));
+    let written = fs::create_dir_all(VIOLATIONS_FOLDER).and_then(|()| fs::write(&path, &found.story));
     written.map_err(|error| format!("{}: {error}", path.display()))?;
     Ok(path.display().to_string())
 }

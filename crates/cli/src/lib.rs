@@ -1,4 +1,4 @@
-//! The playground without a page: runs, checks and records stories, and measures the engine. See docs/command-line.md.
+//! The `highwater` command: runs, checks and records stories, and measures the engine. See docs/command-line.md.
 
 #![deny(clippy::print_stdout, reason = "println! panics on a closed pipe; outln! does not")]
 

@@ -3,14 +3,14 @@
 use explain::narration::{Audience, narrate};
 use explain::{Catalog, Message};
 use replication::base::set::Set;
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 
 use crate::input::read_story;
 use crate::play::{StoryArgs, parse};
 
-/// After one act, the moments that are looked at. Of more, evenly spaced ones are taken.
-const MOST_MOMENTS: usize = 400;
+/// The most moments that are narrated after one act. If there are more, evenly spaced ones are chosen.
+const MAX_MOMENTS: usize = 400;
 
 pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     let text = read_story(story, &[])?;
@@ -27,7 +27,12 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);
         let (mut said, mut changes) = (Default::default(), Vec::new());
         for position in positions(&view, act.position, last) {
-            let time = view.board(position, &Seen { records: 0, whole: 0, idle: false, ..Seen::default() }).time;
+            let time = view
+                .board(
+                    position,
+                    &Viewport { records: 0, pagination_threshold: 0, routine_messages: false, ..Viewport::default() },
+                )
+                .time;
             let Some(narration) = narrate(&mut view, Audience::CommandLine) else { continue };
             let caption = (say(&narration.headline), say(&narration.text));
             if caption != said {
@@ -47,7 +52,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
 fn positions(view: &SessionView, first: u64, last: u64) -> Set<u64> {
     let moments = view.session().history().track().moments_from(first).map(|moment| moment.position);
     let moments = Vec::from_iter(moments.take_while(|position| *position <= last));
-    let spaced = moments.iter().copied().step_by(moments.len().div_ceil(MOST_MOMENTS).max(1));
+    let spaced = moments.iter().copied().step_by(moments.len().div_ceil(MAX_MOMENTS).max(1));
     spaced.chain([first, last]).filter(|position| (first..=last).contains(position)).collect()
 }
 

@@ -1,15 +1,15 @@
 //! The commands for stories: `list`, `run`, `trace`, `check` and `digests`.
 
 use scenario::catalog::STORIES;
-use scenario::checking::{finding_text, lesson, unexpected};
-use scenario::effort::Effort;
+use scenario::checking::{lesson, unexpected, violation_at_step};
+use scenario::facts::all_facts;
 use scenario::language::command::Command;
 use scenario::language::error::StoryError;
 use scenario::language::value::print_duration;
-use scenario::reading::all_facts;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run_to_first_error};
 use scenario::story::Story;
+use scenario::work_budget::WorkBudget;
 
 use crate::input::read_story;
 
@@ -40,14 +40,14 @@ pub fn parse(name: &str, text: &str) -> Result<Story, String> {
         .map_err(|_| Vec::from_iter(Story::mistakes(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
 }
 
-/// The error of the last line, and everything about the subject that the line asked for.
+/// The error of the failed line. If the line had a condition, all facts of its subject follow.
 fn describe_failure(name: &str, error: &StoryError, runner: &Runner) -> String {
     let Some(Command::Expect(condition) | Command::RunUntil { condition, .. }) =
-        runner.done.last().map(|done| &done.line.command)
+        runner.executed.last().map(|executed| &executed.line.command)
     else {
         return format!("{name}: {error}");
     };
-    let mut facts = all_facts(condition, &runner.history, &runner.memory);
+    let mut facts = all_facts(condition, &runner.history, &runner.context);
     facts.retain(|fact| !fact.ends_with("=none") || fact.starts_with("leader="));
     let state = if facts.is_empty() { "does not exist".into() } else { format!("has {}", facts.join(" ")) };
     format!("{name}: {error}\n  at that moment {} {state}", condition.subject_text)
@@ -55,7 +55,7 @@ fn describe_failure(name: &str, error: &StoryError, runner: &Runner) -> String {
 
 pub fn run_story(name: &str, text: &str) -> Result<(Story, Runner), String> {
     let story = parse(name, text)?;
-    let (runner, outcome) = run_to_first_error(&story, Effort::new(None));
+    let (runner, outcome) = run_to_first_error(&story, WorkBudget::new(None));
     outcome.map_err(|error| describe_failure(name, &error, &runner))?;
     Ok((story, runner))
 }
@@ -63,7 +63,7 @@ pub fn run_story(name: &str, text: &str) -> Result<(Story, Runner), String> {
 /// Prints the run, also of a story that fails: what led up to the failure is what its writer needs to see.
 pub fn play(name: &str, every_step: bool) -> Outcome {
     let story = parse(name, &read_story(name, &[])?)?;
-    let (mut runner, outcome) = run_to_first_error(&story, Effort::new(None));
+    let (mut runner, outcome) = run_to_first_error(&story, WorkBudget::new(None));
     let outcome = outcome.map_err(|error| describe_failure(name, &error, &runner));
     out!("{}", recording(&mut runner, every_step || story.traces_all()));
     outcome?;
@@ -84,11 +84,11 @@ fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
     let found = unexpected(&story, &mut runner.history);
     let world = runner.history.world();
-    for (at, finding) in runner.history.track().findings() {
-        outln!("{file}: {}", finding_text(world, *at, finding));
+    for (at, violation) in runner.history.track().violations() {
+        outln!("{file}: {}", violation_at_step(world, *at, violation));
     }
     let texts: Vec<String> =
-        found.iter().map(|(at, finding)| format!("{file}: {}", finding_text(world, *at, finding))).collect();
+        found.iter().map(|(at, violation)| format!("{file}: {}", violation_at_step(world, *at, violation))).collect();
     if !texts.is_empty() {
         return Err(texts.join("\n"));
     }

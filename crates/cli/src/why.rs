@@ -6,9 +6,9 @@ use explain::why::{Step, ask, questions_about};
 use scenario::language::value::{duration, print_duration};
 use scenario::story::Story;
 use view::board::Board;
-use view::seen::Seen;
 use view::session_view::SessionView;
 use view::timeline::{Mark, TimelinePart};
+use view::viewport::Viewport;
 use view::why::Question;
 
 use crate::input::read_story;
@@ -38,7 +38,15 @@ pub fn run(args: &Args) -> Result<(), String> {
     let Mark { position, time } = moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
     let open = timeline.partitions.iter().filter(is_subject).cloned().collect();
-    let board = session.board(position, &Seen { records: usize::MAX, whole: usize::MAX, open, ..Seen::default() });
+    let board = session.board(
+        position,
+        &Viewport {
+            records: usize::MAX,
+            pagination_threshold: usize::MAX,
+            open_partitions: open,
+            ..Viewport::default()
+        },
+    );
 
     let questions: Vec<Question> = match &args.subject[..] {
         [] => Vec::from_iter(

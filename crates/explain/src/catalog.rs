@@ -17,7 +17,7 @@ macro_rules! english {
     ($($file:literal),* $(,)?) => { &[$(include_str!(concat!("../../../messages/en/", $file, ".ftl"))),*] };
 }
 
-/// The words that the functions use.
+/// The messages that the formatting functions use, such as units.
 const FORMAT: &[&str] = english!["format"];
 const SENTENCES: &[&str] = english![
     "acts",

@@ -10,11 +10,11 @@ mod setting;
 
 use std::sync::Arc;
 
-use scenario::effort::Effort;
 use scenario::language::command::{Command, Line};
 use scenario::language::error::{Code, StoryError};
-use scenario::runner::{Done, Runner, run_to_first_error};
+use scenario::runner::{ExecutedLine, Runner, run_to_first_error};
 use scenario::story::{Story, split_recorded, text_lines};
+use scenario::work_budget::WorkBudget;
 use serde::Serialize;
 use view::session_view::SessionView;
 
@@ -23,7 +23,7 @@ use self::setting::{Change, Setting};
 use crate::Message;
 use crate::message::sentences;
 
-/// The work that each run may take (see `Effort`). A comparison is computed in one piece, so this bounds the wait.
+/// The work that each run may take (see `WorkBudget`). A comparison is computed in one piece, so this bounds the wait.
 const WORK_LIMIT: u64 = 100_000;
 /// Further notes are only counted.
 const MAX_NOTES: usize = 12;
@@ -46,7 +46,7 @@ pub struct WhatIfSetting {
     pub is_rule: bool,
     /// The values that would change something.
     pub values: Vec<String>,
-    /// What the run has.
+    /// The setting with its current values.
     pub label: Message,
 }
 
@@ -61,7 +61,7 @@ pub struct WhatIfReport {
     pub difference_time: Option<i64>,
     /// The partition most worth looking at.
     pub partition: Option<String>,
-    /// About acts that make no sense in the second run, or are played differently there.
+    /// Notes about acts that do not apply in the second run, or are played differently there.
     pub notes: Vec<Message>,
 }
 
@@ -98,7 +98,7 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     let mut story = Story::parse(&text).map_err(problem)?;
     let finish = story.lines.iter().position(|line| matches!(line.command, Command::Finish));
     let after_finish = finish.map(|index| story.lines.drain(index..).skip(1).collect());
-    let (mut runner, result) = run_to_first_error(&story, Effort::new(Some(WORK_LIMIT)));
+    let (mut runner, result) = run_to_first_error(&story, WorkBudget::new(Some(WORK_LIMIT)));
     result.and_then(|()| after_finish.map_or(Ok(()), |rest| play_ending(&mut runner, rest))).map_err(problem)?;
     Ok((text, runner))
 }
@@ -112,7 +112,13 @@ fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryErr
         match runner.line(line, false) {
             Err(error) if exceeds_limit(&error) => return Err(error),
             Err(_) if runner.mark() != from => {
-                runner.done.push(Done { line: line.clone(), from, to: runner.mark(), by_hand: false, printed: None });
+                runner.executed.push(ExecutedLine {
+                    line: line.clone(),
+                    from,
+                    to: runner.mark(),
+                    is_user_action: false,
+                    printed: None,
+                });
             }
             _ => {}
         }

@@ -30,7 +30,7 @@ pub struct OutputSpan {
     pub meaning: Option<Message>,
 }
 
-pub fn explain(view::printed::Printed { command, output, left_out, done }: view::printed::Printed) -> Printed {
+pub fn explain(view::tool_output::Printed { command, output, left_out, done }: view::tool_output::Printed) -> Printed {
     Printed { command, spans: spans(&output), output, left_out, done }
 }
 

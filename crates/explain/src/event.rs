@@ -4,7 +4,7 @@ mod act;
 
 use serde::Serialize;
 use simulation::observe::field::{Fields, Value};
-use view::event::{Event, Given, Happened, Learnt, OutOfSyncView};
+use view::event::{Event, FetchProgress, OutOfSyncView, ProduceInput, TimedEvent};
 
 use crate::message::acks_arg;
 use crate::{Arg, Message, ToArg, records};
@@ -27,8 +27,9 @@ pub struct LogLine {
     pub refused: bool,
 }
 
-/// One response to several followers is one line, and so are records given to a producer at once.
-pub fn log(events: &[Happened]) -> Vec<LogLine> {
+/// Turns events into log lines. Equal responses to several followers share a line, and so do records that a producer
+/// gets at once.
+pub fn log(events: &[TimedEvent]) -> Vec<LogLine> {
     let mut runs = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event)).peekable();
     let mut lines = Vec::new();
     while let Some(run) = runs.next() {
@@ -40,7 +41,7 @@ pub fn log(events: &[Happened]) -> Vec<LogLine> {
 }
 
 /// Whether `next` says all that an act's own line would: "Broker 1 crashed".
-pub(crate) fn is_repeated_by(event: &Happened, next: &Happened) -> bool {
+pub(crate) fn is_repeated_by(event: &TimedEvent, next: &TimedEvent) -> bool {
     matches!(&event.event, Event::Acted { parsed, .. } if event.position == next.position && act::has_own_event(parsed))
 }
 
@@ -57,7 +58,7 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
     }
 }
 
-fn line(run: &[Happened]) -> LogLine {
+fn line(run: &[TimedEvent]) -> LogLine {
     let (first, last) = (&run[0], &run[run.len() - 1]);
     let message = describe(&first.event, &first.records, &run[1..]).about_its_arguments();
     LogLine {
@@ -77,7 +78,7 @@ pub fn message(event: &Event) -> Message {
 
 /// `names` are those of its records, and `merged` the later events that share the line. Every message names its partition,
 /// also where the English does not.
-fn describe(event: &Event, names: &[String], merged: &[Happened]) -> Message {
+fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
     match event {
         Event::Acted { given: Some(given), .. } => records_given(given, merged),
         Event::Acted { parsed, processes, .. } => act::describe(parsed, processes),
@@ -93,9 +94,9 @@ fn describe(event: &Event, names: &[String], merged: &[Happened]) -> Message {
             message!("event-copied", broker, partition, leader, what)
         }
         Event::Fetched { broker, leader, partition, fetch_offset, knew, learnt } => match learnt {
-            Learnt::First => message!("event-fetched-first", broker, leader, partition, fetch_offset),
-            Learnt::More => message!("event-fetched-more", broker, leader, partition, fetch_offset, knew),
-            Learnt::Less => message!("event-fetched-less", broker, leader, partition, fetch_offset, knew),
+            FetchProgress::First => message!("event-fetched-first", broker, leader, partition, fetch_offset),
+            FetchProgress::More => message!("event-fetched-more", broker, leader, partition, fetch_offset, knew),
+            FetchProgress::Less => message!("event-fetched-less", broker, leader, partition, fetch_offset, knew),
         },
         Event::FetchAnswered { broker, leader, partition, base_offset, records, high_watermark } => {
             let mut brokers = vec![*broker];
@@ -227,7 +228,10 @@ fn plain(event: &Fields<Value>, names: &[String]) -> Message {
     message
 }
 
-fn records_given(Given { producer, topic, key, records, rate }: &Given, merged: &[Happened]) -> Message {
+fn records_given(
+    ProduceInput { producer, topic, key, records, rate }: &ProduceInput,
+    merged: &[TimedEvent],
+) -> Message {
     let (mut keys, mut records) = (Vec::from_iter(key), *records);
     for other in merged {
         if let Event::Acted { given: Some(given), .. } = &other.event {

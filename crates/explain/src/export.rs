@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 use view::board::{MessageKind, MessageView};
-use view::event::{Event, Happened};
-use view::seen::Seen;
+use view::event::{Event, TimedEvent};
+use view::message_trace::MessageTrace;
 use view::session_view::SessionView;
-use view::travelled::Travelled;
+use view::viewport::Viewport;
 
 use crate::event::{self, LogLine, is_repeated_by};
 use crate::{Arg, Message, ToArg};
@@ -26,8 +26,8 @@ pub struct DiagramLine {
 }
 
 /// The events after `from` and up to `to`, and whether there are more than the limit.
-fn events(view: &mut SessionView, from: u64, to: u64) -> (Vec<Happened>, bool) {
-    let mut events = view.happened_between(from, to, LIMIT + 1);
+fn events(view: &mut SessionView, from: u64, to: u64) -> (Vec<TimedEvent>, bool) {
+    let mut events = view.events_between(from, to, LIMIT + 1);
     let is_truncated = events.len() > LIMIT;
     events.truncate(LIMIT);
     (events, is_truncated)
@@ -75,23 +75,23 @@ struct Row {
 pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
     let (events, is_truncated) = events(view, from, to);
     let most = if routine { LIMIT + 1 } else { SEARCH_LIMIT };
-    let mut travelled = view.travelled_where(from, to, &|message| routine || !is_routine(message), most);
-    let is_truncated = is_truncated || travelled.len() == most;
+    let mut traces = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), most);
+    let is_truncated = is_truncated || traces.len() == most;
     if !routine {
-        drop_repeated_fetches(&mut travelled);
+        drop_repeated_fetches(&mut traces);
     }
     let mut positions = Vec::from_iter(events.iter().map(|event| event.position));
     positions.dedup();
     let actors = view.actors(&positions);
 
     let mut rows: Vec<Row> = Vec::new();
-    let arrows = travelled.iter().take(LIMIT).map(|one| arrow(one, &travelled, to));
+    let arrows = traces.iter().take(LIMIT).map(|one| arrow(one, &traces, to));
     let is_told = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
     let notes = (0..events.len()).filter(is_told).filter_map(|index| note(&events[index], &actors));
     for row in arrows.chain(notes) {
         rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
     }
-    if is_truncated || travelled.len() > LIMIT {
+    if is_truncated || traces.len() > LIMIT {
         rows.push(Row { order: u64::MAX, processes: Vec::new(), arrow: None, text: message!("export-truncated") });
     }
     if rows.is_empty() {
@@ -120,7 +120,16 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
 
 /// The processes that take part, in the page's order from left to right. Those that the board lacks come last.
 fn participants(view: &mut SessionView, position: u64, rows: &[Row]) -> Vec<String> {
-    let board = view.board(position, &Seen { records: 0, whole: 0, idle: false, fields: 0, ..Seen::default() });
+    let board = view.board(
+        position,
+        &Viewport {
+            records: 0,
+            pagination_threshold: 0,
+            routine_messages: false,
+            max_fields: 0,
+            ..Viewport::default()
+        },
+    );
     let mut all = Vec::from_iter(board.producers.iter().map(|one| one.node.clone()));
     all.extend(board.brokers.iter().map(|one| one.node.clone()));
     all.extend(board.consumers.iter().map(|one| one.node.clone()));
@@ -143,9 +152,9 @@ fn is_routine(message: &MessageView) -> bool {
 
 /// Drops each Fetch that asks for the same as the one before it on its connection, and fares the same. The retry after an error
 /// stays.
-fn drop_repeated_fetches(travelled: &mut Vec<Travelled>) {
-    let mut latest: Vec<Travelled> = Vec::new();
-    travelled.retain(|one| {
+fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
+    let mut latest: Vec<MessageTrace> = Vec::new();
+    traces.retain(|one| {
         let message = &one.message;
         if message.parts.iter().any(|part| part.error.is_some()) {
             latest.retain(|fetch| fetch.message.from != message.to || fetch.message.to != message.from);
@@ -153,15 +162,15 @@ fn drop_repeated_fetches(travelled: &mut Vec<Travelled>) {
         if !matches!(message.kind, MessageKind::Fetch | MessageKind::ConsumerFetch) {
             return true;
         }
-        let place =
+        let index =
             latest.iter().position(|fetch| fetch.message.from == message.from && fetch.message.to == message.to);
-        let before = place.map(|place| latest.swap_remove(place));
+        let before = index.map(|index| latest.swap_remove(index));
         latest.push(one.clone());
         before.is_none_or(|before| before.lost != one.lost || before.message.parts != message.parts)
     });
 }
 
-fn arrow(Travelled { message, ended, lost }: &Travelled, all: &[Travelled], to: u64) -> Row {
+fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTrace], to: u64) -> Row {
     let label = label(message, all);
     let (arrows, text) = match (ended, lost) {
         (None, _) => (["-)", "--)"], message!("export-in-flight", label)),
@@ -186,7 +195,7 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
 }
 
 /// What a message carries. Of several partitions the first stands for all.
-fn label(message: &MessageView, all: &[Travelled]) -> Message {
+fn label(message: &MessageView, all: &[MessageTrace]) -> Message {
     let api = &message.api;
     let Some(part) = message.parts.first() else {
         if api != "Vote" {
@@ -218,7 +227,7 @@ fn label(message: &MessageView, all: &[Travelled]) -> Message {
 /// The arguments that name the subject of an event's sentence. The first that an event has counts.
 const SUBJECTS: [&str; 8] = ["asker", "broker", "controller", "voter", "node", "producer", "consumer", "client"];
 
-fn note(happened: &Happened, actors: &[(u64, String)]) -> Option<Row> {
+fn note(happened: &TimedEvent, actors: &[(u64, String)]) -> Option<Row> {
     let line = event::log(std::slice::from_ref(happened)).pop()?;
     let actor = || actors.iter().find(|(position, _)| *position == happened.position).map(|(_, actor)| actor.clone());
     let subject = SUBJECTS.iter().find_map(|name| match (*name, line.message.arg(name)?) {

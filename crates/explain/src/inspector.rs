@@ -67,7 +67,7 @@ impl Selection {
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Inspected {
+pub struct InspectorContent {
     /// None if the selection is not on the board at this position.
     pub inspection: Option<Inspection>,
     pub questions: Vec<SuggestedQuestion>,
@@ -77,7 +77,7 @@ pub struct Inspected {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Inspection {
     pub title: Arg,
-    /// What it is, and what it is not.
+    /// Sentences above the fields.
     pub notes: Vec<Message>,
     /// The first section has no title.
     pub sections: Vec<Section>,
@@ -124,8 +124,8 @@ impl Inspection {
     }
 }
 
-pub fn inspect(board: &Board, selection: &Selection) -> Inspected {
-    Inspected { inspection: inspection(board, selection), questions: questions_about(board, selection) }
+pub fn inspect(board: &Board, selection: &Selection) -> InspectorContent {
+    InspectorContent { inspection: inspection(board, selection), questions: questions_about(board, selection) }
 }
 
 fn inspection(board: &Board, selection: &Selection) -> Option<Inspection> {

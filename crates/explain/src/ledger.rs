@@ -2,7 +2,9 @@
 
 use serde::Serialize;
 use view::board::ProcessState;
-use view::ledger::{Fate, Ledger, LedgerCopy, LedgerCounts, LedgerPlace, LedgerRow, Removed, RemovedBy, Told};
+use view::ledger::{
+    Fate, Ledger, LedgerCopy, LedgerCounts, LedgerPlace, LedgerRemoval, LedgerRow, ProducerResult, RemovalCause,
+};
 
 use crate::Message;
 use crate::loss::{self, Remedies};
@@ -15,14 +17,14 @@ pub struct ExplainedLedger {
     pub summary: Message,
     /// Present if some records have no row.
     pub omitted: Option<Message>,
-    /// Of the expanded row, if the ledger has it.
+    /// The history of the expanded row, if the ledger has that row.
     pub history: Option<History>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct History {
-    /// That the record is lost, or duplicated.
+    /// The record's loss or duplication, if any.
     pub problems: Vec<Problem>,
     /// From `send()` until now.
     pub steps: Vec<Message>,
@@ -64,7 +66,7 @@ pub fn summary(counts: &LedgerCounts) -> Message {
 }
 
 pub fn history(row: &LedgerRow) -> History {
-    let mut steps = vec![sent(row), told(row)];
+    let mut steps = vec![sent(row), producer_result(row)];
     for (index, LedgerPlace { broker, offset, epoch, at: time, .. }) in row.places.iter().enumerate() {
         steps.push(message!("history-appended", broker, offset, epoch, at = at(*time), again = index > 0));
     }
@@ -93,17 +95,17 @@ fn sent(row: &LedgerRow) -> Message {
     }
 }
 
-fn told(row: &LedgerRow) -> Message {
+fn producer_result(row: &LedgerRow) -> Message {
     match &row.told {
-        Told::Nothing => message!("history-told-nothing"),
-        Told::Acknowledged { offset, after, .. } => message!("history-told-success", after, offset),
-        Told::Unasked { after, .. } => message!("history-told-unasked", after),
-        Told::Failed { error, after, .. } if matches!(row.fate, Fate::Committed | Fate::Uncommitted) => {
+        ProducerResult::Nothing => message!("history-told-nothing"),
+        ProducerResult::Acknowledged { offset, after, .. } => message!("history-told-success", after, offset),
+        ProducerResult::Unasked { after, .. } => message!("history-told-unasked", after),
+        ProducerResult::Failed { error, after, .. } if matches!(row.fate, Fate::Committed | Fate::Uncommitted) => {
             message!("history-told-failure-but-stored", after, error)
         }
-        Told::Failed { error, after, .. } => message!("history-told-failure", after, error),
-        Told::TimedOut { ever_sent, after, .. } => message!("history-timed-out", after, ever_sent),
-        Told::Unknown { .. } => message!("history-connection-lost"),
+        ProducerResult::Failed { error, after, .. } => message!("history-told-failure", after, error),
+        ProducerResult::TimedOut { ever_sent, after, .. } => message!("history-timed-out", after, ever_sent),
+        ProducerResult::Unknown { .. } => message!("history-connection-lost"),
     }
 }
 
@@ -134,12 +136,12 @@ fn committed(row: &LedgerRow) -> Message {
     }
 }
 
-fn removed(Removed { broker, by, epoch, at: time }: &Removed, copies: &[LedgerCopy]) -> Message {
+fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies: &[LedgerCopy]) -> Message {
     let at = at(*time);
     let removal = match by {
-        RemovedBy::Truncation => message!("history-truncated", broker, at, epoch),
-        RemovedBy::PowerLoss => message!("history-power-lost", broker, at),
-        RemovedBy::DiskLoss => message!("history-disk-lost", broker, at),
+        RemovalCause::Truncation => message!("history-truncated", broker, at, epoch),
+        RemovalCause::PowerLoss => message!("history-power-lost", broker, at),
+        RemovalCause::DiskLoss => message!("history-disk-lost", broker, at),
     };
     let is_back = copies.iter().any(|copy| copy.broker == *broker && copy.offset.is_some());
     if is_back { message!("history-copied-again", removal) } else { removal }
@@ -149,7 +151,7 @@ fn lost(row: &LedgerRow) -> Option<Problem> {
     let lost = row.loss.as_ref()?;
     let belief = match row.told {
         _ if !lost.promised => message!("history-belief-none"),
-        Told::Unasked { .. } => message!("history-belief-assumed"),
+        ProducerResult::Unasked { .. } => message!("history-belief-assumed"),
         _ => message!("history-belief-success"),
     };
     Some(Problem {
@@ -162,7 +164,7 @@ fn duplicated(row: &LedgerRow) -> Option<Problem> {
     let prevention = loss::remedies(row.once_with.as_ref()?, true);
     let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
     let message = match row.told {
-        Told::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),
+        ProducerResult::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),
         _ => message!("history-duplicated", offsets),
     };
     Some(Problem { message, prevention })

@@ -2,7 +2,7 @@
 
 use crate::Message;
 
-/// "record G", "records G and H" or "6 records from A to F". `names` are those of `Happened::records`. `None` if they do
+/// "record G", "records G and H" or "6 records from A to F". `names` are those of `TimedEvent::records`. `None` if they do
 /// not tell the records apart.
 pub fn named(names: &[String], count: i64) -> Option<Message> {
     let (first, last) = (names.first()?, names.last()?);

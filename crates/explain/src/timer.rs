@@ -1,7 +1,7 @@
-//! What happens next when a run has settled.
+//! Describes the next timer, which the page shows when a run has settled.
 
 use serde::Serialize;
-use view::timeline::Scheduled;
+use view::timeline::ScheduledEvent;
 
 use crate::Message;
 
@@ -15,8 +15,8 @@ pub struct NextTimer {
 }
 
 /// The earliest timer that is not routine, or else the earliest. `scheduled` is sorted by time.
-pub fn next(scheduled: &[Scheduled], now: i64) -> Option<NextTimer> {
-    let Scheduled { time, kind, node, partition, .. } =
+pub fn next(scheduled: &[ScheduledEvent], now: i64) -> Option<NextTimer> {
+    let ScheduledEvent { time, kind, node, partition, .. } =
         scheduled.iter().find(|timer| !timer.routine).or(scheduled.first())?;
     Some(NextTimer {
         time: *time,

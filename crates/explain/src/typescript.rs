@@ -58,7 +58,7 @@ fn declarations() -> String {
         crate::why::Answer,
         crate::why::Step,
         crate::why::SuggestedQuestion,
-        crate::inspector::Inspected,
+        crate::inspector::InspectorContent,
         crate::inspector::Inspection,
         crate::inspector::Section,
         crate::inspector::Field,

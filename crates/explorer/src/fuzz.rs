@@ -1,93 +1,76 @@
-//! One seed: a whole walk and its verdict.
+//! Runs one seed: a cluster under random faults, then healing, then the checks of liveness.
 
-use scenario::checking::finding_text;
+use scenario::checking::violation_at_step;
 use scenario::language::error::StoryError;
 use simulation::history::Position;
 use simulation::invariant::Coverage;
 
-use crate::gambit::{GAMBITS, gambit};
-use crate::rest::{repair, verdict};
-use crate::walk::Walk;
+use crate::faults::{FAULT_PLANS, run_fault_plan};
+use crate::liveness::{liveness_failure, repair};
+use crate::options::FuzzOptions;
+use crate::run::FuzzRun;
+use crate::setup;
 
-/// What is the same for every seed.
+/// A run ends early after this many steps, so that its story stays within the limits of the language.
+const MAX_STEPS: u64 = 800_000;
+
+/// The result of one seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Plan {
-    /// Model time, in µs, after which all faults are healed.
-    pub length: u64,
-    /// Rules that are switched off from the beginning.
-    pub without: Vec<&'static str>,
-    /// Voters of a controller quorum; `None` for the single controller.
-    pub controllers: Option<u64>,
-    /// Whether transactional producers take part.
-    pub transactions: bool,
-    /// Whether a consumer group takes part.
-    pub groups: bool,
-}
-
-impl Default for Plan {
-    fn default() -> Self {
-        Plan { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false, groups: false }
-    }
-}
-
-/// A walk ends early after this many steps, so that its story stays within the limits of the language.
-const STEPS: u64 = 800_000;
-
-/// What a seed came to.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Outcome {
+pub struct FuzzResult {
     pub steps: u64,
-    /// Of all state at the end.
+    /// The digest of all state at the end.
     pub digest: u64,
     pub coverage: Coverage,
-    pub found: Option<Found>,
+    pub failure: Option<Failure>,
 }
 
-/// Something that does not hold.
+/// A violated invariant, or a cluster that did not recover.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Found {
-    /// The step that showed it.
+pub struct Failure {
+    /// The position after the step that caused it.
     pub position: Position,
-    /// `I-12`, or `liveness`.
-    pub what: &'static str,
+    /// The number of the invariant, such as `I-12`, or `liveness`.
+    pub code: &'static str,
     pub text: String,
-    /// A story that does it again.
+    /// A story that reproduces it.
     pub story: String,
 }
 
 /// Runs one seed to its end or to the first violation.
-pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
-    let (walk, ended) = walked(seed, plan);
-    let world = walk.world();
-    let finding = walk.findings().first();
-    let found = match (finding, ended) {
-        (Some((position, finding)), _) => Some((*position, finding.invariant, finding_text(world, *position, finding))),
+pub fn fuzz(seed: u64, options: &FuzzOptions) -> FuzzResult {
+    let (run, ended) = run_faults_and_heal(seed, options);
+    let world = run.world();
+    let violation = run.violations().first();
+    let failure = match (violation, ended) {
+        (Some((position, violation)), _) => {
+            Some((*position, violation.invariant, violation_at_step(world, *position, violation)))
+        }
         (None, Err(error)) => Some((world.cluster.steps, "liveness", error.to_string())),
-        (None, Ok(())) => verdict(world).map(|text| (world.cluster.steps, "liveness", text)),
+        (None, Ok(())) => liveness_failure(world).map(|text| (world.cluster.steps, "liveness", text)),
     };
-    Outcome {
+    FuzzResult {
         steps: world.cluster.steps,
         digest: world.state_digest(),
-        coverage: walk.coverage(),
-        found: found.map(|(position, what, text)| Found { position, what, story: walk.story(seed, &text), text }),
+        coverage: run.coverage(),
+        failure: failure.map(|(position, code, text)| Failure { position, code, story: run.story(seed, &text), text }),
     }
 }
 
-fn walked(seed: u64, plan: &Plan) -> (Walk, Result<(), StoryError>) {
-    let mut walk = Walk::start(seed, plan, GAMBITS.len());
-    while walk.now() < plan.length && walk.world().cluster.steps < STEPS && walk.findings().is_empty() {
-        gambit(&mut walk);
+fn run_faults_and_heal(seed: u64, options: &FuzzOptions) -> (FuzzRun, Result<(), StoryError>) {
+    let mut run = setup::start(seed, options, FAULT_PLANS.len());
+    while run.now() < options.length && run.world().cluster.steps < MAX_STEPS && run.violations().is_empty() {
+        run_fault_plan(&mut run);
     }
-    if !walk.findings().is_empty() {
-        return (walk, Ok(()));
+    if !run.violations().is_empty() {
+        return (run, Ok(()));
     }
-    let ended = repair(&mut walk);
-    (walk, ended)
+    let ended = repair(&mut run);
+    (run, ended)
 }
 
-/// Seeds and digests of short walks, one a line: equal on every machine.
+/// The state digests of twenty short runs, one per line. They are the same on every machine.
 pub fn digests() -> String {
-    let plan = Plan { length: 60_000_000, ..Plan::default() };
-    let line = |seed| format!("{seed} {:016x}\n", fuzz(seed, &plan).digest);
+    let options = FuzzOptions { length: 60_000_000, ..FuzzOptions::default() };
+    let line = |seed| format!("{seed} {:016x}\n", fuzz(seed, &options).digest);
     (1..=20).map(line).collect()
 }

@@ -1,22 +1,29 @@
 //! The fuzzer: runs random stories and reports violated invariants.
 //!
-//! A *walk* is one random run of ten model minutes: cluster, clients and faults are drawn from a seed. Invariants are
-//! checked after every step, and once all faults are healed the cluster must settle. A walk acts only through story
+//! A fuzz run lasts ten model minutes by default. Its cluster, clients and faults are drawn from a seed. Invariants are
+//! checked after every step, and once all faults are healed the cluster must settle. A run acts only through story
 //! lines, so whatever it finds is already a story file.
 //!
 //! Uniformly random faults miss the interesting bugs, which need few records, metadata that reaches one broker late,
-//! and elections close together. So a walk is made of *gambits*, short fault plans of that kind, and each seed weights
-//! them differently.
+//! and elections close together. So a run consists of *fault plans*, short sequences of that kind, and each seed
+//! weights them differently.
+//!
+//! Modules use only those before them: `random`, `options`, `run`, the features (`group`, `quorum`, `txn`), `actions`,
+//! then `setup`, `faults` and `liveness`, and last `fuzz`.
 
-mod dice;
+mod actions;
+mod faults;
 mod fuzz;
-mod gambit;
 mod group;
+mod liveness;
 mod mutation;
-mod raft;
-mod rest;
+mod options;
+mod quorum;
+mod random;
+mod run;
+mod setup;
 mod txn;
-mod walk;
 
-pub use fuzz::{Found, Outcome, Plan, digests, fuzz};
+pub use fuzz::{Failure, FuzzResult, digests, fuzz};
 pub use mutation::{GROUP_MUTATIONS, MUTATIONS, Mutation, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS};
+pub use options::FuzzOptions;

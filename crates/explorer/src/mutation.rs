@@ -3,7 +3,7 @@
 /// A safety rule of Kafka to switch off.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mutation {
-    /// As the story language names them; more than one where a newer rule covers an older.
+    /// The names of the rules. There are several where a newer rule makes up for the lack of an older one.
     pub rules: &'static [&'static str],
 }
 
@@ -19,7 +19,7 @@ pub static MUTATIONS: [Mutation; 9] = [
     Mutation { rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"] },
 ];
 
-/// These need a plan with controllers.
+/// These need `FuzzOptions::controllers`.
 pub static QUORUM_MUTATIONS: [Mutation; 4] = [
     Mutation { rules: &["one-vote-per-epoch"] },
     Mutation { rules: &["vote-needs-current-log"] },
@@ -27,7 +27,7 @@ pub static QUORUM_MUTATIONS: [Mutation; 4] = [
     Mutation { rules: &["only-committed-is-applied"] },
 ];
 
-/// These need a plan with transactions.
+/// These need `FuzzOptions::transactions`.
 pub static TRANSACTION_MUTATIONS: [Mutation; 6] = [
     Mutation { rules: &["read-committed-stops-at-open"] },
     Mutation { rules: &["fetch-names-aborted"] },
@@ -37,7 +37,7 @@ pub static TRANSACTION_MUTATIONS: [Mutation; 6] = [
     Mutation { rules: &["leader-asks-transaction-coordinator"] },
 ];
 
-/// These need a plan with a group.
+/// These need `FuzzOptions::groups`.
 pub static GROUP_MUTATIONS: [Mutation; 3] = [
     Mutation { rules: &["commit-waits-for-high-watermark"] },
     Mutation { rules: &["coordinator-loads-whole-log"] },

@@ -1,15 +1,15 @@
 //! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
 //! healed. `highwater fuzz` runs more.
 
-use explorer::{GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
+use explorer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
 /// A range of seeds for each test, so that the test runner's threads share the work.
-fn clean(first: u64, seeds: u64) {
+fn assert_no_failure(first: u64, seeds: u64) {
     let (mut total, mut exempt) = (0, 0);
     for seed in first..first + seeds {
-        let outcome = fuzz(seed, &Plan::default());
-        if let Some(found) = outcome.found {
-            panic!("seed {seed}: {}\n{}", found.text, found.story);
+        let outcome = fuzz(seed, &FuzzOptions::default());
+        if let Some(failure) = outcome.failure {
+            panic!("seed {seed}: {}\n{}", failure.text, failure.story);
         }
         (total, exempt) = (total + outcome.coverage.total, exempt + outcome.coverage.exempt);
     }
@@ -19,22 +19,22 @@ fn clean(first: u64, seeds: u64) {
 
 #[test]
 fn seeds_1_to_50_find_nothing() {
-    clean(1, 50);
+    assert_no_failure(1, 50);
 }
 
 #[test]
 fn seeds_51_to_100_find_nothing() {
-    clean(51, 50);
+    assert_no_failure(51, 50);
 }
 
 #[test]
 fn seeds_101_to_150_find_nothing() {
-    clean(101, 50);
+    assert_no_failure(101, 50);
 }
 
 #[test]
 fn seeds_151_to_200_find_nothing() {
-    clean(151, 50);
+    assert_no_failure(151, 50);
 }
 
 /// Twenty seeds of one model minute. WebAssembly must give the same digests.
@@ -44,27 +44,28 @@ fn twenty_seeds_come_to_the_digests_on_record() {
 }
 
 #[test]
-fn a_walk_notices_a_rule_that_is_missing_and_tells_it_as_a_story() {
+fn a_missing_rule_is_found_and_reported_as_a_story() {
     let mutation =
         MUTATIONS.iter().find(|mutation| mutation.rules == ["joins-from-high-watermark"]).expect("it is listed");
-    let plan = Plan { without: mutation.rules.to_vec(), ..Plan::default() };
-    let (seed, found) =
-        (1..100).find_map(|seed| Some((seed, fuzz(seed, &plan).found?))).expect("a lagging follower joins the ISR");
-    assert!(found.story.contains("rule joins-from-high-watermark off"), "{}", found.story);
-    let again = fuzz(seed, &plan).found.expect("the same seed does the same");
-    assert_eq!(again, found);
+    let options = FuzzOptions { without: mutation.rules.to_vec(), ..FuzzOptions::default() };
+    let (seed, failure) = (1..100)
+        .find_map(|seed| Some((seed, fuzz(seed, &options).failure?)))
+        .expect("a lagging follower joins the ISR");
+    assert!(failure.story.contains("rule joins-from-high-watermark off"), "{}", failure.story);
+    let again = fuzz(seed, &options).failure.expect("the same seed does the same");
+    assert_eq!(again, failure);
 }
 
 #[test]
 fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
-    let plan = Plan { controllers: Some(3), length: 120_000_000, ..Plan::default() };
+    let options = FuzzOptions { controllers: Some(3), length: 120_000_000, ..FuzzOptions::default() };
     for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
     }
     for (mutation, invariant) in QUORUM_MUTATIONS.iter().zip(["Q-01", "Q-02", "Q-03", "Q-04"]) {
-        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
         assert!(
-            (1..=50).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
+            (1..=50).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
             "{mutation:?}"
         );
     }
@@ -72,14 +73,14 @@ fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
 
 #[test]
 fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
-    let plan = Plan { transactions: true, length: 120_000_000, ..Plan::default() };
+    let options = FuzzOptions { transactions: true, length: 120_000_000, ..FuzzOptions::default() };
     for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
     }
     for (mutation, invariant) in TRANSACTION_MUTATIONS.iter().zip(["I-50", "I-50", "I-51", "I-51", "I-52", "I-52"]) {
-        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
         assert!(
-            (1..=100).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
+            (1..=100).filter_map(|seed| fuzz(seed, &options).failure).any(|failure| failure.code == invariant),
             "{mutation:?}"
         );
     }
@@ -87,21 +88,27 @@ fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
 
 #[test]
 fn groups_keep_their_invariants_and_need_each_of_their_rules() {
-    let plan = Plan { groups: true, length: 120_000_000, ..Plan::default() };
+    let options = FuzzOptions { groups: true, length: 120_000_000, ..FuzzOptions::default() };
     for seed in 1..=20 {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
     }
     for (mutation, invariant) in GROUP_MUTATIONS.iter().zip(["I-40", "I-40", "I-41"]) {
-        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
-        let found = (1..100).find_map(|seed| fuzz(seed, &plan).found);
-        assert_eq!(found.map(|found| found.what), Some(invariant), "{:?}", mutation.rules);
+        let options = FuzzOptions { without: mutation.rules.to_vec(), ..options.clone() };
+        let failure = (1..100).find_map(|seed| fuzz(seed, &options).failure);
+        assert_eq!(failure.map(|failure| failure.code), Some(invariant), "{:?}", mutation.rules);
     }
 }
 
 #[test]
 fn a_quorum_groups_and_transactions_keep_their_invariants_together() {
-    let plan = Plan { controllers: Some(3), groups: true, transactions: true, length: 120_000_000, ..Plan::default() };
+    let options = FuzzOptions {
+        controllers: Some(3),
+        groups: true,
+        transactions: true,
+        length: 120_000_000,
+        ..FuzzOptions::default()
+    };
     for seed in 1..=10 {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
     }
 }

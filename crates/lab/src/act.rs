@@ -1,7 +1,8 @@
-//! What the lab does, to a real cluster as to the engine: the story's lines, made concrete.
+//! The acts of a recording: concrete operations that can be applied both to a real cluster and to the engine.
 //!
-//! A story's `produce` leaves to a client where it goes and how often; an act is one request to one broker with one answer, so
-//! that the same act means the same to both. Partitions are written `orders.placed-0`; nodes by number, controllers from 100.
+//! A story's `produce` leaves it to the client which broker to ask and how often. An act is a single request to a
+//! single broker, so it means the same on both sides. Partitions are written `orders.placed-0`. Nodes are numbers, and
+//! controllers start at 100.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,7 +17,8 @@ pub const FIRST_CONTROLLER: i32 = 100;
 pub enum Act {
     CreateTopic {
         topic: String,
-        /// Empty if the controller shall place so many replicas of so many partitions itself.
+        /// The replicas of each partition. If empty, the controller places them by `partitions` and
+        /// `replication_factor`.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         assignment: Vec<Vec<i32>>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,18 +33,18 @@ pub enum Act {
         partition: String,
         to: i32,
         acks: i16,
-        /// Key and value.
+        /// The key and value of each record.
         records: Vec<(Option<String>, Option<String>)>,
         timeout_ms: i32,
         patience_ms: u32,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         numbered: Option<Numbered>,
     },
-    /// The answer to the Produce with number `of`, which was left open.
+    /// Waits for the response to the Produce with act number `of`, which was still pending.
     Answer {
         of: u32,
     },
-    /// One consumer's Fetch.
+    /// A consumer's Fetch request.
     Fetch {
         partition: String,
         to: i32,
@@ -60,16 +62,16 @@ pub enum Act {
         #[serde(default, skip_serializing_if = "is_false")]
         read_committed: bool,
     },
-    /// A consumer's Fetch in a fetch session. Epoch 0 asks for a new session; others go with the session granted last.
+    /// A consumer's Fetch in a fetch session. Epoch 0 opens a session; other epochs use the most recent one.
     SessionFetch {
         partition: String,
         to: i32,
         session_epoch: i32,
-        /// Without it the request does not name the partition.
+        /// If `None`, the request omits the partition.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         offset: Option<i64>,
     },
-    /// `at` is -1 = latest, -2 = earliest.
+    /// `at` is a timestamp, or -1 for the latest offset and -2 for the earliest.
     ListOffsets {
         partition: String,
         to: i32,
@@ -98,11 +100,11 @@ pub enum Act {
     LoseDisk {
         node: i32,
     },
-    /// SIGTERM, until the process has ended.
+    /// Sends SIGTERM and waits for the process to exit.
     Stop {
         node: i32,
     },
-    /// Until every live broker lists it.
+    /// Starts a node. For a broker, waits until it is registered and unfenced.
     Start {
         node: i32,
     },
@@ -118,7 +120,7 @@ pub enum Act {
     Release {
         links: Vec<Link>,
     },
-    /// Connections are reset, and new ones too until healed.
+    /// Resets the connections on these links, and refuses new ones until they are healed.
     Cut {
         links: Vec<Link>,
     },
@@ -128,7 +130,7 @@ pub enum Act {
     Reset {
         links: Vec<Link>,
     },
-    /// The next message does not arrive, and its connection breaks.
+    /// Drops the next message and closes its connection.
     Lose {
         link: Link,
     },
@@ -138,23 +140,24 @@ pub enum Act {
     },
     Elect {
         unclean: bool,
-        /// None means all.
+        /// `None` means all partitions.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         partition: Option<String>,
     },
     Reassign {
         partition: String,
-        /// None cancels.
+        /// `None` cancels the reassignment.
         replicas: Option<Vec<i32>>,
     },
-    /// Several partitions in one request.
+    /// Reassigns several partitions in one request.
     ReassignPlan {
         plan: BTreeMap<String, Option<Vec<i32>>>,
         allow_replication_factor_change: bool,
         /// Allowed while another reassignment runs, as with `--additional`.
         additional: bool,
     },
-    /// Of a topic, or of the cluster when there is none; a value that is null is deleted.
+    /// Changes the settings of a topic, or the cluster-wide defaults if `topic` is `None`. A null value deletes a
+    /// setting.
     Config {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         topic: Option<String>,
@@ -169,7 +172,7 @@ pub enum Act {
     Unregister {
         broker: i32,
     },
-    /// Starts a controller that is no voter yet.
+    /// Starts a controller as an observer.
     AddController {
         node: i32,
     },
@@ -182,7 +185,7 @@ pub enum Act {
     Line {
         text: String,
     },
-    /// A tool of Kafka's is run, with the command that the console shows.
+    /// Runs one of Kafka's tools with the command line that the console shows.
     Tool(Tool),
     Describe {
         topic: String,
@@ -196,17 +199,17 @@ pub enum Act {
 pub enum Tool {
     /// The tool that a story line stands for.
     Line {
-        // In a recording `line` is the number of the line.
+        // Renamed, because `line` in a recording is the line number.
         #[serde(rename = "text")]
         line: String,
-        /// It changes the cluster.
+        /// Whether the tool changes the cluster.
         #[serde(default, skip_serializing_if = "is_false")]
         changes: bool,
     },
     Describe {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         topic: Option<String>,
-        /// A filter, as Kafka's option is called.
+        /// A filter, named after the tool's option.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         only: Option<String>,
         #[serde(default)]
@@ -220,7 +223,7 @@ pub enum Tool {
         topic: Option<String>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         partition: Option<i32>,
-        /// As `--time` has it; the latest when left out.
+        /// The value of `--time`; the latest offset by default.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         time: Option<String>,
         #[serde(default)]
@@ -234,7 +237,7 @@ pub enum Tool {
         topics: Vec<String>,
         brokers: Vec<i32>,
     },
-    /// The act is one of the requests that a tool can make.
+    /// Sends the request of `act` through Kafka's tool for it.
     Ask {
         act: Box<Act>,
     },
@@ -271,7 +274,8 @@ pub enum Purpose {
     TxnVerification,
 }
 
-/// Messages that travel from one process to another, whichever of the two opened the connection; also back, if both ways.
+/// The messages that one process sends to another, whichever of the two opened the connection. With `both_ways`, also
+/// those in the opposite direction.
 #[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Link {
     pub from: i32,
@@ -291,7 +295,7 @@ impl Link {
 }
 
 impl Act {
-    /// The name under which a recording has it.
+    /// The act's name in a recording.
     pub fn name(&self) -> String {
         let json = serde_json::to_value(self).unwrap_or_default();
         json["do"].as_str().unwrap_or_default().to_string()

@@ -1,6 +1,6 @@
-//! Two recordings of one story side by side, field by field: Kafka's and the engine's, or two of Kafka's.
+//! Compares two recordings of one story field by field: Kafka's with the engine's, or two of Kafka's.
 //!
-//! What is left out is listed in `time_dependent`, and counted.
+//! Fields that depend on timing or chance are excluded. `exclusion` lists their kinds, and each exclusion is counted.
 
 mod quorum;
 
@@ -11,14 +11,15 @@ use replication::base::rule::Rule;
 use serde_json::{Value, json};
 
 use crate::act::Act;
-use crate::expecting::{Checked, Expect};
+use crate::exclusion::Exclusion;
+use crate::expectation::{Expect, FactResult};
 use crate::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, commits, without_order_of_adding};
 use crate::record_order::{
-    drop_fencing_before_registration, in_sets, without_order_of_joining, without_repeats, without_second_fencing,
+    drop_fencing_before_registration, with_sorted_sets, without_order_of_joining, without_repeats,
+    without_second_fencing,
 };
-use crate::recording::{Line, Look, Partition, Played, Recording};
+use crate::recording::{Line, Partition, RecordedAct, Recording, Snapshot};
 use crate::replay::{Unsupported, replay};
-use crate::time_dependent::TimeDependent;
 use crate::tool_tables::{masked, prints_tables};
 use crate::tool_text::{aligned, as_broker_timeout, comparable};
 
@@ -26,9 +27,9 @@ use crate::tool_text::{aligned, as_broker_timeout, comparable};
 #[derive(Clone, PartialEq, Debug)]
 pub struct Difference {
     pub story: String,
-    /// The act or look, by its number and the story's line.
+    /// Where the difference is: the act or snapshot, with its number and story line.
     pub point: String,
-    /// That line; 0 for the recording as a whole.
+    /// The story line; 0 for the recording as a whole.
     pub line: u32,
     pub field: String,
     pub kafka: Value,
@@ -37,7 +38,7 @@ pub struct Difference {
 
 impl Difference {
     /// Whether this is a failed `expect` rather than a difference between Kafka and the engine.
-    pub fn is_expected(&self) -> bool {
+    pub fn is_failed_expectation(&self) -> bool {
         self.point.starts_with("line ")
     }
 }
@@ -53,16 +54,16 @@ impl fmt::Display for Difference {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Comparison {
     pub story: String,
-    /// Fields compared, by the name they have in a conformance page.
+    /// How many fields were compared, by the name under which the conformance page lists them.
     pub compared: BTreeMap<String, u32>,
-    pub left_out: BTreeMap<TimeDependent, u32>,
+    pub left_out: BTreeMap<Exclusion, u32>,
     pub differences: Vec<Difference>,
 }
 
 impl Comparison {
-    /// A story that pauses a process is recorded and shown, and nothing of it compared.
+    /// False for a story that pauses a process: it is recorded, but nothing in it is compared.
     pub fn is_exact(&self) -> bool {
-        !self.left_out.contains_key(&TimeDependent::PausedProcess)
+        !self.left_out.contains_key(&Exclusion::PausedProcess)
     }
 
     pub fn fields(&self) -> u32 {
@@ -80,18 +81,18 @@ pub fn with_engine(kafka: &Recording, without: Option<Rule>) -> Result<Compariso
 }
 
 fn pauses(recording: &Recording) -> bool {
-    let pause = |line: &Line| matches!(line, Line::Act(played) if matches!(played.act, Act::Pause { .. }));
+    let pause = |line: &Line| matches!(line, Line::Act(recorded_act) if matches!(recorded_act.act, Act::Pause { .. }));
     recording.lines.iter().any(pause)
 }
 
 /// Compares two recordings.
 pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
-    let mut comparing = Comparing {
+    let mut comparer = Comparer {
         fenced: Default::default(),
         proposed: Default::default(),
         point: String::new(),
         line: 0,
-        first_look: true,
+        is_first_snapshot: true,
         quorum_epochs: [0; 2],
         joined_below_min_isr: BTreeSet::new(),
         result: Comparison {
@@ -103,65 +104,66 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
     };
     if pauses(kafka) {
         for _ in &kafka.lines {
-            comparing.leave_out(TimeDependent::PausedProcess);
+            comparer.exclude(Exclusion::PausedProcess);
         }
-        return comparing.result;
+        return comparer.result;
     }
-    comparing.point = "the whole".into();
-    comparing.field("number of lines", &json!(kafka.lines.len()), &json!(ours.lines.len()));
+    comparer.point = "the whole recording".into();
+    comparer.field("number of lines", &json!(kafka.lines.len()), &json!(ours.lines.len()));
     for pair in kafka.lines.iter().zip(&ours.lines) {
-        comparing.leave_out(TimeDependent::WallTime);
-        comparing.line = match pair.0 {
-            Line::Act(played) => played.line,
+        comparer.exclude(Exclusion::WallTime);
+        comparer.line = match pair.0 {
+            Line::Act(recorded_act) => recorded_act.line,
             Line::Wait(wait) => wait.line,
-            Line::Look(look) => look.line,
+            Line::Snapshot(snapshot) => snapshot.line,
             Line::Expect(expect) => expect.line,
             _ => 0,
         };
         match pair {
-            (Line::Act(kafka), Line::Act(ours)) => comparing.act(kafka, ours),
+            (Line::Act(kafka), Line::Act(ours)) => comparer.act(kafka, ours),
             (Line::Wait(kafka), Line::Wait(ours)) => {
-                comparing.point = format!("wait {} (line {})", kafka.n, kafka.line);
-                comparing.field(
+                comparer.point = format!("wait {} (line {})", kafka.n, kafka.line);
+                comparer.field(
                     "what was waited for",
-                    &json!([kafka.want, kafka.came]),
-                    &json!([ours.want, ours.came]),
+                    &json!([kafka.condition, kafka.met]),
+                    &json!([ours.condition, ours.met]),
                 );
             }
-            (Line::Look(kafka), Line::Look(ours)) => comparing.look(kafka, ours),
-            (Line::Expect(kafka), Line::Expect(ours)) => comparing.expect(kafka, ours),
+            (Line::Snapshot(kafka), Line::Snapshot(ours)) => comparer.snapshot(kafka, ours),
+            (Line::Expect(kafka), Line::Expect(ours)) => comparer.expect(kafka, ours),
             (Line::End(_), Line::End(_)) => {}
-            (kafka, ours) => comparing.field("kind", &json!(kafka), &json!(ours)),
+            (kafka, ours) => comparer.field("kind", &json!(kafka), &json!(ours)),
         }
     }
-    comparing.result
+    comparer.result
 }
 
-struct Comparing {
-    /// Brokers as the records so far have them, on both sides.
+/// The state of a comparison in progress. Arrays of two hold Kafka's value first, then the engine's.
+struct Comparer {
+    /// Whether each broker is fenced, according to the metadata records so far.
     fenced: [BTreeMap<i64, bool>; 2],
-    /// What each leader has proposed last, by broker and partition, on both sides.
+    /// The last AlterPartition proposal, by broker and partition.
     proposed: [BTreeMap<String, Value>; 2],
     point: String,
     line: u32,
-    first_look: bool,
-    /// At the last look, on both sides.
+    is_first_snapshot: bool,
+    /// The quorum's epoch at the previous snapshot.
     quorum_epochs: [i32; 2],
     joined_below_min_isr: BTreeSet<String>,
     result: Comparison,
 }
 
-impl Comparing {
-    fn leave_out(&mut self, kind: TimeDependent) {
+impl Comparer {
+    fn exclude(&mut self, kind: Exclusion) {
         *self.result.left_out.entry(kind).or_default() += 1;
     }
 
     fn field(&mut self, field: &str, kafka: &Value, ours: &Value) {
-        self.named(field, field, kafka, ours);
+        self.counted_field(field, field, kafka, ours);
     }
 
-    /// A field with the name under which it is counted.
-    fn named(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value) {
+    /// Compares one field, and counts it under the name `counted`.
+    fn counted_field(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value) {
         *self.result.compared.entry(counted.into()).or_default() += 1;
         if kafka != ours {
             self.result.differences.push(Difference {
@@ -175,7 +177,7 @@ impl Comparing {
         }
     }
 
-    fn act(&mut self, kafka: &Played, ours: &Played) {
+    fn act(&mut self, kafka: &RecordedAct, ours: &RecordedAct) {
         self.point = format!("act {} ({}, line {})", kafka.n, kafka.act.name(), kafka.line);
         if kafka.act != ours.act {
             self.field("act", &json!(kafka.act), &json!(ours.act));
@@ -183,86 +185,86 @@ impl Comparing {
         let counted = kafka.act.name();
         match (&kafka.act, &kafka.result) {
             (Act::Step { .. }, Value::Object(partitions)) => {
-                for (name, dialogue) in partitions {
-                    self.step(name, dialogue, &ours.result[name]);
+                for (name, exchange) in partitions {
+                    self.step(name, exchange, &ours.result[name]);
                 }
             }
             (Act::Describe { .. }, Value::String(text)) => {
-                self.leave_out(TimeDependent::TopicId);
+                self.exclude(Exclusion::TopicId);
                 let ours = ours.result.as_str().map(without_topic_id);
-                self.named("describe", "text", &json!(without_topic_id(text)), &json!(ours));
+                self.counted_field("describe", "text", &json!(without_topic_id(text)), &json!(ours));
             }
             (_, result) if result.get("printed").is_some() => self.tool(result, &ours.result),
             (_, Value::Object(_)) => {
-                for name in names(&[&kafka.result, &ours.result]) {
+                for name in field_names(&[&kafka.result, &ours.result]) {
                     if name == "timestamp" {
-                        self.leave_out(TimeDependent::RecordTime);
+                        self.exclude(Exclusion::RecordTime);
                     } else {
-                        self.named(&counted, name, &kafka.result[name], &ours.result[name]);
+                        self.counted_field(&counted, name, &kafka.result[name], &ours.result[name]);
                     }
                 }
             }
             (_, Value::Null) => {}
-            (_, value) => self.named(&counted, "result", value, &ours.result),
+            (_, value) => self.counted_field(&counted, "result", value, &ours.result),
         }
     }
 
-    /// What a story expects: each fact as it was found, where it could be.
+    /// Compares the facts of an `expect` line that could be checked.
     fn expect(&mut self, kafka: &Expect, ours: &Expect) {
         self.point = format!("line {}, {}", kafka.line, kafka.text);
         for (kafka, ours) in kafka.facts.iter().zip(&ours.facts) {
             match &kafka.checked {
-                Checked::Not { not_checked, .. } => self.leave_out(not_checked.kind()),
-                Checked::Seen { found, .. } => {
-                    self.named("expect", &kafka.fact, &json!(found), &json!(ours.checked.found()));
+                FactResult::Skipped { not_checked, .. } => self.exclude(not_checked.kind()),
+                FactResult::Observed { found, .. } => {
+                    self.counted_field("expect", &kafka.fact, &json!(found), &json!(ours.checked.found()));
                 }
             }
         }
     }
 
-    /// What a tool printed, line by line.
+    /// Compares a tool's command line, exit status and output.
     fn tool(&mut self, kafka: &Value, ours: &Value) {
         let [command, our_command] = [kafka, ours].map(|result| result["command"].as_str().unwrap_or_default());
         let masked = |command: &str| match prints_tables(command) {
             true => json!(masked(&[command.into()], &mut Vec::new())),
             false => json!(command),
         };
-        self.named("tool: command", "command", &masked(command), &masked(our_command));
-        self.named("tool: exit status", "exit status", &kafka["exit"], &ours["exit"]);
+        self.counted_field("tool: command", "command", &masked(command), &masked(our_command));
+        self.counted_field("tool: exit status", "exit status", &kafka["exit"], &ours["exit"]);
         let [kafka, ours] = [kafka, ours].map(|result| {
             let lines = result["printed"].as_array().into_iter().flatten();
             let lines: Vec<String> = lines.filter_map(|line| Some(line.as_str()?.to_string())).collect();
             comparable(command, &lines)
         });
         for kind in kafka.1 {
-            self.leave_out(kind);
+            self.exclude(kind);
         }
         let (mut kafka, mut ours) = (kafka.0, ours.0);
         if kafka != ours && (as_broker_timeout(&kafka) == ours || as_broker_timeout(&ours) == kafka) {
-            self.leave_out(TimeDependent::WhoTimedOut);
+            self.exclude(Exclusion::WhoTimedOut);
             (kafka, ours) = (as_broker_timeout(&kafka), as_broker_timeout(&ours));
         }
         for (n, [kafka, ours]) in (1..).zip(aligned(&kafka, &ours)) {
-            self.named("tool: printed line", &format!("printed line {n}"), &json!(kafka), &json!(ours));
+            self.counted_field("tool: printed line", &format!("printed line {n}"), &json!(kafka), &json!(ours));
         }
     }
 
-    /// A Fetch let through by hand: what was asked, and all that was answered.
+    /// Compares the request and response of a Fetch that was stepped through a held link.
     fn step(&mut self, partition: &str, kafka: &Value, ours: &Value) {
         let of = |name: &str| format!("{partition} {name}");
-        self.named("step: request", &of("request"), &kafka["req"], &ours["req"]);
+        self.counted_field("step: request", &of("request"), &kafka["req"], &ours["req"]);
         // An unchanged partition is omitted from the response.
         if kafka["resp"].is_null() || ours["resp"].is_null() {
-            self.named("step: answer", &of("answer"), &kafka["resp"], &ours["resp"]);
+            self.counted_field("step: answer", &of("answer"), &kafka["resp"], &ours["resp"]);
             return;
         }
-        for name in names(&[&kafka["resp"], &ours["resp"]]) {
-            self.named("step: answer", &of(name), &kafka["resp"][name], &ours["resp"][name]);
+        for name in field_names(&[&kafka["resp"], &ours["resp"]]) {
+            self.counted_field("step: answer", &of(name), &kafka["resp"][name], &ours["resp"][name]);
         }
     }
 
-    fn look(&mut self, kafka: &Look, ours: &Look) {
-        self.point = format!("look after {} (line {})", kafka.n, kafka.line);
+    fn snapshot(&mut self, kafka: &Snapshot, ours: &Snapshot) {
+        self.point = format!("snapshot after {} (line {})", kafka.n, kafka.line);
         for (name, partition) in &kafka.partitions {
             match ours.partitions.get(name) {
                 Some(ours) => self.partition(name, partition, ours),
@@ -273,7 +275,7 @@ impl Comparing {
             self.field(name, &Value::Null, &json!("exists"));
         }
         for (broker, logs) in &kafka.renamed_logs {
-            self.named("renamed logs", broker, &json!(logs), &json!(ours.renamed_logs.get(broker)));
+            self.counted_field("renamed logs", broker, &json!(logs), &json!(ours.renamed_logs.get(broker)));
         }
         match (&kafka.quorum, &ours.quorum) {
             (Some(kafka), Some(ours)) => self.quorum(kafka, ours),
@@ -284,49 +286,50 @@ impl Comparing {
         for (subject, facts) in &kafka.facts {
             for (name, value) in facts {
                 if name == "epoch" && self.joined_below_min_isr.contains(subject) {
-                    self.leave_out(TimeDependent::FailedRebalances);
+                    self.exclude(Exclusion::FailedRebalances);
                     continue;
                 }
                 let (counted, ours) =
                     (format!("fact: {name}"), ours.facts.get(subject).and_then(|facts| facts.get(name)));
-                self.named(&counted, &format!("{subject}, {counted}"), &json!(value), &json!(ours));
+                self.counted_field(&counted, &format!("{subject}, {counted}"), &json!(value), &json!(ours));
             }
         }
-        self.leave_out(TimeDependent::FreeFetches);
+        self.exclude(Exclusion::UnheldFetches);
         let changes = [(&kafka.changes, 0), (&ours.changes, 1)].map(|(changes, side)| {
             let kept = without_second_fencing(changes, &mut self.fenced[side]);
-            (changes.len() - kept.len(), in_sets(kept))
+            (changes.len() - kept.len(), with_sorted_sets(kept))
         });
         for _ in 0..changes[0].0 {
-            self.leave_out(TimeDependent::SecondFencing);
+            self.exclude(Exclusion::SecondFencing);
         }
-        // What the cluster was made of comes in an order of its own; a partition's first records are its own.
-        let first = std::mem::take(&mut self.first_look);
+        // Brokers register in any order at start-up, so the first snapshot compares only the records of partitions.
+        let first = std::mem::take(&mut self.is_first_snapshot);
         let [(_, mut records), (_, mut our_records)] = changes;
         if kafka.quorum.is_some() && !first && records.len() != our_records.len() {
-            self.leave_out(TimeDependent::FencingOvertaken);
+            self.exclude(Exclusion::FencingOvertaken);
             drop_fencing_before_registration(&mut records);
             drop_fencing_before_registration(&mut our_records);
         }
-        let [(again, proposals), (_, our_proposals)] =
+        let [(retries, proposals), (_, our_proposals)] =
             [(&kafka.proposals, 0), (&ours.proposals, 1)].map(|(proposals, side)| {
                 let kept = without_repeats(proposals, &mut self.proposed[side]);
-                (proposals.len() - kept.len(), in_sets(kept))
+                (proposals.len() - kept.len(), with_sorted_sets(kept))
             });
-        for _ in 0..again {
-            self.leave_out(TimeDependent::ProposedAgain);
+        for _ in 0..retries {
+            self.exclude(Exclusion::ProposedAgain);
         }
         for name in kafka.partitions.keys() {
             if kafka.partitions.len() > 1 {
-                self.leave_out(TimeDependent::OrderBetweenPartitions);
+                self.exclude(Exclusion::OrderBetweenPartitions);
             }
             let of_cluster = |record: &Value| !first && record.get("partition").is_none();
-            let here = |record: &&Value| of_cluster(record) || record["partition"] == **name;
-            let [kafka, ours] = [&records, &our_records].map(|records| records.iter().filter(here).cloned().collect());
-            self.records("metadata record", name, kafka, ours);
-            let here = |proposal: &&Value| proposal["partition"] == **name;
+            let is_relevant = |record: &&Value| of_cluster(record) || record["partition"] == **name;
             let [kafka, ours] =
-                [&proposals, &our_proposals].map(|proposals| proposals.iter().filter(here).cloned().collect());
+                [&records, &our_records].map(|records| records.iter().filter(is_relevant).cloned().collect());
+            self.records("metadata record", name, kafka, ours);
+            let is_relevant = |proposal: &&Value| proposal["partition"] == **name;
+            let [kafka, ours] =
+                [&proposals, &our_proposals].map(|proposals| proposals.iter().filter(is_relevant).cloned().collect());
             self.records("AlterPartition", name, kafka, ours);
         }
     }
@@ -334,14 +337,14 @@ impl Comparing {
     /// Compares record by record if the counts match, else as whole lists.
     fn records(&mut self, counted: &str, partition: &str, mut kafka: Vec<Value>, mut ours: Vec<Value>) {
         for _ in 0..without_order_of_joining(&mut kafka, &mut ours) {
-            self.leave_out(TimeDependent::OrderOfJoining);
+            self.exclude(Exclusion::OrderOfJoining);
         }
         if kafka.len() != ours.len() {
-            self.named(counted, &format!("{partition} {counted}s"), &json!(kafka), &json!(ours));
+            self.counted_field(counted, &format!("{partition} {counted}s"), &json!(kafka), &json!(ours));
             return;
         }
         for (n, (kafka, ours)) in kafka.iter().zip(&ours).enumerate() {
-            self.named(counted, &format!("{partition} {counted} {n}"), kafka, ours);
+            self.counted_field(counted, &format!("{partition} {counted} {n}"), kafka, ours);
         }
     }
 
@@ -353,9 +356,9 @@ impl Comparing {
             ("leader recovery state", kafka.recovery, ours.recovery),
         ];
         for (field, kafka, ours) in numbers {
-            self.named(field, &format!("{name} {field}"), &kafka.into(), &ours.into());
+            self.counted_field(field, &format!("{name} {field}"), &kafka.into(), &ours.into());
         }
-        self.leave_out(TimeDependent::OrderInSets);
+        self.exclude(Exclusion::OrderInSets);
         let sets = [
             ("ISR", &kafka.isr, &ours.isr),
             ("ELR", &kafka.elr, &ours.elr),
@@ -365,20 +368,20 @@ impl Comparing {
         ];
         for (field, kafka, ours) in sets {
             let set = |ids: &Vec<i32>| json!(ids.iter().collect::<BTreeSet<_>>());
-            self.named(field, &format!("{name} {field}"), &set(kafka), &set(ours));
+            self.counted_field(field, &format!("{name} {field}"), &set(kafka), &set(ours));
         }
         let order = format!("{name} replicas");
-        self.named("replicas", &order, &json!(kafka.replicas), &json!(ours.replicas));
+        self.counted_field("replicas", &order, &json!(kafka.replicas), &json!(ours.replicas));
         for (broker, kafka) in &kafka.on {
             let Some(ours) = ours.on.get(broker) else {
-                self.named("replica", &format!("{name} on b{broker}"), &json!(kafka), &Value::Null);
+                self.counted_field("replica", &format!("{name} on b{broker}"), &json!(kafka), &Value::Null);
                 continue;
             };
             let of = |field: &str| format!("{name} on b{broker}, {field}");
-            self.named("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
+            self.counted_field("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
             if name.starts_with(OFFSETS_TOPIC) {
-                self.leave_out(TimeDependent::OffsetsLog);
-                self.named(
+                self.exclude(Exclusion::OffsetsLog);
+                self.counted_field(
                     "offset commits",
                     &of("offset commits"),
                     &json!(commits(&kafka.log)),
@@ -388,38 +391,38 @@ impl Comparing {
             }
             let mut logs = [json!(kafka.log), json!(ours.log)];
             if name.starts_with(TRANSACTIONS_TOPIC) && kafka.log != ours.log {
-                self.leave_out(TimeDependent::OrderOfAdding);
+                self.exclude(Exclusion::OrderOfAdding);
                 logs = [&kafka.log, &ours.log].map(|log| json!(without_order_of_adding(log)));
             }
-            self.named("log", &of("log"), &logs[0], &logs[1]);
-            self.named("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
-            self.named("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
-            self.leave_out(TimeDependent::HighWatermarkCheckpoint);
+            self.counted_field("log", &of("log"), &logs[0], &logs[1]);
+            self.counted_field("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
+            self.counted_field("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
+            self.exclude(Exclusion::HighWatermarkCheckpoint);
             if kafka.hw.is_number() {
-                self.named("high watermark", &of("high watermark"), &kafka.hw, &ours.hw);
+                self.counted_field("high watermark", &of("high watermark"), &kafka.hw, &ours.hw);
             }
         }
     }
 }
 
 /// The members that have a generation but no assignment, while `__consumer_offsets` has a leader and is below min ISR.
-fn joining_below_min_isr(look: &Look) -> impl Iterator<Item = String> {
-    let mut partitions = look.partitions.iter().filter(|(name, _)| name.starts_with(OFFSETS_TOPIC));
+fn joining_below_min_isr(snapshot: &Snapshot) -> impl Iterator<Item = String> {
+    let mut partitions = snapshot.partitions.iter().filter(|(name, _)| name.starts_with(OFFSETS_TOPIC));
     let is_below_min_isr = partitions.any(|(_, partition)| partition.leader >= 0 && !partition.elr.is_empty());
-    let joining = look.facts.iter().filter(move |(_, facts)| {
+    let joining = snapshot.facts.iter().filter(move |(_, facts)| {
         let has_generation = facts.get("epoch").is_some_and(|epoch| !["-1", "0"].contains(&epoch.as_str()));
         is_below_min_isr && has_generation && facts.get("assigned").is_some_and(|assigned| assigned == "none")
     });
     joining.map(|(name, _)| name.clone())
 }
 
-/// The fields that any of these objects has.
-fn names<'a>(objects: &[&'a Value]) -> BTreeSet<&'a str> {
+/// The union of the field names of these JSON objects.
+fn field_names<'a>(objects: &[&'a Value]) -> BTreeSet<&'a str> {
     let fields = objects.iter().filter_map(|object| object.as_object());
     fields.flat_map(|fields| fields.keys().map(String::as_str)).collect()
 }
 
-/// What `kafka-topics --describe` printed, without the topic's id and the outer blanks.
+/// The output of `kafka-topics --describe`, without the topic id and surrounding whitespace.
 fn without_topic_id(text: &str) -> Vec<String> {
     let line = |line: &str| {
         let columns = line.trim().split('\t').filter(|column| !column.starts_with("TopicId: "));
@@ -433,7 +436,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_a_second_time_of_a_broker_is_left_out() {
+    fn a_repeated_registration_or_fencing_is_excluded() {
         let fenced = |fenced: bool| json!({"rec": "BrokerRegistrationChangeRecord", "broker": 2, "fenced": fenced});
         let registered = || json!({"rec": "RegisterBrokerRecord", "broker": 2});
         let left = |changes: &[Value]| without_second_fencing(changes, &mut BTreeMap::new());

@@ -1,28 +1,28 @@
-//! The conformance page: what was compared with a real Kafka, story by story, and what was not, with why.
+//! Renders the conformance page: what was compared with a real Kafka in each story, what was not, and why.
 //!
-//! Made of the recordings and of nothing else; a test keeps `web/conformance.html` and the line in the README as they come out
-//! of here. The page stands alone: no script, no other file, no address but links into the site.
+//! The page is generated from the recordings alone. A test checks that `web/conformance.html` and the README's summary
+//! line are up to date. The page is self-contained: it has no script and loads no other file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use crate::compare::{Comparison, with_engine};
+use crate::exclusion::Exclusion;
 use crate::quorum::PROCESS_ROLES;
-use crate::recording::{Again, Line, Recording};
-use crate::time_dependent::TimeDependent;
+use crate::recording::{Line, Recording, SecondRun};
 
-/// What came of one story.
+/// A recording and its comparison with the engine.
 #[derive(Debug)]
-pub struct Outcome {
+pub struct StoryResult {
     pub recording: Recording,
-    /// Or why the engine cannot play it.
+    /// The error says why the engine cannot replay the recording.
     pub compared: Result<Comparison, String>,
 }
 
-impl Outcome {
-    pub fn of(recording: Recording) -> Outcome {
+impl StoryResult {
+    pub fn of(recording: Recording) -> StoryResult {
         let compared = with_engine(&recording, None).map_err(|unsupported| unsupported.0);
-        Outcome { recording, compared }
+        StoryResult { recording, compared }
     }
 
     fn is_exact(&self) -> bool {
@@ -38,7 +38,7 @@ impl Outcome {
         self.fields() - differ as u32
     }
 
-    fn again(&self) -> Option<&Again> {
+    fn second_run(&self) -> Option<&SecondRun> {
         match self.recording.lines.last() {
             Some(Line::End(end)) => end.again_under_load.as_ref(),
             _ => None,
@@ -46,13 +46,13 @@ impl Outcome {
     }
 }
 
-/// One line that says it all, as the README has it.
-pub fn summary(outcomes: &[Outcome]) -> String {
-    let stories = outcomes.iter().filter(|outcome| outcome.compared.is_ok()).count();
-    let fields: u32 = outcomes.iter().map(Outcome::fields).sum();
-    let agree: u32 = outcomes.iter().map(Outcome::agree).sum();
-    let versions = versions(outcomes);
-    let paused = outcomes.iter().filter(|outcome| outcome.compared.is_ok() && !outcome.is_exact()).count();
+/// The summary line, which the README also shows.
+pub fn summary(results: &[StoryResult]) -> String {
+    let stories = results.iter().filter(|result| result.compared.is_ok()).count();
+    let fields: u32 = results.iter().map(StoryResult::fields).sum();
+    let agree: u32 = results.iter().map(StoryResult::agree).sum();
+    let versions = versions(results);
+    let paused = results.iter().filter(|result| result.compared.is_ok() && !result.is_exact()).count();
     let paused = match paused {
         0 => String::new(),
         1 => ", of which one pauses a process and is not compared".into(),
@@ -60,42 +60,42 @@ pub fn summary(outcomes: &[Outcome]) -> String {
     };
     format!(
         "{} recorded on a real cluster of Apache Kafka {versions}{paused}: {} fields compared with the engine, {} agree, {} differ.",
-        counted(stories, "story", "stories"),
-        grouped(fields),
-        grouped(agree),
-        grouped(fields - agree)
+        count_of(stories, "story", "stories"),
+        with_separators(fields),
+        with_separators(agree),
+        with_separators(fields - agree)
     )
 }
 
-/// The page.
-pub fn page(outcomes: &[Outcome]) -> String {
+/// The whole page as HTML.
+pub fn page(results: &[StoryResult]) -> String {
     let mut html = String::from(HEAD);
     let _ = write!(
         html,
-        "<h1>How far Highwater is Kafka</h1>\n<p class=\"lead\">{}</p>\n{ABOUT}",
-        escaped(&summary(outcomes))
+        "<h1>How closely Highwater matches Kafka</h1>\n<p class=\"lead\">{}</p>\n{ABOUT}",
+        escaped(&summary(results))
     );
     html.push_str(
         "<h2>Story by story</h2>\n<table>\n<thead><tr><th scope=\"col\">Story</th><th scope=\"col\">Cluster</th>",
     );
-    html.push_str("<th scope=\"col\" class=\"n\">Fields</th><th scope=\"col\" class=\"n\">Agree</th><th scope=\"col\">Twice, once under load</th>");
+    html.push_str("<th scope=\"col\" class=\"n\">Fields</th><th scope=\"col\" class=\"n\">Agree</th><th scope=\"col\">Second run, under load</th>");
     html.push_str("<th scope=\"col\">Kafka</th><th scope=\"col\">Recorded</th></tr></thead>\n<tbody>\n");
-    for outcome in outcomes {
-        html.push_str(&row(outcome));
+    for result in results {
+        html.push_str(&row(result));
     }
     html.push_str("</tbody>\n</table>\n");
-    html.push_str(&fields_by_name(outcomes));
-    html.push_str(&left_out(outcomes));
+    html.push_str(&fields_by_name(results));
+    html.push_str(&left_out(results));
     html.push_str("</main>\n</body>\n</html>\n");
     html
 }
 
-fn row(outcome: &Outcome) -> String {
-    let header = &outcome.recording.header;
+fn row(result: &StoryResult) -> String {
+    let header = &result.recording.header;
     let cluster = format!(
         "{}, {}{}",
-        counted(header.brokers.len(), "broker", "brokers"),
-        counted(header.controllers.len(), "controller", "controllers"),
+        count_of(header.brokers.len(), "broker", "brokers"),
+        count_of(header.controllers.len(), "controller", "controllers"),
         if header.properties.contains_key(PROCESS_ROLES) { ", combined" } else { "" }
     );
     let mut row = format!(
@@ -103,18 +103,18 @@ fn row(outcome: &Outcome) -> String {
         escaped(&header.story).replace('_', "_<wbr>"),
         escaped(&header.summary)
     );
-    let (fields, agree) = match &outcome.compared {
+    let (fields, agree) = match &result.compared {
         Ok(comparison) if !comparison.is_exact() => {
-            let kind = TimeDependent::PausedProcess;
-            let _ = write!(row, "<p>Not exact, and nothing of it is compared: {}.</p>", escaped(kind.why()));
+            let kind = Exclusion::PausedProcess;
+            let _ = write!(row, "<p>Not compared: {}.</p>", escaped(kind.why()));
             ("–".into(), "–".into())
         }
         Ok(comparison) => {
             row.push_str(&details(comparison));
-            (grouped(comparison.fields()), grouped(outcome.agree()))
+            (with_separators(comparison.fields()), with_separators(result.agree()))
         }
         Err(why) => {
-            let _ = write!(row, "<p>Not played by the engine: {}</p>", escaped(why));
+            let _ = write!(row, "<p>The engine cannot replay it: {}</p>", escaped(why));
             ("–".into(), "–".into())
         }
     };
@@ -122,8 +122,8 @@ fn row(outcome: &Outcome) -> String {
     let _ = writeln!(
         row,
         "</th><td>{cluster}</td><td class=\"n\">{fields}</td><td class=\"n{differs}\">{agree}</td><td>{}</td><td>{}</td><td class=\"date\">{}</td></tr>",
-        match outcome.is_exact() {
-            true => twice(outcome.again()),
+        match result.is_exact() {
+            true => second_run_cell(result.second_run()),
             false => "not compared".into(),
         },
         escaped(&header.kafka),
@@ -132,14 +132,15 @@ fn row(outcome: &Outcome) -> String {
     row
 }
 
-/// Which fields, and what depends on real time in this story; a difference with both values.
+/// A story's compared and excluded fields, and each difference with both values.
 fn details(comparison: &Comparison) -> String {
     let mut html = String::from("<details><summary>what was compared</summary><ul>");
     for (field, count) in &comparison.compared {
-        let _ = write!(html, "<li>{} {}</li>", grouped(*count), escaped(field));
+        let _ = write!(html, "<li>{} {}</li>", with_separators(*count), escaped(field));
     }
     for (kind, count) in &comparison.left_out {
-        let _ = write!(html, "<li class=\"left\">{} not: {}</li>", grouped(*count), escaped(kind.what()));
+        let _ =
+            write!(html, "<li class=\"left\">{} not compared: {}</li>", with_separators(*count), escaped(kind.what()));
     }
     html.push_str("</ul></details>");
     for difference in &comparison.differences {
@@ -148,71 +149,79 @@ fn details(comparison: &Comparison) -> String {
     html
 }
 
-fn twice(again: Option<&Again>) -> String {
-    match again {
-        None => "once".into(),
-        Some(Again { fields, differed }) if differed.is_empty() => format!("{} fields, the same", grouped(*fields)),
-        Some(Again { fields, differed }) => {
-            let names: Vec<String> =
-                differed.iter().map(|(field, count)| format!("{} {}", grouped(*count), escaped(field))).collect();
-            format!("{} fields, not the same: {}", grouped(*fields), names.join(", "))
+fn second_run_cell(second_run: Option<&SecondRun>) -> String {
+    match second_run {
+        None => "none".into(),
+        Some(SecondRun { fields, differed }) if differed.is_empty() => {
+            format!("{} fields, all equal", with_separators(*fields))
+        }
+        Some(SecondRun { fields, differed }) => {
+            let names: Vec<String> = differed
+                .iter()
+                .map(|(field, count)| format!("{} {}", with_separators(*count), escaped(field)))
+                .collect();
+            format!("{} fields, different: {}", with_separators(*fields), names.join(", "))
         }
     }
 }
 
-fn fields_by_name(outcomes: &[Outcome]) -> String {
+fn fields_by_name(results: &[StoryResult]) -> String {
     let mut all: BTreeMap<&str, u32> = BTreeMap::new();
-    for comparison in outcomes.iter().filter_map(|outcome| outcome.compared.as_ref().ok()) {
+    for comparison in results.iter().filter_map(|result| result.compared.as_ref().ok()) {
         for (field, count) in &comparison.compared {
             *all.entry(field).or_default() += count;
         }
     }
     let mut html = String::from(
-        "<h2>What a field is</h2>\n<table>\n<thead><tr><th scope=\"col\">Compared</th><th scope=\"col\" class=\"n\">In all</th></tr></thead>\n<tbody>\n",
+        "<h2>Compared fields</h2>\n<table>\n<thead><tr><th scope=\"col\">Compared</th><th scope=\"col\" class=\"n\">Total</th></tr></thead>\n<tbody>\n",
     );
     for (field, count) in all {
-        let _ =
-            writeln!(html, "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td></tr>", escaped(field), grouped(count));
+        let _ = writeln!(
+            html,
+            "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td></tr>",
+            escaped(field),
+            with_separators(count)
+        );
     }
     html.push_str("</tbody>\n</table>\n");
     html
 }
 
-fn left_out(outcomes: &[Outcome]) -> String {
-    let mut all: BTreeMap<TimeDependent, u32> = BTreeMap::new();
-    for comparison in outcomes.iter().filter_map(|outcome| outcome.compared.as_ref().ok()) {
+fn left_out(results: &[StoryResult]) -> String {
+    let mut all: BTreeMap<Exclusion, u32> = BTreeMap::new();
+    for comparison in results.iter().filter_map(|result| result.compared.as_ref().ok()) {
         for (kind, count) in &comparison.left_out {
             *all.entry(*kind).or_default() += count;
         }
     }
     let mut html = String::from(
-        "<h2>What is not compared</h2>\n<p>It depends on real time or on chance. This is all that a recording holds and the comparison leaves out.</p>\n<dl>\n",
+        "<h2>What is not compared</h2>\n<p>These values depend on timing or chance, or cannot be observed. Everything else in a recording is compared.</p>\n<dl>\n",
     );
-    for kind in TimeDependent::ALL {
+    for kind in Exclusion::ALL {
         let times = all.get(&kind).copied().unwrap_or_default();
         let _ = writeln!(
             html,
             "<dt>{} <span>left out {} times</span></dt><dd>{}.</dd>",
-            escaped(&capital(kind.what())),
-            grouped(times),
-            escaped(&capital(kind.why()))
+            escaped(&capitalized(kind.what())),
+            with_separators(times),
+            escaped(&capitalized(kind.why()))
         );
     }
     html.push_str("</dl>\n");
     html
 }
 
-fn versions(outcomes: &[Outcome]) -> String {
-    let versions: BTreeSet<&str> = outcomes.iter().map(|outcome| outcome.recording.header.kafka.as_str()).collect();
+fn versions(results: &[StoryResult]) -> String {
+    let versions: BTreeSet<&str> = results.iter().map(|result| result.recording.header.kafka.as_str()).collect();
     versions.into_iter().collect::<Vec<_>>().join(" and ")
 }
 
-fn counted(count: usize, one: &str, many: &str) -> String {
+fn count_of(count: usize, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
-/// 12,345.
-fn grouped(number: u32) -> String {
+/// Formats a number with thousands separators: 12,345.
+fn with_separators(number: u32) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (i, digit) in digits.chars().enumerate() {
@@ -224,7 +233,7 @@ fn grouped(number: u32) -> String {
     text
 }
 
-fn capital(text: &str) -> String {
+fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
 }
@@ -233,11 +242,11 @@ fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-const ABOUT: &str = "<p>A story is run on processes of Apache Kafka on one machine, with a gate between them that can hold each Fetch, and all \
-that can be seen of the cluster is written down: the controller's records in order, every replica's log, epochs, log end offset and high \
-watermark, each Fetch that was let through by hand, what requests were answered, what Kafka's own tools printed, and whether what the story expects is so. The \
-engine is then given the same acts, and each field is laid beside its own. The engine's own timers decide when a session ends or a follower \
-has lagged too long; nothing is told to it but what was done.</p>
+const ABOUT: &str = "<p>Each story runs on Apache Kafka processes on one machine, with a proxy between them that can hold any Fetch. The lab \
+records the controller's metadata records in order; every replica's log, leader epochs, log end offset and high watermark; each Fetch that was \
+stepped through the proxy; the responses to requests; the output of Kafka's tools; and whether the story's expectations hold. The engine then \
+gets the same acts, and the two results are compared field by field. The engine's own timers decide when a session ends or a follower has lagged \
+too long.</p>
 <p>Controllers in a quorum are compared by role, because real elections are random: who is active, what is committed, and what each one holds \
 uncommitted or truncates. Groups and transactions run on Kafka's own Java clients. Both are compared once they have settled, so the steps within \
 an election or a rebalance, a client's single requests, and metadata snapshots are not. A story with a quorum that is recorded twice is compared \
@@ -250,7 +259,7 @@ const HEAD: &str = "<!doctype html>
 <head>
 <meta charset=\"utf-8\">
 <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">
-<title>How far Highwater is Kafka</title>
+<title>How closely Highwater matches Kafka</title>
 <style>
 :root { color-scheme: light dark; --ink: #1d1f24; --quiet: #5b6069; --paper: #fffdf8; --line: #d9d6cd; --accent: #1f5fae; --bad: #a32014; }
 @media (prefers-color-scheme: dark) { :root { --ink: #e9e9ea; --quiet: #a3a8b1; --paper: #15181d; --line: #363a42; --accent: #7db2f5; --bad: #ff9d8f; } }

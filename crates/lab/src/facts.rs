@@ -1,22 +1,22 @@
 //! The state of groups, transactions and their clients, under the names that the story language has for it.
 //!
-//! Kafka and the engine are read and waited for by the same rules, which stand here.
+//! Kafka and the engine are read and waited for by the same rules, which this module defines.
 
 use std::collections::BTreeMap;
 
-use scenario::language::condition::{FactKind, Found};
+use scenario::language::condition::{FactKind, FactValue};
 
 /// By subject (`g.orders-0`), then by fact (`saved`); values are written as in a story.
 pub type Facts = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Java clients back off for up to a second, so they count as idle only after this many ms without a change.
-pub const QUIET_MS: u32 = 1_500;
+pub const SETTLE_TIME_MS: u32 = 1_500;
 /// A call or a rebalance that takes longer than this many ms is stuck, and is recorded as it is.
 pub const BUSY_MS: u32 = 15_000;
-/// How long facts are waited for: longer than a member's default session and a transaction's default time-out.
-pub const PATIENCE_MS: u32 = 80_000;
+/// How long to wait for facts: longer than the default session of a member and the default transaction time-out.
+pub const WAIT_TIMEOUT_MS: u32 = 80_000;
 
-/// Whether a fact has a value that passes by itself, unless something is stuck.
+/// Whether a value is an intermediate state that ends by itself, unless something is stuck.
 pub fn is_transient(name: &str, value: &str) -> bool {
     matches!(
         (name, value),
@@ -46,10 +46,10 @@ pub fn is_met(wanted: &str, found: &str) -> bool {
 }
 
 /// A recorded value in the form in which `expect` takes it.
-pub fn found(kind: FactKind, value: &str) -> Found {
+pub fn found(kind: FactKind, value: &str) -> FactValue {
     match kind {
-        FactKind::Number => value.parse().map_or(Found::Nothing, Found::Number),
-        FactKind::Broker => Found::Broker(value.parse().ok()),
-        _ => Found::Text(value.into()),
+        FactKind::Number => value.parse().map_or(FactValue::Nothing, FactValue::Number),
+        FactKind::Broker => FactValue::Broker(value.parse().ok()),
+        _ => FactValue::Text(value.into()),
     }
 }

@@ -20,7 +20,8 @@ pub fn transaction_value(state: &str, producer_epoch: i16, mut partitions: Vec<S
     format!("{state} epoch={producer_epoch} partitions={}", partitions.join(","))
 }
 
-/// A transaction log in which an `Ongoing` record that is followed by another has only the number of its partitions.
+/// Normalises a transaction log. Two partitions may be added in either order, so an `Ongoing` record that is followed
+/// by another keeps only the number of its partitions.
 pub fn without_order_of_adding(log: &[Entry]) -> Vec<Entry> {
     let ongoing = |entry: &Entry| entry.3.clone().filter(|value| value.starts_with("Ongoing "));
     let counted = |at: usize| {

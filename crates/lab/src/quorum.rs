@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::recording::by_node;
+use crate::by_node::by_node;
 
 /// The property that marks a story with a quorum: 0 for static voters, 1 for dynamic ones.
 pub const KRAFT_VERSION: &str = "kraft.version";
@@ -17,10 +17,10 @@ pub const PROCESS_ROLES: &str = "process.roles";
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct Quorum {
     pub active: Option<i32>,
-    /// Of the latest leader.
+    /// The epoch of the latest leader.
     pub epoch: i32,
     pub voters: Vec<i32>,
-    /// Those whose creation is committed.
+    /// The topics whose creation is committed.
     pub topics: Vec<String>,
     #[serde(deserialize_with = "by_node")]
     pub on: BTreeMap<i32, Controller>,

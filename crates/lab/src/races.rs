@@ -1,4 +1,4 @@
-//! Tells a fault of the engine from a race.
+//! Distinguishes a bug in the engine from a race.
 //!
 //! A difference is the engine's only if both sides repeat themselves: Kafka in a second run, and the engine with other
 //! latencies. Otherwise the story has more than one outcome.

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-/// A broker that is fenced already may be fenced again when its old session ends; one whose registration is answered late
-/// registers again.
+/// Drops repeated fencings and registrations. A fenced broker is fenced again when its old session ends, and a broker
+/// registers again if the response was late. `fenced` carries each broker's state from one snapshot to the next.
 pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool>) -> Vec<Value> {
     let mut kept = Vec::new();
-    // Registered, and nothing has been written of it since.
+    // Brokers whose latest record is their registration.
     let mut registered = BTreeSet::new();
     for change in changes {
         if let Some(broker) = change["broker"].as_i64() {
@@ -46,7 +46,7 @@ pub fn drop_fencing_before_registration(changes: &mut Vec<Value>) {
     }
 }
 
-/// A proposal that a broker repeats word for word is a retry.
+/// Drops retries: AlterPartition proposals that equal the previous one from the same broker.
 pub fn without_repeats(proposals: &[Value], last: &mut BTreeMap<String, Value>) -> Vec<Value> {
     let new = |proposal: &&Value| {
         let by = format!("{} {}", proposal["broker"], proposal["partition"]);
@@ -55,8 +55,8 @@ pub fn without_repeats(proposals: &[Value], last: &mut BTreeMap<String, Value>) 
     proposals.iter().filter(new).cloned().collect()
 }
 
-/// Where followers join one after another on both sides, but not in the same order, only their number counts until the last is
-/// in. Says how often that was.
+/// If two followers join the ISR in a different order on the two sides, replaces the intermediate ISR by its size.
+/// Returns the number of replacements.
 pub fn without_order_of_joining(kafka: &mut [Value], ours: &mut [Value]) -> u32 {
     if kafka.len() != ours.len() {
         return 0;
@@ -79,7 +79,7 @@ pub fn without_order_of_joining(kafka: &mut [Value], ours: &mut [Value]) -> u32 
     found
 }
 
-/// The size of the ISR after the first of two records by which followers join it.
+/// If the second of two records only adds members to the ISR, the size of the ISR in the first.
 fn joining(two: &[Value]) -> Option<usize> {
     let isr = |record: &Value| -> Option<BTreeSet<i64>> {
         let list = record["isr"].as_array().or(record["new_isr"].as_array())?;
@@ -90,9 +90,9 @@ fn joining(two: &[Value]) -> Option<usize> {
     (epoch(&two[0]) == epoch(&two[1]) && after.is_superset(&before) && after != before).then_some(before.len())
 }
 
-/// ISR, ELR and their kin without their order.
-pub fn in_sets(changes: Vec<Value>) -> Vec<Value> {
-    let in_sets = |change: Value| match change {
+/// Sorts the ISR, ELR and last known ELR in each record, because their order depends on timing.
+pub fn with_sorted_sets(changes: Vec<Value>) -> Vec<Value> {
+    let with_sorted_sets = |change: Value| match change {
         Value::Object(fields) => fields
             .into_iter()
             .map(|(name, value)| match name.as_str() {
@@ -102,7 +102,7 @@ pub fn in_sets(changes: Vec<Value>) -> Vec<Value> {
             .collect(),
         other => other,
     };
-    changes.into_iter().map(in_sets).collect()
+    changes.into_iter().map(with_sorted_sets).collect()
 }
 
 fn set_of(value: &Value) -> Value {
@@ -167,6 +167,6 @@ mod tests {
         let mut last = BTreeMap::new();
         let kept = without_repeats(&sent, &mut last);
         assert_eq!(kept, [proposal(1, &[1]), proposal(2, &[2]), proposal(1, &[1, 2])]);
-        assert!(without_repeats(&sent[3..], &mut last).is_empty(), "also in the next look");
+        assert!(without_repeats(&sent[3..], &mut last).is_empty(), "also in the next snapshot");
     }
 }

@@ -1,30 +1,32 @@
-//! What a real Kafka cluster did in a story, as JSON lines: the format, version 3, described in `recordings/README.md`.
+//! The format of recordings: what a real Kafka cluster did in a story, as JSON lines. `recordings/README.md` describes
+//! it.
 //!
-//! A header, then acts with their results, waits, looks at the cluster at rest, and what the story expects there. A look is
-//! written down as what is new since the last one (`folding`). Entries are `[offset, epoch, key, value]`, epoch entries
-//! `[epoch, start offset]`, `->` is `[leader, leader epoch, partition epoch]`.
+//! A header is followed by acts with their results, waits, snapshots of the settled cluster, and the results of
+//! `expect` lines. A snapshot is stored as its difference from the previous one (see `delta`).
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use crate::act::Act;
-use crate::expecting::Expect;
+use crate::by_node::by_node;
+use crate::delta::{apply, diff};
+use crate::expectation::Expect;
 use crate::facts::Facts;
-use crate::folding::{folded, unfolded};
 use crate::quorum::Quorum;
 
-/// The version of the format; a recording says of which it is.
+/// The version of the format, stored in every header.
 pub const FORMAT: u32 = 3;
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "lowercase")]
 pub enum Line {
     Header(Header),
-    Act(Played),
+    Act(RecordedAct),
     Wait(Wait),
-    Look(Box<Look>),
+    #[serde(rename = "look")]
+    Snapshot(Box<Snapshot>),
     Expect(Expect),
     End(End),
 }
@@ -40,18 +42,19 @@ pub struct Header {
     pub date: String,
     pub brokers: Vec<i32>,
     pub controllers: Vec<i32>,
-    /// By broker.
+    /// The rack of each broker.
     #[serde(deserialize_with = "by_node")]
     pub racks: BTreeMap<i32, String>,
-    /// Lines the lab left out: rules switched off.
+    /// Story lines that were skipped because they switch off a rule.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<String>,
-    /// What brokers and controllers were started with, as far as it concerns replication.
+    /// The properties of every node, without addresses and paths.
     pub properties: BTreeMap<String, String>,
 }
 
+/// An act and its result. `n` numbers the acts and waits of a recording.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
-pub struct Played {
+pub struct RecordedAct {
     pub n: u32,
     /// The story's line.
     pub line: u32,
@@ -63,31 +66,32 @@ pub struct Played {
     pub ms: u64,
 }
 
-/// Until the cluster is like this.
+/// A wait for a condition.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct Wait {
     pub n: u32,
     pub line: u32,
     #[serde(flatten)]
-    pub want: Want,
-    /// Whether it came to that.
-    pub came: bool,
+    pub condition: WaitCondition,
+    /// Whether the condition was met before the time-out.
+    #[serde(rename = "came")]
+    pub met: bool,
     pub ms: u64,
 }
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "until", rename_all = "lowercase")]
-pub enum Want {
-    /// The controller's record of a partition: leader, leader_epoch, partition_epoch, isr, elr, last_known_elr.
+pub enum WaitCondition {
+    /// The controller's record of a partition has these values, by the field names of `Partition`.
     Partition {
         partition: String,
         facts: BTreeMap<String, Value>,
     },
-    /// So much later: sessions that began one after another end one after another.
+    /// A fixed time has passed.
     Time {
         for_ms: u32,
     },
-    /// Nothing has moved for a while: before clients do what they do at rest.
+    /// The cluster has settled: nothing has changed for a while.
     Rest,
     /// The session of a broker has ended.
     Fenced {
@@ -109,15 +113,15 @@ pub enum Want {
     Held {
         link: crate::act::Link,
     },
-    /// A broker has asked its controller for another ISR, and waits.
+    /// A broker has sent an AlterPartition request.
     Proposed {
         broker: i32,
     },
 }
 
-/// The cluster at rest.
+/// The state of the settled cluster, and what happened since the previous snapshot.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
-pub struct Look {
+pub struct Snapshot {
     pub n: u32,
     pub line: u32,
     pub partitions: BTreeMap<String, Partition>,
@@ -126,19 +130,19 @@ pub struct Look {
     pub renamed_logs: BTreeMap<String, Vec<String>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quorum: Option<Quorum>,
-    /// Of groups, transactions and Java clients.
+    /// The state of groups, transactions and Java clients.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub facts: Facts,
-    /// Records of the metadata log since the last look.
+    /// Records of the metadata log since the last snapshot.
     pub changes: Vec<Value>,
-    /// AlterPartition requests since the last look.
+    /// AlterPartition requests since the last snapshot.
     pub proposals: Vec<Value>,
-    /// Fetches between brokers since the last look that told something new.
+    /// Follower Fetches since the previous snapshot that brought records, an error or a new high watermark.
     pub fetches: Vec<Value>,
     pub ms: u64,
 }
 
-/// The controller's record, and each replica.
+/// The controller's record of a partition, and in `on` the state of each replica, by broker.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct Partition {
     pub leader: i32,
@@ -155,13 +159,6 @@ pub struct Partition {
     pub on: BTreeMap<i32, Replica>,
 }
 
-/// JSON keys are strings, and serde does not parse them as numbers inside a tagged enum.
-pub(crate) fn by_node<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<BTreeMap<i32, T>, D::Error> {
-    let by_text = BTreeMap::<String, T>::deserialize(from)?;
-    let number = |(id, value): (String, T)| Ok((id.parse().map_err(serde::de::Error::custom)?, value));
-    by_text.into_iter().map(number).collect()
-}
-
 /// Offset, epoch, key, value.
 pub type Entry = (i64, i32, Option<String>, Option<String>);
 
@@ -171,23 +168,24 @@ pub struct Replica {
     pub state: String,
     pub log: Vec<Entry>,
     pub leo: i64,
-    /// Of a live replica: its high watermark, or the error a reader got.
+    /// The high watermark, or the error that a consumer got. Null if the broker is down.
     pub hw: Value,
-    /// In its checkpoint file.
+    /// The high watermark in the checkpoint file.
     pub hw_checkpoint: Option<i64>,
+    /// The leader epoch cache: each epoch and its start offset.
     pub epochs: Vec<(i32, i64)>,
 }
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct End {
     pub ms: u64,
-    /// The story recorded a second time, on a machine kept busy: what differed, by field.
+    /// The result of recording the story a second time, on a busy machine.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub again_under_load: Option<Again>,
+    pub again_under_load: Option<SecondRun>,
 }
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
-pub struct Again {
+pub struct SecondRun {
     pub fields: u32,
     pub differed: BTreeMap<String, u32>,
 }
@@ -199,7 +197,7 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// Reads a recording; looks come whole.
+    /// Parses a recording, and expands the deltas into complete snapshots.
     pub fn parse(text: &str) -> Result<Recording, serde_json::Error> {
         let mut lines = text.lines();
         let header = match lines.next().map(serde_json::from_str) {
@@ -214,7 +212,7 @@ impl Recording {
         let mut read = |line: &str| -> Result<Line, serde_json::Error> {
             let mut line: Value = serde_json::from_str(line)?;
             if let Some(Value::Object(partitions)) = line.get_mut("partitions") {
-                before = unfolded(&before, partitions);
+                before = apply(&before, partitions);
                 partitions.clone_from(&before);
             }
             serde_json::from_value(line)
@@ -223,15 +221,15 @@ impl Recording {
         Ok(Recording { header, lines })
     }
 
-    /// The recording as text; of looks what is new.
+    /// Serialises the recording, with each snapshot as a delta.
     pub fn print(&self) -> String {
         let mut before = Map::new();
         let mut text = json(&Line::Header(self.header.clone())) + "\n";
         for line in &self.lines {
-            let mut line = serde_json::to_value(line).expect("a line has nothing that JSON lacks");
+            let mut line = serde_json::to_value(line).expect("a line can be written as JSON");
             if let Some(Value::Object(partitions)) = line.get_mut("partitions") {
-                let told = folded(&before, partitions);
-                before = std::mem::replace(partitions, told);
+                let delta = diff(&before, partitions);
+                before = std::mem::replace(partitions, delta);
             }
             text.push_str(&line.to_string());
             text.push('\n');
@@ -241,16 +239,16 @@ impl Recording {
 }
 
 fn json(line: &Line) -> String {
-    serde_json::to_string(line).expect("a line has nothing that JSON lacks")
+    serde_json::to_string(line).expect("a line can be written as JSON")
 }
 
-/// Whether a controller's record is like this. The order of brokers means nothing.
+/// Whether a partition's record has these values. Lists of brokers are compared as sets.
 pub fn has_facts(record: &Partition, facts: &BTreeMap<String, Value>) -> bool {
     let record = serde_json::to_value(record).unwrap_or_default();
-    facts.iter().all(|(name, wanted)| in_order(&record[name]) == in_order(wanted))
+    facts.iter().all(|(name, wanted)| sorted(&record[name]) == sorted(wanted))
 }
 
-fn in_order(value: &Value) -> Value {
+fn sorted(value: &Value) -> Value {
     let Some(ids) = value.as_array() else {
         return value.clone();
     };

@@ -1,7 +1,7 @@
-//! One of Kafka's command-line tools, run on a real cluster and printed by the engine.
+//! Converts between acts and runs of Kafka's command-line tools.
 //!
-//! Some only read. Others wrap an act, and then both effect and output are compared. The lab runs exactly the command
-//! that the console shows, with plans and topic lists in files.
+//! Some tools only read. Others send the request of an act, and then both their effect and their output are compared.
+//! The lab runs exactly the command line that the console shows, with plans and topic lists in files.
 
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
@@ -12,9 +12,9 @@ use replication::message::admin::{
 };
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
 use scenario::language::command::{AdminRequest, Command};
-use scenario::language::declared::Declared;
+use scenario::language::declared::Declarations;
 use scenario::language::value::PartitionName;
-use scenario::printed::topics::{Described, Only};
+use scenario::printed::topics::{DescribeFilter, DescribeOptions};
 use scenario::printed::{Tool as Printed, offsets, reassignment};
 use serde_json::json;
 
@@ -24,18 +24,20 @@ impl Tool {
     /// What the tool does, in the engine's types. `partitions` are those created so far, by name.
     pub fn invocation<'a>(&self, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
         Some(Invocation::Query(match self {
-            Tool::Describe { topic, only, exclude_internal, from } => Printed::Describe(Described {
+            Tool::Describe { topic, only, exclude_internal, from } => Printed::Describe(DescribeOptions {
                 topic: topic.clone(),
-                only: only.as_deref().and_then(Only::named),
+                only: only.as_deref().and_then(DescribeFilter::named),
                 exclude_internal: *exclude_internal,
                 from: *from,
             }),
-            Tool::GetOffsets { topic, partition, time, exclude_internal } => Printed::GetOffsets(offsets::Wanted {
-                topic: topic.clone(),
-                partition: *partition,
-                time: time.as_deref().and_then(offsets::Time::read).unwrap_or_default(),
-                exclude_internal: *exclude_internal,
-            }),
+            Tool::GetOffsets { topic, partition, time, exclude_internal } => {
+                Printed::GetOffsets(offsets::OffsetsQuery {
+                    topic: topic.clone(),
+                    partition: *partition,
+                    time: time.as_deref().and_then(offsets::Time::read).unwrap_or_default(),
+                    exclude_internal: *exclude_internal,
+                })
+            }
             Tool::ReassignList => Printed::ReassignmentList,
             Tool::ReassignVerify { plan } => {
                 let name = |name: &String| {
@@ -67,10 +69,10 @@ pub enum Invocation {
 impl Invocation {
     /// The line was checked with its story when it was recorded, so it is enough to declare the topics again.
     fn parse<'a>(line: &str, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
-        let mut declared = Declared::default();
-        declared.suppose("cluster");
+        let mut declared = Declarations::default();
+        declared.declare_despite_error("cluster");
         for partition in partitions {
-            declared.suppose(&format!("topic {}", named(partition)?.topic));
+            declared.declare_despite_error(&format!("topic {}", named(partition)?.topic));
         }
         match scenario::language::line(1, line, &mut declared).ok()??.command {
             Command::Print(tool) => Some(Invocation::Query(tool)),
@@ -105,7 +107,7 @@ impl Invocation {
 }
 
 /// The topic to which a request adds partitions.
-pub fn grown_topic(request: &Request) -> Option<&str> {
+pub fn topic_gaining_partitions(request: &Request) -> Option<&str> {
     match request {
         Request::CreateTopics(request) => Some(&request.topics.first()?.name),
         Request::CreatePartitions(request) => Some(&request.topic),
@@ -165,7 +167,7 @@ fn brokers(ids: &[i32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
-/// What the engine's controller is asked for an act, if the act is such a request.
+/// The request to the controller that an act stands for, if any.
 pub fn request(act: &Act) -> Option<Request> {
     Some(match act {
         Act::CreateTopic { topic, assignment, partitions, replication_factor, config } => {
@@ -198,9 +200,9 @@ pub fn request(act: &Act) -> Option<Request> {
                 None => None,
             },
         }),
-        Act::Reassign { partition, replicas } => reassigning([(partition, replicas)], true)?,
+        Act::Reassign { partition, replicas } => reassignment_request([(partition, replicas)], true)?,
         Act::ReassignPlan { plan, allow_replication_factor_change, .. } => {
-            reassigning(plan, *allow_replication_factor_change)?
+            reassignment_request(plan, *allow_replication_factor_change)?
         }
         Act::Config { topic, set } => Request::AlterConfigs(AlterConfigsRequest {
             resource: match topic {
@@ -214,7 +216,7 @@ pub fn request(act: &Act) -> Option<Request> {
     })
 }
 
-fn reassigning<'a>(
+fn reassignment_request<'a>(
     plan: impl IntoIterator<Item = (&'a String, &'a Option<Vec<i32>>)>,
     allow_replication_factor_change: bool,
 ) -> Option<Request> {

@@ -3,7 +3,7 @@
 
 use regex_lite::{Captures, Regex};
 
-use crate::time_dependent::TimeDependent::{
+use crate::exclusion::Exclusion::{
     self, Address, MetadataOffset, OrderOfRows, ProducerId, QuorumEpoch, RandomId, WallTime,
 };
 
@@ -11,7 +11,7 @@ const MASK: &str = "…";
 const NONE: [&str; 4] = ["-1", "-", "None", "AAAAAAAAAAAAAAAAAAAAAA"];
 
 /// Columns of a table, and labels of `describe --status`.
-fn masked_field(name: &str) -> Option<TimeDependent> {
+fn masked_field(name: &str) -> Option<Exclusion> {
     Some(match name {
         "ClusterId" | "DirectoryId" | "CONSUMER-ID" => RandomId,
         "LeaderEpoch" => QuorumEpoch,
@@ -26,7 +26,7 @@ fn masked_field(name: &str) -> Option<TimeDependent> {
 }
 
 /// What follows the first group is masked, in running text and in command lines.
-const PATTERNS: [(&str, TimeDependent); 3] = [
+const PATTERNS: [(&str, Exclusion); 3] = [
     (r#"(directory[ -]id |directoryId=|"directoryId": ")[\w-]{22}"#, RandomId),
     (r"(//|\s)[\w.-]+:\d{4,5}\b", Address),
     (r"(--command-config )\S+", Address),
@@ -39,9 +39,9 @@ pub fn prints_tables(command: &str) -> bool {
 }
 
 /// Cells are joined by one blank, because a column is as wide as its masked values were.
-pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<String> {
+pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> {
     let patterns = PATTERNS.map(|(pattern, kind)| (Regex::new(pattern).expect("a valid pattern"), kind));
-    let mut columns: Vec<Option<TimeDependent>> = Vec::new();
+    let mut columns: Vec<Option<Exclusion>> = Vec::new();
     let mut lines = Vec::new();
     for line in printed {
         let mut line = line.replace(" ms ago", "");
@@ -83,7 +83,7 @@ pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<Stri
 
 /// Kafka lists the offsets of members with equally many partitions in the order of their random ids. Each member's own rows
 /// keep their order.
-fn sort_by_member(rows: &mut [String], left_out: &mut Vec<TimeDependent>) {
+fn sort_by_member(rows: &mut [String], left_out: &mut Vec<Exclusion>) {
     let client = |row: &String| row.rsplit(' ').next().map(String::from);
     let owned = rows.iter().take_while(|row| !row.ends_with(" -")).count();
     if rows[..owned].iter().any(|row| client(row) != client(&rows[0])) {
@@ -93,7 +93,7 @@ fn sort_by_member(rows: &mut [String], left_out: &mut Vec<TimeDependent>) {
 }
 
 /// Sorts a list such as `CurrentVoters: [{"id": 2}, {"id": 1}]`.
-fn with_sorted_replicas(line: String, left_out: &mut Vec<TimeDependent>) -> String {
+fn with_sorted_replicas(line: String, left_out: &mut Vec<Exclusion>) -> String {
     let Some((label, list)) = line.strip_suffix("}]").and_then(|line| line.split_once("[{")) else { return line };
     let mut replicas: Vec<&str> = list.split("}, {").collect();
     replicas.sort_unstable();

@@ -1,44 +1,45 @@
-//! What a tool printed, without what differs between two clusters by nature: each kind is listed in `time_dependent`.
+//! Normalises a tool's output for comparison, by removing what differs between any two clusters. `exclusion` lists the
+//! kinds.
 
 use similar::{Algorithm, capture_diff_slices};
 
-use crate::time_dependent::TimeDependent;
+use crate::exclusion::Exclusion;
 use crate::tool_tables::{masked, prints_tables};
 
 /// A tool's lines as they are compared, and what was left out of them.
-pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDependent>) {
+pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclusion>) {
     let mut left_out = Vec::new();
     let mut lines = Vec::new();
     let proposes = command.contains(" --generate ");
     let mut proposed = false;
     for line in printed {
         if line.split_whitespace().eq(["Option", "Description"]) {
-            left_out.push(TimeDependent::UsageText);
+            left_out.push(Exclusion::UsageText);
             break;
         }
         let mut line = line.clone();
         if let Some(message) = log_message(&line) {
             if is_stack_trace(message) {
-                left_out.push(TimeDependent::StackTrace);
+                left_out.push(Exclusion::StackTrace);
                 continue;
             }
-            left_out.push(TimeDependent::WallTime);
+            left_out.push(Exclusion::WallTime);
             line = format!("[…] {message}");
         }
         if let Some(kept) = without(&line, "\tTopicId: ", &['\t']) {
-            left_out.push(TimeDependent::TopicId);
+            left_out.push(Exclusion::TopicId);
             line = kept;
         }
         if let Some(kept) = without(&line, " --bootstrap-server ", &['\'', ' ']) {
-            left_out.push(TimeDependent::Address);
+            left_out.push(Exclusion::Address);
             line = kept;
         }
         if let Some(kept) = without_folders(&line) {
-            left_out.push(TimeDependent::LogFolder);
+            left_out.push(Exclusion::LogFolder);
             line = kept;
         }
         if line.contains("Call(callName=") || line.contains(" request with correlation id ") {
-            left_out.push(TimeDependent::WallTime);
+            left_out.push(Exclusion::WallTime);
             line = without_numbers(&line);
         }
         if let Some((before, names)) = line.split_once(" for partitions ")
@@ -47,12 +48,12 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
             let mut names: Vec<&str> = names.split(", ").collect();
             names.sort_unstable();
             line = format!("{before} for partitions {}", names.join(", "));
-            left_out.push(TimeDependent::OrderOfTopics);
+            left_out.push(Exclusion::OrderOfTopics);
         }
         proposed |= line == "Proposed partition reassignment configuration";
         if proposes && proposed && line.starts_with('{') {
-            left_out.push(TimeDependent::DrawnPlan);
-            line = in_order(&line);
+            left_out.push(Exclusion::RandomPlan);
+            line = with_sorted_replicas(&line);
         }
         lines.push(line);
     }
@@ -106,7 +107,7 @@ pub fn as_broker_timeout(lines: &[String]) -> Vec<String> {
     kept.map(reworded).collect()
 }
 
-/// Without what begins with `start` and goes on to one of `ends`, or to the line's end.
+/// Removes the text from `start` up to the next of `ends`, or to the end of the line. `None` if `start` does not occur.
 fn without(line: &str, start: &str, ends: &[char]) -> Option<String> {
     let (before, after) = line.split_once(start)?;
     let end = after.find(ends).unwrap_or(after.len());
@@ -133,8 +134,8 @@ fn without_numbers(line: &str) -> String {
     kept
 }
 
-/// A plan with each partition's replicas in order.
-fn in_order(plan: &str) -> String {
+/// Sorts the replicas of each partition in a JSON plan.
+fn with_sorted_replicas(plan: &str) -> String {
     let Ok(mut plan) = serde_json::from_str::<serde_json::Value>(plan) else {
         return plan.to_string();
     };
@@ -146,7 +147,7 @@ fn in_order(plan: &str) -> String {
     plan.to_string()
 }
 
-/// The exit status that goes with what was printed here: the engine's console has texts only.
+/// Infers a tool's exit status from its output, because the engine's console produces only text.
 pub fn exit(printed: &[&str]) -> i32 {
     let fails = |line: &&&str| {
         let starts =
@@ -161,7 +162,7 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn check(command: &str, printed: &[&str], expected: &[&str], kinds: &[TimeDependent]) {
+    fn check(command: &str, printed: &[&str], expected: &[&str], kinds: &[Exclusion]) {
         let printed: Vec<String> = printed.iter().map(ToString::to_string).collect();
         let (lines, left_out) = comparable(command, &printed);
         assert_eq!(lines, expected);
@@ -169,12 +170,12 @@ mod tests {
     }
 
     #[test]
-    fn only_what_differs_by_nature_is_left_out() {
+    fn only_what_differs_between_clusters_is_left_out() {
         check(
             "kafka-topics.sh --describe",
             &["Topic: t\tTopicId: HJ37jYWfQRuutMHhPzBkRA\tPartitionCount: 1", "\tTopic: t\tPartition: 0"],
             &["Topic: t\tPartitionCount: 1", "\tTopic: t\tPartition: 0"],
-            &[TimeDependent::TopicId],
+            &[Exclusion::TopicId],
         );
         check(
             "kafka-topics.sh --describe",
@@ -186,20 +187,20 @@ mod tests {
             "kafka-configs.sh",
             &["args '--alter --add-config a=b --bootstrap-server 127.0.0.1:20001'"],
             &["args '--alter --add-config a=b'"],
-            &[TimeDependent::Address],
+            &[Exclusion::Address],
         );
         let plan = r#"{"partitions":[{"log_dirs":["/lab/n1","any"],"replicas":[2,1]}]}"#;
         check(
             "kafka-reassign-partitions.sh --execute",
             &[plan],
             &[r#"{"partitions":[{"log_dirs":["…","any"],"replicas":[2,1]}]}"#],
-            &[TimeDependent::LogFolder],
+            &[Exclusion::LogFolder],
         );
         check(
             "kafka-get-offsets.sh",
             &["due to error: Call(callName=x, tries=439174) timed out at 1796066068444"],
             &["due to error: Call(callName=x, tries=…) timed out at …"],
-            &[TimeDependent::WallTime],
+            &[Exclusion::WallTime],
         );
         check("kafka-get-offsets.sh", &["t:0:12"], &["t:0:12"], &[]);
     }
@@ -217,7 +218,7 @@ mod tests {
                 "[2026-01-05 10:00:00,124] ERROR org.apache.kafka.common.errors.TopicExistsException: no (TopicCommand)",
             ],
             &["[…] WARN New offset (9) is higher (org.apache.kafka.tools.OffsetsUtils)"],
-            &[TimeDependent::WallTime, TimeDependent::StackTrace],
+            &[Exclusion::WallTime, Exclusion::StackTrace],
         );
     }
 

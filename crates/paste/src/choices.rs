@@ -1,4 +1,4 @@
-//! What a person adds to a paste, or builds without one. Choices win over the text.
+//! The user's corrections and additions to a paste, or a whole cluster built without one. They override the text.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ pub struct Choices {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Controllers {
     pub count: usize,
-    /// They run inside the first brokers.
+    /// The controllers run inside the first brokers.
     pub combined: bool,
 }
 

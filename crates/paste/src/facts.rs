@@ -11,13 +11,14 @@ pub type Settings = BTreeMap<String, String>;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Facts {
+    /// The kinds of input that were recognised.
     pub forms: BTreeSet<Form>,
     pub brokers: BTreeMap<i32, BrokerFacts>,
     /// The text lists all live brokers, so any other broker is down.
     pub lists_live_brokers: bool,
     pub topics: BTreeMap<String, TopicFacts>,
     pub listing: Listing,
-    /// Broker settings and cluster-wide defaults. Of each, the value from the source with the highest precedence.
+    /// Broker settings and cluster-wide defaults. Each has the value from its source with the highest precedence.
     pub settings: Settings,
     /// Where the settings come from.
     pub sources: BTreeMap<String, Source>,
@@ -61,7 +62,7 @@ pub struct Listing {
     pub is_excerpt: bool,
 }
 
-/// The first words of the comment by which a story says so.
+/// The first words of the comment that marks a story as an excerpt.
 pub const EXCERPT: &str = "This is an excerpt";
 
 /// Where a broker's setting comes from, by rising precedence. Source: DynamicBrokerConfig.
@@ -82,6 +83,7 @@ pub enum Version {
     Since3_7,
 }
 
+/// The kinds of input that a text can contain.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Form {
     Partitions,
@@ -99,14 +101,14 @@ pub enum Form {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct BrokerFacts {
     pub rack: Option<String>,
-    /// The text has a place for this broker's rack. If `rack` is `None` all the same, it has none.
+    /// The text has a place for this broker's rack. If `rack` is still `None`, the broker has no rack.
     pub shows_rack: bool,
     pub alive: Option<bool>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TopicFacts {
-    /// As a header announces them. The rows may disagree.
+    /// The count in the header line. The rows may disagree.
     pub partition_count: Option<usize>,
     pub replication_factor: Option<usize>,
     pub settings: Settings,
@@ -120,11 +122,11 @@ pub struct TopicFacts {
     pub rows: BTreeMap<i32, Row>,
 }
 
-/// One partition.
+/// What the text states about one partition.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Row {
     pub line: usize,
-    /// A tool listed the partition. That is the present state, while log lines tell the past.
+    /// A tool listed the partition. That is the present state, while log lines describe the past.
     pub listed: bool,
     /// `Some(None)`: the partition has no leader.
     pub leader: Option<Option<i32>>,
@@ -204,7 +206,7 @@ impl Facts {
     }
 
     /// The text has a wording that Kafka dropped while it still needed ZooKeeper.
-    pub(crate) fn note_old_wording(&mut self) {
+    pub(crate) fn note_zookeeper_era_output(&mut self) {
         (self.version, self.uses_zookeeper) = (Version::Before3_7, true);
     }
 
@@ -216,32 +218,32 @@ impl Facts {
             return drop(topic.rows.insert(partition, Row { mentioned, ..new }));
         };
         topic.repeated |= old.listed && new.listed && (old.leader != new.leader || old.isr != new.isr);
-        let (wins, mut yields) = if old.listed && !new.listed { (old, new) } else { (new, old) };
-        if wins.listed && yields.listed {
+        let (winner, mut loser) = if old.listed && !new.listed { (old, new) } else { (new, old) };
+        if winner.listed && loser.listed {
             // kafka-topics leaves these columns out once a reassignment is over.
-            (yields.adding, yields.removing) = (None, None);
+            (loser.adding, loser.removing) = (None, None);
         }
-        yields.end_offsets.extend(wins.end_offsets);
-        yields.sizes.extend(wins.sizes);
+        loser.end_offsets.extend(winner.end_offsets);
+        loser.sizes.extend(winner.sizes);
         let merged = Row {
-            leader: wins.leader.or(yields.leader),
-            replicas: wins.replicas.or(yields.replicas),
-            isr: wins.isr.or(yields.isr),
-            isr_size: wins.isr_size.or(yields.isr_size),
-            replica_count: wins.replica_count.or(yields.replica_count),
-            offline: wins.offline.or(yields.offline.filter(|_| !wins.listed)),
-            observers: wins.observers.or(yields.observers),
-            is_moving: wins.is_moving || yields.is_moving,
-            elr: wins.elr.or(yields.elr),
-            last_known_elr: wins.last_known_elr.or(yields.last_known_elr),
-            adding: wins.adding.or(yields.adding),
-            removing: wins.removing.or(yields.removing),
-            target: wins.target.or(yields.target),
-            mentioned: distinct(yields.mentioned.into_iter().chain(wins.mentioned)),
-            high_watermark: wins.high_watermark.or(yields.high_watermark),
-            end_offsets: yields.end_offsets,
-            sizes: yields.sizes,
-            ..wins
+            leader: winner.leader.or(loser.leader),
+            replicas: winner.replicas.or(loser.replicas),
+            isr: winner.isr.or(loser.isr),
+            isr_size: winner.isr_size.or(loser.isr_size),
+            replica_count: winner.replica_count.or(loser.replica_count),
+            offline: winner.offline.or(loser.offline.filter(|_| !winner.listed)),
+            observers: winner.observers.or(loser.observers),
+            is_moving: winner.is_moving || loser.is_moving,
+            elr: winner.elr.or(loser.elr),
+            last_known_elr: winner.last_known_elr.or(loser.last_known_elr),
+            adding: winner.adding.or(loser.adding),
+            removing: winner.removing.or(loser.removing),
+            target: winner.target.or(loser.target),
+            mentioned: distinct(loser.mentioned.into_iter().chain(winner.mentioned)),
+            high_watermark: winner.high_watermark.or(loser.high_watermark),
+            end_offsets: loser.end_offsets,
+            sizes: loser.sizes,
+            ..winner
         };
         topic.rows.insert(partition, merged);
     }

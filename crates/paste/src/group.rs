@@ -15,6 +15,7 @@ pub struct Group {
     pub idle_members: BTreeSet<String>,
 }
 
+/// A group's offsets in one partition, and the member that reads it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Progress {
     pub now: Offsets,
@@ -60,8 +61,11 @@ impl Group {
         owners.chain(self.idle_members.iter().map(String::as_str)).collect()
     }
 
-    /// A negative lag counts as none.
+    /// The total lag. A negative lag counts as 0.
     pub fn lag(&self) -> i64 {
-        self.partitions.values().filter_map(|of| of.now.lag()).fold(0, |sum, lag| sum.saturating_add(lag.max(0)))
+        self.partitions
+            .values()
+            .filter_map(|progress| progress.now.lag())
+            .fold(0, |sum, lag| sum.saturating_add(lag.max(0)))
     }
 }

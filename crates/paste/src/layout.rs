@@ -11,9 +11,9 @@ use crate::words::count;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Layout {
-    /// By ascending id.
+    /// Sorted by id.
     pub brokers: Vec<Broker>,
-    /// By name. Each has at least one partition.
+    /// Sorted by name. Each has at least one partition.
     pub topics: Vec<Topic>,
     /// Broker settings and cluster-wide defaults, modelled or not.
     pub settings: Settings,
@@ -110,11 +110,11 @@ pub struct Topic {
     /// The lowest of `possible_min_isr`.
     pub min_isr: usize,
     pub possible_min_isr: RangeInclusive<usize>,
-    /// An example: the text has none of its rows.
+    /// The topic is an invented example, because the text has none of its rows.
     pub made_up: bool,
     pub marked_for_deletion: bool,
     pub settings: Settings,
-    /// By ascending number. Partitions that the text leaves out are absent.
+    /// Sorted by number. Partitions that the text leaves out are absent.
     pub partitions: Vec<Partition>,
 }
 
@@ -141,7 +141,7 @@ pub struct Partition {
     pub only_planned: bool,
     /// Late replicas that have caught up since the paste.
     pub caught_up: Vec<i32>,
-    /// What a replica has to copy, by broker, where the text tells.
+    /// How much each broker's replica still has to copy, where the text shows it.
     pub backlog: BTreeMap<i32, Backlog>,
 }
 

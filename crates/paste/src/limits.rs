@@ -1,4 +1,4 @@
-//! How much a paste may hold. A story holds less, so the story of a larger cluster is an excerpt.
+//! The size limits of a paste. A story has tighter limits, so the story of a larger cluster is an excerpt.
 
 pub const TEXT_BYTES: usize = 64 * 1024 * 1024;
 pub const BROKERS: usize = 256;

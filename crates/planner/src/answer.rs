@@ -1,4 +1,4 @@
-//! Questions, and the one shape that all answers have.
+//! The questions that can be asked about a cluster, and the structure of an answer.
 
 use std::fmt;
 
@@ -24,6 +24,7 @@ pub enum Question {
     Lag { group: String },
 }
 
+/// The broker or rack that a what-if question is about.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(untagged)]
@@ -40,10 +41,11 @@ pub enum Fault {
     Stop,
     /// The machine fails, and may lose what it had not flushed.
     Crash,
-    /// It never returns, nor does its disk.
+    /// The broker and its disk are lost permanently.
     Gone,
 }
 
+/// The severity of an answer or finding.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -54,14 +56,14 @@ pub enum Tone {
     Bad,
 }
 
-/// The verdict for a program.
+/// The verdict in machine-readable form. It decides the exit status.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
-    /// Yes, or harmless, under every plausible reading of the paste.
+    /// Yes, or harmless, under every plausible interpretation of the paste.
     Ok,
-    /// No, or harmful, under every plausible reading.
+    /// No, or harmful, under every plausible interpretation.
     Harmful,
     #[default]
     Unknown,
@@ -76,7 +78,7 @@ pub struct Answer {
     pub outcome: Outcome,
     pub tone: Tone,
     pub reason: String,
-    /// The gravest first.
+    /// The most severe first.
     pub findings: Vec<Finding>,
     /// What to do, in order.
     pub steps: Vec<Step>,
@@ -113,17 +115,18 @@ pub struct Step {
 }
 
 impl Step {
+    /// A step that was not executed on the model, such as a request for more output.
     pub(crate) fn lookup(text: impl Into<String>, command: impl Into<Option<String>>) -> Step {
         Step { text: text.into(), command: command.into(), loses: Vec::new(), interrupts: Vec::new(), action: None }
     }
 }
 
 impl Answer {
-    pub(crate) fn to(question: impl Into<String>) -> Answer {
+    pub(crate) fn new(question: impl Into<String>) -> Answer {
         Answer { question: question.into(), ..Answer::default() }
     }
 
-    /// Only a good tone makes the outcome `Ok`.
+    /// Sets the verdict. The outcome is `Ok` for a good tone, and otherwise `Harmful`.
     pub(crate) fn conclude(&mut self, tone: Tone, verdict: impl Into<String>, reason: impl Into<String>) {
         (self.tone, self.verdict, self.reason) = (tone, verdict.into(), reason.into());
         self.outcome = if tone == Tone::Good { Outcome::Ok } else { Outcome::Harmful };
@@ -139,7 +142,7 @@ impl Answer {
     }
 
     /// Adds partitions to the finding with this label. A finding without partitions is left out.
-    pub(crate) fn find(&mut self, tone: Tone, label: &str, partitions: impl IntoIterator<Item = String>) {
+    pub(crate) fn add_finding(&mut self, tone: Tone, label: &str, partitions: impl IntoIterator<Item = String>) {
         let partitions = Vec::from_iter(partitions);
         if let Some(finding) = self.findings.iter_mut().find(|finding| finding.label == label) {
             finding.partitions.extend(partitions);

@@ -1,6 +1,7 @@
 //! Answers an operator's questions about a pasted cluster by trying things on copies of it in the engine.
 //!
-//! `model` runs the cluster, once for each plausible reading of the paste. `answers` drafts an answer on one reading, with
+//! `model` runs the cluster, once for each plausible interpretation of the paste. `answers` drafts an answer on one
+//! interpretation, with
 //! `advice` that it has executed, and `verdict` combines the drafts. The command line ([`report`]) and the page
 //! ([`overview`], [`view`]) both use [`Planner`], sentences included. [`loss`] searches for the faults that lose a record.
 
@@ -29,7 +30,7 @@ use paste::layout::{Layout, Partition, Topic};
 
 use answer::{Fault, Question, Target};
 use model::cluster::{Cluster, Placement};
-use model::reading::Reading;
+use model::interpretation::Interpretation;
 use model::sample::Samples;
 
 #[derive(Debug)]
@@ -37,8 +38,8 @@ pub struct Planner {
     layout: Layout,
     /// For each partition, the position of its topic in the layout and its own within the topic.
     positions: Vec<(u32, u32)>,
-    /// The cluster in the pasted state, for each reading. The most likely one comes first.
-    readings: Vec<(Reading, Cluster)>,
+    /// The cluster in the pasted state, for each interpretation. The most likely one comes first.
+    interpretations: Vec<(Interpretation, Cluster)>,
     /// The cluster with a quorum among its brokers, if the text names no controllers. See `verdict`.
     combined: OnceCell<Result<Cluster, String>>,
 }
@@ -65,15 +66,15 @@ impl Planner {
         let layout = read(text, choices)?;
         let samples = Rc::new(Samples::new(settings::process_configs(&layout)));
         let placement = Rc::new(Placement::of(&layout));
-        let mut readings = Vec::new();
-        for reading in Reading::all(&layout) {
-            let cluster = Cluster::restore(&layout, &reading, samples.clone(), placement.clone())?;
-            readings.push((reading, cluster));
+        let mut interpretations = Vec::new();
+        for interpretation in Interpretation::all(&layout) {
+            let cluster = Cluster::restore(&layout, &interpretation, samples.clone(), placement.clone())?;
+            interpretations.push((interpretation, cluster));
         }
         let topics = (0..).zip(&layout.topics);
         let positions =
             topics.flat_map(|(at, topic)| (0..topic.partitions.len() as u32).map(move |n| (at, n))).collect();
-        Ok(Planner { layout, positions, readings, combined: OnceCell::new() })
+        Ok(Planner { layout, positions, interpretations, combined: OnceCell::new() })
     }
 
     pub fn layout(&self) -> &Layout {
@@ -86,7 +87,8 @@ impl Planner {
         questions.extend(self.has_reassignment().then_some(Question::Reassignment));
         questions.extend(self.groups_by_lag().into_iter().map(|(name, _)| Question::Lag { group: name.clone() }));
         questions.extend(self.layout.quorum.leader.map(|_| Question::Controllers));
-        let brokers = self.layout.brokers.iter().filter(|of| !of.made_up).map(|broker| Target::Broker(broker.id));
+        let brokers =
+            self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| Target::Broker(broker.id));
         for target in brokers.chain(self.racks().into_iter().map(Target::Rack)) {
             let is_down = self.is_down(&target);
             let faults = [Fault::Stop, Fault::Crash, Fault::Gone].into_iter();
@@ -97,22 +99,23 @@ impl Planner {
         questions
     }
 
+    /// The cluster under the most likely interpretation.
     fn likely(&self) -> &Cluster {
-        &self.readings[0].1
+        &self.interpretations[0].1
     }
 
     fn topic_of(&self, partition: usize) -> &Topic {
         &self.layout.topics[self.positions[partition].0 as usize]
     }
 
-    /// The partition as the paste has it.
+    /// The partition with this index, as it was pasted.
     fn pasted(&self, partition: usize) -> &Partition {
         &self.topic_of(partition).partitions[self.positions[partition].1 as usize]
     }
 
     fn index_of(&self, topic: &str, number: i32) -> Option<usize> {
-        let at = self.layout.topics.binary_search_by(|of| of.name.as_str().cmp(topic)).ok()?;
-        let n = self.layout.topics[at].partitions.binary_search_by_key(&number, |of| of.number).ok()?;
+        let at = self.layout.topics.binary_search_by(|known| known.name.as_str().cmp(topic)).ok()?;
+        let n = self.layout.topics[at].partitions.binary_search_by_key(&number, |partition| partition.number).ok()?;
         self.positions.binary_search(&(at as u32, n as u32)).ok()
     }
 
@@ -151,6 +154,7 @@ impl Planner {
         self.layout.broker(id)?.rack.as_deref()
     }
 
+    /// The ids of the brokers that a target names.
     fn members(&self, target: &Target) -> Vec<i32> {
         let ids = self.layout.brokers.iter().map(|broker| broker.id);
         ids.filter(|id| match target {

@@ -1,11 +1,11 @@
-//! What the page shows of a cluster whatever the question.
+//! The data about a cluster that the page shows with every answer.
 
 use paste::group::{Group, Progress};
 use paste::layout::{Broker, Note, Scope, Topic};
 use serde::Serialize;
 
 use crate::Planner;
-use crate::advice::Lagging;
+use crate::advice::LaggingReplicas;
 use crate::answer::{Question, Tone};
 
 #[derive(Debug, Serialize)]
@@ -85,7 +85,7 @@ pub struct TopicRow {
 impl Planner {
     pub fn overview(&self) -> Result<Overview, String> {
         let (layout, cluster) = (&self.layout, self.likely());
-        let lagging = Lagging::of(cluster, &cluster.select(&|state| !state.is_healthy()));
+        let lagging = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
         let late = lagging.retain(|id, index| cluster.runs(id) && !cluster.is_offline(id, index));
         let broker_row = |broker: &Broker| {
             let (tone, verdict) = self.restart_label(broker)?;

@@ -61,13 +61,13 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     }
 }
 
-/// The settings of every broker and controller in a trial.
+/// The settings of every broker and controller in an engine run.
 pub(crate) fn process_configs(layout: &Layout) -> (BrokerConfig, ControllerConfig) {
     let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
     for (name, value) in &layout.settings {
         broker.set(name, value).or(controller.set(name, value)).expect("only valid settings were kept");
     }
-    // Otherwise a result would depend on how long the trial has run before.
+    // Otherwise a result would depend on how long the engine has run before.
     controller.auto_leader_rebalance = false;
     (broker, controller)
 }

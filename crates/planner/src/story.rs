@@ -1,5 +1,5 @@
-//! Writes a layout, and what is tried on it, in the story language. A story holds less than a paste, so that of a large
-//! cluster is an excerpt.
+//! Writes a layout, and what is tried on it, in the story language. A story has tighter limits than a paste, so the story
+//! of a large cluster is an excerpt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use paste::words::{commas, count};
 use scenario::language::limits;
 
 use crate::advice::Action;
-use crate::model::sample::Ending;
+use crate::model::sample::StopKind;
 
 /// Keeps a line below the story's limit, whatever the names and ids.
 const MOVES_PER_LINE: usize = 8;
@@ -21,13 +21,13 @@ const SETTLE: &str = "settle max=10min\n";
 #[derive(Clone)]
 pub(crate) enum Scene {
     Question,
-    /// The place of the caption with the verdict, which is known only when all readings have been tried.
+    /// The place of the caption with the verdict, which is known only when all interpretations have been tried.
     Verdict,
     /// A finished caption.
     Say(String),
     /// The caption after a broker was stopped, with its text.
     Stopped(i32, String),
-    End(Ending, Vec<i32>),
+    Stop(StopKind, Vec<i32>),
     Start(Vec<i32>),
     CrashActiveController,
     PastedPlan,
@@ -53,35 +53,37 @@ pub(crate) fn caption(id: &str, headline: &str, text: &str) -> String {
 /// The part of a layout that goes into a story: all of it, if that fits.
 pub(crate) struct Excerpt<'a> {
     layout: &'a Layout,
-    /// By index.
+    /// The key is the index among all partitions of the layout.
     partitions: BTreeMap<usize, (&'a Topic, &'a Partition)>,
     brokers: BTreeSet<i32>,
 }
 
 impl<'a> Excerpt<'a> {
-    /// As many as the stage shows without effort.
+    /// The most partitions in an excerpt. The stage draws this many smoothly.
     pub const PARTITIONS: usize = 100;
 
     /// Takes the affected partitions first, then those that lack a copy, then any.
     pub fn of(layout: &'a Layout, affected: &[usize], brokers: &[i32]) -> Excerpt<'a> {
-        let all =
-            Vec::from_iter(layout.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |of| (topic, of))));
+        let all = Vec::from_iter(
+            layout.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition))),
+        );
         let ids = layout.brokers.iter().map(|broker| broker.id);
-        let most_brokers = limits::BROKERS as usize;
+        let max_brokers = limits::BROKERS as usize;
         let fits = all.len() <= limits::PARTITIONS_TOGETHER as usize && layout.topics.len() <= limits::TOPICS;
-        if fits && layout.brokers.len() <= most_brokers {
+        if fits && layout.brokers.len() <= max_brokers {
             return Excerpt { layout, partitions: all.into_iter().enumerate().collect(), brokers: ids.collect() };
         }
         let voters = ids.clone().filter(|id| layout.quorum.voters.contains(id));
-        let first = brokers.iter().copied().take(most_brokers / 2).chain(voters).chain(ids.take(1));
+        let first = brokers.iter().copied().take(max_brokers / 2).chain(voters).chain(ids.take(1));
         let mut excerpt = Excerpt { layout, partitions: BTreeMap::new(), brokers: first.collect() };
-        let is_notable =
-            |of: &Partition| of.isr.len() < of.replicas.len() || of.leader.is_none() || of.target.is_some();
+        let is_notable = |partition: &Partition| {
+            partition.isr.len() < partition.replicas.len() || partition.leader.is_none() || partition.target.is_some()
+        };
         let notable = (0..all.len()).filter(|index| is_notable(all[*index].1));
         for index in affected.iter().copied().chain(notable).chain(0..all.len()) {
             let (_, partition) = all[index];
             let needed = partition.replicas.iter().chain(partition.target.iter().flatten()).copied();
-            if excerpt.brokers.len() + needed.clone().filter(|id| !excerpt.brokers.contains(id)).count() <= most_brokers
+            if excerpt.brokers.len() + needed.clone().filter(|id| !excerpt.brokers.contains(id)).count() <= max_brokers
             {
                 excerpt.brokers.extend(needed);
                 excerpt.partitions.insert(index, all[index]);
@@ -93,7 +95,7 @@ impl<'a> Excerpt<'a> {
         excerpt
     }
 
-    /// A sentence, unless the story has the whole cluster.
+    /// A sentence saying that this is an excerpt. `None` if the story has the whole cluster.
     fn notice(&self) -> Option<String> {
         let (partitions, brokers) = (self.partitions.len(), self.brokers.len());
         let is_whole = partitions == self.layout.partition_count() && brokers == self.layout.brokers.len();
@@ -117,13 +119,14 @@ impl<'a> Excerpt<'a> {
         lines.push("#".into());
         // A story may end up in a link, and what was not understood could be anything: a host name, or a password.
         let (shared, private) =
-            layout.notes.split_at(layout.notes.partition_point(|of| of.kind < NoteKind::NotUnderstood));
+            layout.notes.split_at(layout.notes.partition_point(|note| note.kind < NoteKind::NotUnderstood));
         lines.extend(shared.iter().map(|note| format!("# {note}")));
         lines.extend(private.first().map(|_| "# Not understood: some lines, which highwater plan lists.".into()));
         let brokers: Vec<&Broker> = layout.brokers.iter().filter(|broker| self.brokers.contains(&broker.id)).collect();
         let mut cluster = format!("\ncluster ids={}", commas(&self.brokers));
         if brokers.iter().any(|broker| broker.rack.is_some()) {
-            cluster += &format!(" racks={}", commas(brokers.iter().map(|of| of.rack.as_deref().unwrap_or_default())));
+            cluster +=
+                &format!(" racks={}", commas(brokers.iter().map(|broker| broker.rack.as_deref().unwrap_or_default())));
         }
         lines.push(cluster + &quorum(layout) + &settings(&layout.settings));
         let mut last_topic = "";
@@ -144,12 +147,16 @@ impl<'a> Excerpt<'a> {
         lines.join("\n") + "\nbegin\n"
     }
 
+    /// The story lines that execute the pasted reassignment plan.
     pub fn pasted_plan(&self) -> String {
         reassign(
-            self.named().filter_map(|(name, of)| Some(format!("{name}={}", commas(of.target.as_ref()?)))).collect(),
+            self.named()
+                .filter_map(|(name, partition)| Some(format!("{name}={}", commas(partition.target.as_ref()?))))
+                .collect(),
         )
     }
 
+    /// The story lines for these scenes, which follow `setup`.
     pub fn play(&self, scenes: &[Scene], question: &str) -> String {
         let opening = self.notice().unwrap_or("This is your cluster as it is now.".into());
         let lines = |scene: &Scene| match scene {
@@ -158,10 +165,10 @@ impl<'a> Excerpt<'a> {
             Scene::Say(lines) => lines.clone(),
             Scene::Stopped(id, _) if !self.brokers.contains(id) => String::new(),
             Scene::Stopped(id, text) => caption(&format!("stopped-{id}"), &format!("Broker {id} is stopped."), text),
-            Scene::End(Ending::Shutdown, ids) => self.on_nodes("stop", ids),
-            Scene::End(Ending::Kill, ids) => self.on_nodes("crash", ids),
-            Scene::End(Ending::PowerLoss, ids) => self.on_nodes("power-loss", ids),
-            Scene::End(Ending::DiskLoss, ids) => self.on_nodes("lose-disk", ids),
+            Scene::Stop(StopKind::Shutdown, ids) => self.on_nodes("stop", ids),
+            Scene::Stop(StopKind::Kill, ids) => self.on_nodes("crash", ids),
+            Scene::Stop(StopKind::PowerLoss, ids) => self.on_nodes("power-loss", ids),
+            Scene::Stop(StopKind::DiskLoss, ids) => self.on_nodes("lose-disk", ids),
             Scene::Start(ids) => self.on_nodes("start", ids),
             Scene::CrashActiveController => format!("crash active\n{SETTLE}"),
             Scene::PastedPlan => self.pasted_plan(),
@@ -195,18 +202,21 @@ impl<'a> Excerpt<'a> {
             // In a story, only replicas that are late in the paste are held back.
             Action::AwaitIsr { broker, partitions } => {
                 let runs = self.layout.broker(*broker).is_some_and(|broker| !broker.down);
-                let is_late =
-                    |index: &usize| self.partitions.get(index).is_some_and(|(_, of)| !of.isr.contains(broker));
+                let is_late = |index: &usize| {
+                    self.partitions.get(index).is_some_and(|(_, partition)| !partition.isr.contains(broker))
+                };
                 let late = Vec::from_iter(partitions.iter().copied().filter(|index| runs && is_late(index)));
                 each(&format!("release-replica b{broker}"), &late)
             }
             Action::ElectUnclean(partitions) => each("elect unclean", partitions),
             Action::ElectPreferred(_) => format!("elect preferred\n{SETTLE}"),
             Action::Reassign { moves, .. } => {
-                let fitting = moves.iter().filter(|of| of.target.iter().all(|id| self.brokers.contains(id)));
+                let fitting = moves.iter().filter(|planned| planned.target.iter().all(|id| self.brokers.contains(id)));
                 reassign(
                     fitting
-                        .filter_map(|of| Some(format!("{}={}", self.name(&of.partition)?, commas(&of.target))))
+                        .filter_map(|planned| {
+                            Some(format!("{}={}", self.name(&planned.partition)?, commas(&planned.target)))
+                        })
                         .collect(),
                 )
             }

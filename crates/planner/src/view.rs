@@ -9,8 +9,8 @@ use crate::Planner;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
 
-/// Up to this many partitions keep their order: they fit a laptop's screen.
-const FEW: usize = 10;
+/// Up to this many partitions are neither sorted nor filtered, because they fit a laptop's screen.
+const MAX_UNSORTED: usize = 10;
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -31,6 +31,7 @@ pub struct Columns {
     pub matching: usize,
 }
 
+/// One partition in the grid.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Column {
@@ -39,9 +40,9 @@ pub struct Column {
     pub number: i32,
     /// As kafka-topics prints the partition.
     pub description: String,
-    /// By broker.
+    /// The role of each broker's replica.
     pub roles: BTreeMap<i32, Role>,
-    /// The position of the gravest finding about it.
+    /// The position of the most severe finding about it.
     pub finding: Option<usize>,
 }
 
@@ -82,13 +83,14 @@ impl Planner {
             finding.partitions.iter().filter_map(|name| self.index_named(name)).for_each(|index| ranks[index] = rank);
         }
         let mut matching = Vec::from_iter(0..ranks.len());
-        if ranks.len() > FEW {
+        if ranks.len() > MAX_UNSORTED {
             let wanted = filter.trim().to_ascii_lowercase();
             matching.retain(|index| wanted.is_empty() || self.name(*index).to_ascii_lowercase().contains(&wanted));
             matching.sort_by_key(|index| ranks[*index]);
         }
-        let column =
-            |index: &usize| self.column(&cluster.partition(*index), Some(ranks[*index]).filter(|of| *of < unaffected));
+        let column = |index: &usize| {
+            self.column(&cluster.partition(*index), Some(ranks[*index]).filter(|rank| *rank < unaffected))
+        };
         Columns { shown: matching.iter().take(limit).map(column).collect(), matching: matching.len() }
     }
 

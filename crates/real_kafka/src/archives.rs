@@ -5,32 +5,32 @@ use std::time::Duration;
 
 use lab::act::{Act, FIRST_CONTROLLER};
 
-use crate::error::{Doing, Outcome};
-use crate::kafka::{Kafka, locked};
-use crate::lab::Lab;
-use crate::plan::Plan;
+use crate::cluster::Cluster;
+use crate::error::{Context, LabResult};
+use crate::kafka::{Kafka, acquire_lock};
+use crate::spec::ClusterSpec;
 
-/// Builds the archives once, by briefly running a small cluster.
-pub async fn build(kafka: &Kafka) -> Outcome<()> {
-    let lock = File::create(kafka.cache.join("archives.lock")).doing("the lock of the archives")?;
-    locked(&lock).await?;
+/// Builds the archives if they are missing, by briefly running a small cluster.
+pub async fn build(kafka: &Kafka) -> LabResult<()> {
+    let lock = File::create(kafka.cache.join("archives.lock")).context("the lock of the archives")?;
+    acquire_lock(&lock).await?;
     let (controller, broker) = (kafka.archive("controller"), kafka.archive("broker"));
     if controller.exists() && broker.exists() {
         return Ok(());
     }
     eprintln!("archiving Kafka's classes, so that it starts in half the time …");
-    let plan = Plan {
+    let spec = ClusterSpec {
         brokers: vec![1],
         controllers: vec![FIRST_CONTROLLER],
         racks: Default::default(),
-        properties: crate::lab::properties(),
+        properties: crate::cluster::properties(),
     };
-    let mut lab = Lab::prepare(kafka, plan).await?;
+    let mut cluster = Cluster::prepare(kafka, spec).await?;
     // Write under temporary names, and rename when complete.
     let new = |path: &std::path::Path| path.with_extension("new");
-    lab.processes.start_archiving(FIRST_CONTROLLER, &new(&controller))?;
-    lab.processes.start_archiving(1, &new(&broker))?;
-    lab.ready().await?;
+    cluster.processes.start_archiving(FIRST_CONTROLLER, &new(&controller))?;
+    cluster.processes.start_archiving(1, &new(&broker))?;
+    cluster.ready().await?;
     let topic = Act::CreateTopic {
         partitions: None,
         replication_factor: None,
@@ -38,7 +38,7 @@ pub async fn build(kafka: &Kafka) -> Outcome<()> {
         assignment: vec![vec![1]],
         config: Default::default(),
     };
-    lab.act(1, &topic).await?;
+    cluster.act(1, &topic).await?;
     tokio::time::sleep(Duration::from_millis(500)).await;
     let produce = Act::Produce {
         partition: "warm-up-0".into(),
@@ -49,9 +49,9 @@ pub async fn build(kafka: &Kafka) -> Outcome<()> {
         patience_ms: 1500,
         numbered: None,
     };
-    lab.act(2, &produce).await?;
-    lab.processes.stop(1).await?;
-    lab.processes.stop(FIRST_CONTROLLER).await?;
-    std::fs::rename(new(&controller), controller).doing("the controllers' archive")?;
-    std::fs::rename(new(&broker), broker).doing("the brokers' archive")
+    cluster.act(2, &produce).await?;
+    cluster.processes.stop(1).await?;
+    cluster.processes.stop(FIRST_CONTROLLER).await?;
+    std::fs::rename(new(&controller), controller).context("the controllers' archive")?;
+    std::fs::rename(new(&broker), broker).context("the brokers' archive")
 }

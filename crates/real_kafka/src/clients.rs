@@ -4,15 +4,15 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use lab::act::Numbered;
-use lab::expecting::NotChecked;
+use lab::expectation::SkipReason;
 use replication::base::config::{Acks, ConsumerConfig, Isolation, ProducerConfig};
 use replication::client::partitioner::partition_for_key;
 use scenario::language::command::Produce;
-use scenario::language::condition::Found;
+use scenario::language::condition::FactValue;
 
-use crate::error::{LabError, Outcome};
-use crate::lab::Lab;
-use crate::request::partition_of;
+use crate::cluster::Cluster;
+use crate::error::{LabError, LabResult};
+use crate::wire::partition_of;
 
 type Record = (Option<String>, Option<String>);
 
@@ -22,9 +22,11 @@ pub(crate) struct Batch {
     pub(crate) records: Vec<Record>,
     pub(crate) acks: i16,
     pub(crate) numbered: Option<Numbered>,
-    /// The act that sent it and is not answered yet.
+    /// The number of the act that sent this batch, while its response is pending.
     pub(crate) open: Option<u32>,
+    /// Whether it has been sent at least once.
     pub(crate) tried: bool,
+    /// Whether it accepts no more records.
     pub(crate) closed: bool,
 }
 
@@ -32,19 +34,21 @@ pub(crate) struct Batch {
 pub(crate) struct Producer {
     pub(crate) acks: i16,
     pub(crate) idempotent: bool,
-    /// Records handed over one after another go together.
+    /// Whether consecutive records share a batch (`linger.ms` > 0).
     pub(crate) lingers: bool,
     pub(crate) retries: bool,
+    /// The producer id and epoch.
     pub(crate) id: Option<(i64, i16)>,
+    /// The next sequence number, by partition.
     pub(crate) next: BTreeMap<String, i32>,
     pub(crate) batches: VecDeque<Batch>,
-    /// Records handed over, acknowledged, given up, and the last error for which.
+    /// Counts of records, and the error of the last batch that failed.
     pub(crate) sent: i64,
     pub(crate) acknowledged: i64,
     pub(crate) failed: i64,
     pub(crate) error: Option<String>,
-    /// With acks=0: the leader it believes in, by partition.
-    pub(crate) believed: BTreeMap<String, i32>,
+    /// The cached leader of each partition. Only acks=0 uses it.
+    pub(crate) cached_leaders: BTreeMap<String, i32>,
 }
 
 #[derive(Debug)]
@@ -52,11 +56,11 @@ pub(crate) struct Consumer {
     pub(crate) rack: Option<String>,
     pub(crate) read_committed: bool,
     pub(crate) positions: BTreeMap<String, i64>,
-    /// In its own store, as the engine's consumer has one.
+    /// Offsets committed without a group. As in the engine, the consumer stores them itself.
     pub(crate) saved: BTreeMap<String, i64>,
-    /// The replica it was sent to.
+    /// The preferred read replica that the leader named.
     pub(crate) preferred: BTreeMap<String, i32>,
-    /// As the last answer had it.
+    /// The high watermark in the last Fetch response.
     pub(crate) high_watermarks: BTreeMap<String, i64>,
 }
 
@@ -89,7 +93,7 @@ impl Clients {
             acknowledged: 0,
             failed: 0,
             error: None,
-            believed: BTreeMap::new(),
+            cached_leaders: BTreeMap::new(),
         };
         self.producers.insert(name.into(), producer);
     }
@@ -106,7 +110,7 @@ impl Clients {
         self.consumers.insert(name.into(), consumer);
     }
 
-    /// A consumer saves an offset, or its position.
+    /// Commits the given offset, or else the current position.
     pub fn commit(&mut self, by: &str, partition: &str, offset: Option<i64>) {
         let Some(consumer) = self.consumers.get_mut(by) else {
             return;
@@ -117,12 +121,12 @@ impl Clients {
     }
 
     /// Hands records to a producer.
-    pub fn produce(&mut self, lab: &Lab, produce: &Produce) -> Outcome<()> {
+    pub fn produce(&mut self, cluster: &Cluster, produce: &Produce) -> LabResult<()> {
         let name = &produce.from.name;
         if !self.producers.contains_key(name) {
             self.add_producer(name, &produce.config);
         }
-        let partitions = lab
+        let partitions = cluster
             .partitions
             .iter()
             .filter(|partition| partition_of(partition).is_ok_and(|(topic, _)| topic == produce.topic));
@@ -134,7 +138,9 @@ impl Clients {
                 (None, _) if count == 1 => 0,
                 (None, Some(key)) => partition_for_key(key.as_bytes(), count),
                 (None, None) => {
-                    return Err(LabError("a record without key goes to a partition by chance: name one".into()));
+                    return Err(LabError(
+                        "a record without a key goes to a random partition; name one with partition=".into(),
+                    ));
                 }
             };
             let partition = format!("{}-{number}", produce.topic);
@@ -143,48 +149,48 @@ impl Clients {
         Ok(())
     }
 
-    /// What a producer knows, as a story asks for it.
-    pub fn producer_fact(&self, name: &str, fact: &str) -> Result<Found, (NotChecked, Option<&'static str>)> {
+    /// The value of a fact about a producer, for an `expect` line.
+    pub fn producer_fact(&self, name: &str, fact: &str) -> Result<FactValue, (SkipReason, Option<&'static str>)> {
         let Some(producer) = self.producers.get(name) else {
             return Err((
-                NotChecked::Unseen,
+                SkipReason::Unobservable,
                 Some("the producer has not started, or is a Java client that does not report it"),
             ));
         };
         Ok(match fact {
-            "sent" => Found::Number(producer.sent),
-            "acknowledged" => Found::Number(producer.acknowledged),
-            "failed" => Found::Number(producer.failed),
-            "error" => producer.error.clone().map_or(Found::Nothing, Found::Text),
+            "sent" => FactValue::Number(producer.sent),
+            "acknowledged" => FactValue::Number(producer.acknowledged),
+            "failed" => FactValue::Number(producer.failed),
+            "error" => producer.error.clone().map_or(FactValue::Nothing, FactValue::Text),
             _ => {
                 let why = "brokers hand out producer ids from blocks of their own, so they depend on who is asked";
-                return Err((NotChecked::Unseen, Some(why)));
+                return Err((SkipReason::Unobservable, Some(why)));
             }
         })
     }
 
-    /// How far a consumer is.
+    /// The value of a fact about a consumer's position, for an `expect` line.
     pub fn position_fact(
         &self,
         name: &str,
         partition: &str,
         fact: &str,
-    ) -> Result<Found, (NotChecked, Option<&'static str>)> {
+    ) -> Result<FactValue, (SkipReason, Option<&'static str>)> {
         if fact == "saved" {
-            return Err((NotChecked::Unseen, Some("the lab's consumers save only where a story says so")));
+            return Err((SkipReason::Unobservable, Some("the lab's consumers save only where a story says so")));
         }
         let consumer = self.consumers.get(name);
         let Some((consumer, position)) = consumer.and_then(|known| Some((known, *known.positions.get(partition)?)))
         else {
             return Err((
-                NotChecked::Unseen,
+                SkipReason::Unobservable,
                 Some("the consumer has not started, or is a Java client that does not report it"),
             ));
         };
         Ok(match (fact, consumer.high_watermarks.get(partition)) {
-            ("position", _) => Found::Number(position),
-            (_, Some(high_watermark)) => Found::Number(high_watermark - position),
-            (_, None) => Found::Nothing,
+            ("position", _) => FactValue::Number(position),
+            (_, Some(high_watermark)) => FactValue::Number(high_watermark - position),
+            (_, None) => FactValue::Nothing,
         })
     }
 
@@ -193,9 +199,9 @@ impl Clients {
         self.producers.get(name).is_some_and(|producer| !producer.batches.is_empty())
     }
 
-    pub fn have_work(&self, lab: &Lab) -> bool {
+    pub fn have_work(&self, cluster: &Cluster) -> bool {
         let waiting = |producer: &Producer| producer.batches.iter().any(|batch| batch.open.is_none());
-        self.producers.values().any(waiting) || lab.open().iter().any(|(_, answered)| *answered)
+        self.producers.values().any(waiting) || cluster.open().iter().any(|(_, answered)| *answered)
     }
 
     pub fn any_assigned(&self) -> bool {
@@ -230,7 +236,7 @@ impl Producer {
         }
     }
 
-    /// Numbers a batch when it is first sent.
+    /// Closes a batch for sending, and assigns its sequence numbers the first time.
     pub(crate) fn number(&mut self, at: usize) {
         let batch = &mut self.batches[at];
         batch.closed = true;

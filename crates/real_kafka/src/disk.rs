@@ -1,4 +1,5 @@
-//! What a broker has on its disk: log, leader epochs, high watermark checkpoint. It can be read while it lives, and when it is dead.
+//! Reads a broker's files: log segments, leader epochs and checkpoints. This works whether the broker is running or
+//! down.
 
 use std::fs;
 use std::path::Path;
@@ -7,10 +8,10 @@ use bytes::{Buf, Bytes};
 use kafka_protocol::records::{Record, RecordBatchDecoder};
 use lab::recording::Entry;
 
-/// Base offset and length, before what the length counts.
+/// The bytes of a batch that its length field does not count: the base offset and the length itself.
 const BATCH_PREFIX: usize = 12;
 
-/// All whole batches of a folder's segments. What is just being written is left out.
+/// The records in a folder's segments. A batch that is only partly written is skipped.
 pub fn records(folder: &Path) -> Vec<Record> {
     let mut segments: Vec<_> = fs::read_dir(folder)
         .into_iter()
@@ -68,12 +69,12 @@ pub fn epochs(folder: &Path) -> Vec<(i32, i64)> {
         .collect()
 }
 
-/// The high watermark as it was written down.
+/// The checkpointed high watermark.
 pub fn checkpoint(data: &Path, topic: &str, partition: i32) -> Option<i64> {
     offset_in(&data.join("replication-offset-checkpoint"), topic, partition)
 }
 
-/// Where the log begins, as it was written down; only logs that do not begin at 0 are.
+/// The checkpointed log start offset. The file omits logs that start at 0.
 pub fn log_start(data: &Path, topic: &str, partition: i32) -> Option<i64> {
     offset_in(&data.join("log-start-offset-checkpoint"), topic, partition)
 }

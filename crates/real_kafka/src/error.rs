@@ -5,7 +5,7 @@ use std::fmt;
 #[derive(Clone, PartialEq, Eq)]
 pub struct LabError(pub String);
 
-pub type Outcome<T> = Result<T, LabError>;
+pub type LabResult<T> = Result<T, LabError>;
 
 impl fmt::Display for LabError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -21,13 +21,13 @@ impl fmt::Debug for LabError {
 
 impl std::error::Error for LabError {}
 
-/// Says what was being done when it went wrong.
-pub trait Doing<T> {
-    fn doing(self, what: impl fmt::Display) -> Outcome<T>;
+/// Prefixes an error with what was being done.
+pub trait Context<T> {
+    fn context(self, what: impl fmt::Display) -> LabResult<T>;
 }
 
-impl<T, E: fmt::Display> Doing<T> for Result<T, E> {
-    fn doing(self, what: impl fmt::Display) -> Outcome<T> {
+impl<T, E: fmt::Display> Context<T> for Result<T, E> {
+    fn context(self, what: impl fmt::Display) -> LabResult<T> {
         self.map_err(|error| LabError(format!("{what}: {error}")))
     }
 }

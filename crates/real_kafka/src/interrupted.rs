@@ -2,22 +2,22 @@
 
 use tokio::signal::unix::{SignalKind, signal};
 
-use crate::error::{Doing, LabError, Outcome};
+use crate::error::{Context, LabError, LabResult};
 
-/// Does something until it is done or somebody ends it: SIGINT, SIGTERM, SIGHUP.
-pub async fn unless_interrupted<T>(doing: impl Future<Output = Outcome<T>>) -> Outcome<T> {
-    let listen = |kind| signal(kind).doing("signals");
+/// Runs a task until it finishes, or the process gets SIGINT, SIGTERM or SIGHUP.
+pub async fn unless_interrupted<T>(task: impl Future<Output = LabResult<T>>) -> LabResult<T> {
+    let listen = |kind| signal(kind).context("signals");
     let mut interrupt = listen(SignalKind::interrupt())?;
     let mut terminate = listen(SignalKind::terminate())?;
     let mut hang_up = listen(SignalKind::hangup())?;
     tokio::select! {
-        done = doing => done,
+        done = task => done,
         _ = interrupt.recv() => interrupted("SIGINT"),
         _ = terminate.recv() => interrupted("SIGTERM"),
         _ = hang_up.recv() => interrupted("SIGHUP"),
     }
 }
 
-fn interrupted<T>(by: &str) -> Outcome<T> {
-    Err(LabError(format!("interrupted by {by}; nothing of the cluster is left running")))
+fn interrupted<T>(by: &str) -> LabResult<T> {
+    Err(LabError(format!("interrupted by {by}; all nodes were stopped")))
 }

@@ -1,5 +1,6 @@
 //! A JVM that runs Kafka's own clients and tools for the lab. Its sources are in `java/`, and are compiled on first use.
 
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::PathBuf;
@@ -9,8 +10,8 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 
-use crate::error::{Doing, LabError, Outcome};
-use crate::kafka::{JVM, Kafka, locked};
+use crate::error::{Context, LabError, LabResult};
+use crate::kafka::{JVM, Kafka, acquire_lock};
 
 const SOURCES: [(&str, &str); 6] = [
     ("Application.java", include_str!("../java/Application.java")),
@@ -21,6 +22,24 @@ const SOURCES: [(&str, &str); 6] = [
     ("Tools.java", include_str!("../java/Tools.java")),
 ];
 
+/// A Java producer or consumer of the story.
+#[derive(Debug, Default)]
+pub struct JavaClient {
+    /// `producer` or `consumer`.
+    pub kind: &'static str,
+    /// Its place among the story's clients, from 0.
+    pub rank: usize,
+    pub config: BTreeMap<String, String>,
+    pub will_crash: bool,
+    /// The calls that its application makes each time it starts.
+    pub start_calls: Vec<Value>,
+    pub is_running: bool,
+    pub is_polling: bool,
+    pub own_host: Option<JavaHost>,
+    /// The counters as they were when it last ended.
+    pub earlier_counts: BTreeMap<&'static str, i64>,
+}
+
 /// Dropping it kills the JVM with SIGKILL.
 #[derive(Debug)]
 pub struct JavaHost {
@@ -30,25 +49,26 @@ pub struct JavaHost {
 }
 
 impl JavaHost {
-    pub async fn start(kafka: &Kafka) -> Outcome<JavaHost> {
+    pub async fn start(kafka: &Kafka) -> LabResult<JavaHost> {
         let classes = compiled(kafka).await?;
         let mut java = Command::new(&kafka.java);
         // The brokers' class archive fits any class path that begins with theirs. JVM warnings would go among the replies.
         java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
         java.args(["-Xlog:disable", &kafka.tool_logging(), "-cp"]);
         java.arg(format!("{}:{}", kafka.class_path(), classes.display())).arg("Host");
-        let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().doing("java")?;
+        let mut process =
+            java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().context("java")?;
         let requests = process.stdin.take().expect("it is piped");
         let replies = BufReader::new(process.stdout.take().expect("it is piped"));
         Ok(JavaHost { _process: process, requests, replies })
     }
 
-    pub async fn ask(&mut self, request: &Value) -> Outcome<Value> {
+    pub async fn ask(&mut self, request: &Value) -> LabResult<Value> {
         const ENDED: &str = "the JVM of clients and tools has ended";
-        self.requests.write_all(format!("{request}\n").as_bytes()).await.doing(ENDED)?;
+        self.requests.write_all(format!("{request}\n").as_bytes()).await.context(ENDED)?;
         let mut line = String::new();
-        self.replies.read_line(&mut line).await.doing(ENDED)?;
-        let reply: Value = serde_json::from_str(&line).doing(ENDED)?;
+        self.replies.read_line(&mut line).await.context(ENDED)?;
+        let reply: Value = serde_json::from_str(&line).context(ENDED)?;
         match reply["failure"].as_str() {
             Some(failure) => Err(LabError(failure.into())),
             None => Ok(reply),
@@ -56,32 +76,32 @@ impl JavaHost {
     }
 
     /// Both of a tool's outputs, and its exit status.
-    pub async fn tool(&mut self, class: &str, arguments: &[String]) -> Outcome<(String, i32)> {
+    pub async fn tool(&mut self, class: &str, arguments: &[String]) -> LabResult<(String, i32)> {
         let reply = self.ask(&json!({"do": "tool", "class": class, "arguments": arguments})).await?;
         Ok((reply["output"].as_str().unwrap_or_default().into(), reply["exit"].as_i64().unwrap_or(-1) as i32))
     }
 }
 
 /// The folder of the compiled classes. Its name changes with the sources.
-async fn compiled(kafka: &Kafka) -> Outcome<PathBuf> {
+async fn compiled(kafka: &Kafka) -> LabResult<PathBuf> {
     let mut hasher = DefaultHasher::new();
     SOURCES.hash(&mut hasher);
     let folder = kafka.cache.join(format!("host-{:016x}", hasher.finish()));
-    let lock = File::create(kafka.cache.join("lock")).doing("the lock of the cache")?;
-    locked(&lock).await?;
+    let lock = File::create(kafka.cache.join("lock")).context("the lock of the cache")?;
+    acquire_lock(&lock).await?;
     if folder.exists() {
         return Ok(folder);
     }
     let new = folder.with_extension("new");
-    fs::create_dir_all(&new).doing(new.display())?;
+    fs::create_dir_all(&new).context(new.display())?;
     let mut javac = Command::new(&kafka.java);
     javac.args(JVM).args(["-cp", &kafka.class_path(), "com.sun.tools.javac.Main"]);
     javac.args(["--release", "17", "-proc:none", "-Xlint:all,-path,-classfile"]);
     for (name, text) in SOURCES {
-        fs::write(new.join(name), text).doing(name)?;
+        fs::write(new.join(name), text).context(name)?;
         javac.arg(new.join(name));
     }
-    let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.doing("java")?;
+    let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.context("java")?;
     if !output.status.success() {
         return Err(LabError(format!(
             "Stories with a quorum, groups or transactions need a JDK (Debian: apt install openjdk-17-jdk-headless). \
@@ -89,6 +109,6 @@ async fn compiled(kafka: &Kafka) -> Outcome<PathBuf> {
             String::from_utf8_lossy(&output.stderr)
         )));
     }
-    fs::rename(&new, &folder).doing(folder.display())?;
+    fs::rename(&new, &folder).context(folder.display())?;
     Ok(folder)
 }

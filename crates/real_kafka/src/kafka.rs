@@ -1,7 +1,7 @@
-//! Gets Kafka, once: its jars by Maven coordinates, what `StorageTool format` writes, and an archive of loaded classes.
+//! Downloads Kafka's jars with Maven, and caches them with the files that `StorageTool format` writes.
 //!
-//! All of it lies in `$XDG_CACHE_HOME/highwater` or `~/.cache/highwater`, outside any checkout. A lock file keeps two labs
-//! from filling it at once. The class archives (AppCDS) take a start from 5 s to 3 s.
+//! The cache is `$XDG_CACHE_HOME/highwater` or `~/.cache/highwater`. A lock file keeps two labs from filling it at
+//! once.
 
 use std::fmt;
 use std::fs::{self, File, TryLockError};
@@ -12,14 +12,14 @@ use std::time::Duration;
 use tokio::process::Command;
 use tokio::time::sleep;
 
-use crate::error::{Doing, LabError, Outcome};
+use crate::error::{Context, LabError, LabResult};
 
 /// The version that stories are compared with.
 pub const VERSION: &str = "4.3.1";
 const LOCK_POLL: Duration = Duration::from_millis(100);
-/// Of every lab's cluster.
+/// The cluster id of every cluster that the lab starts.
 pub const CLUSTER_ID: &str = "SGlnaHdhdGVyLWxhYi0wMQ";
-/// What a small node needs. Flags that change the memory layout would make the class archives useless.
+/// JVM options for a small node. Options that change the memory layout would invalidate the class archives.
 pub const JVM: [&str; 5] = ["-Xmx256m", "-Xms64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"];
 
 const LOG4J: &str = r#"<Configuration status="WARN"><Appenders><Console name="out"><PatternLayout pattern="%d{HH:mm:ss,SSS} %p %m (%c{1})%n"/></Console></Appenders>
@@ -42,16 +42,16 @@ pub struct Kafka {
 }
 
 impl Kafka {
-    /// Finds or fetches it.
-    pub async fn find() -> Outcome<Kafka> {
+    /// Finds Kafka in the cache, or downloads it.
+    pub async fn find() -> LabResult<Kafka> {
         let java = java().await?;
         let cache = cache_folder()?.join(format!("kafka-{VERSION}"));
-        let cannot = |what: &dyn fmt::Display| {
+        let cache_error = |what: &dyn fmt::Display| {
             format!("Kafka cannot be kept in {} ({what}); XDG_CACHE_HOME may name another folder", cache.display())
         };
-        fs::create_dir_all(&cache).map_err(|error| LabError(cannot(&error)))?;
-        let lock = File::create(cache.join("lock")).map_err(|error| LabError(cannot(&error)))?;
-        locked(&lock).await?;
+        fs::create_dir_all(&cache).map_err(|error| LabError(cache_error(&error)))?;
+        let lock = File::create(cache.join("lock")).map_err(|error| LabError(cache_error(&error)))?;
+        acquire_lock(&lock).await?;
         let kafka = Kafka { cache, java };
         kafka.fetch_jars().await?;
         kafka.write("log4j2.xml", LOG4J)?;
@@ -61,8 +61,8 @@ impl Kafka {
         Ok(kafka)
     }
 
-    fn write(&self, name: &str, text: &str) -> Outcome<()> {
-        fs::write(self.cache.join(name), text).doing(name)
+    fn write(&self, name: &str, text: &str) -> LabResult<()> {
+        fs::write(self.cache.join(name), text).context(name)
     }
 
     /// The JVM option that configures the loggers of Kafka's tools.
@@ -78,7 +78,7 @@ impl Kafka {
         self.cache.join(format!("{role}.jsa"))
     }
 
-    /// With eligible leader replicas, which is what a new cluster has, or without.
+    /// The initial metadata log, with or without eligible leader replicas (ELR).
     pub fn bootstrap_checkpoint(&self, elr: bool) -> PathBuf {
         self.cache.join(match elr {
             true => "bootstrap.checkpoint",
@@ -86,7 +86,7 @@ impl Kafka {
         })
     }
 
-    /// A JVM that will run Kafka.
+    /// The command line of a JVM for Kafka, up to the main class.
     pub fn command(&self) -> Vec<String> {
         let log4j = self.cache.join("log4j2.xml");
         let mut words = vec![self.java.display().to_string()];
@@ -97,7 +97,7 @@ impl Kafka {
     }
 
     /// Downloads to a temporary folder and renames it when complete.
-    async fn fetch_jars(&self) -> Outcome<()> {
+    async fn fetch_jars(&self) -> LabResult<()> {
         let (libs, done) = (self.cache.join("libs"), self.cache.join("libs.complete"));
         let broker = format!("kafka_2.13-{VERSION}.jar");
         if done.exists() && libs.join(&broker).exists() {
@@ -120,16 +120,16 @@ impl Kafka {
         })?;
         if !output.status.success() || !new.join(&broker).exists() {
             let _ = fs::remove_dir_all(&new);
-            let said = String::from_utf8_lossy(&output.stdout);
-            return Err(LabError(format!("Maven could not get Kafka {VERSION} ({}):\n{said}", output.status)));
+            let printed = String::from_utf8_lossy(&output.stdout);
+            return Err(LabError(format!("Maven could not get Kafka {VERSION} ({}):\n{printed}", output.status)));
         }
-        // Class archives are of the jars they were made of.
+        // Class archives are only valid for the jars they were built from.
         let _ = fs::remove_dir_all(&libs);
         for old in [self.archive("controller"), self.archive("broker")] {
             let _ = fs::remove_file(old);
         }
-        fs::rename(&new, &libs).doing("libs")?;
-        fs::write(done, "").doing("libs.complete")
+        fs::rename(&new, &libs).context("libs")?;
+        fs::write(done, "").context("libs.complete")
     }
 
     /// Removes partial downloads of labs that were killed.
@@ -143,20 +143,20 @@ impl Kafka {
     }
 
     /// The records that a controller's metadata log begins with, as Kafka's own tool writes them.
-    async fn format(&self, elr: bool) -> Outcome<()> {
+    async fn format(&self, elr: bool) -> LabResult<()> {
         if self.bootstrap_checkpoint(elr).exists() {
             return Ok(());
         }
         let folder = self.cache.join("format");
         let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder).doing(folder.display())?;
+        fs::create_dir_all(&folder).context(folder.display())?;
         let properties = folder.join("server.properties");
         let text = format!(
             "node.id=100\nprocess.roles=controller\ncontroller.listener.names=CONTROLLER\nlisteners=CONTROLLER://127.0.0.1:0\n\
              controller.quorum.voters=100@127.0.0.1:9093\nlog.dirs={}\n",
             folder.join("data").display()
         );
-        fs::write(&properties, text).doing(properties.display())?;
+        fs::write(&properties, text).context(properties.display())?;
         let java = self.command();
         let mut tool = Command::new(&java[0]);
         tool.args(&java[1..]).arg("kafka.tools.StorageTool");
@@ -165,16 +165,16 @@ impl Kafka {
             tool.args(["--feature", "eligible.leader.replicas.version=0"]);
         }
         tool.arg("-c").arg(&properties);
-        let output = tool.stdin(Stdio::null()).kill_on_drop(true).output().await.doing("java")?;
+        let output = tool.stdin(Stdio::null()).kill_on_drop(true).output().await.context("java")?;
         let written = folder.join("data/bootstrap.checkpoint");
         if !output.status.success() || !written.exists() {
-            let said = String::from_utf8_lossy(&output.stdout);
-            return Err(LabError(format!("StorageTool could not format:\n{said}")));
+            let printed = String::from_utf8_lossy(&output.stdout);
+            return Err(LabError(format!("StorageTool could not format:\n{printed}")));
         }
         let new = self.cache.join("bootstrap.checkpoint.new");
-        fs::copy(written, &new).doing("bootstrap.checkpoint")?;
-        fs::rename(new, self.bootstrap_checkpoint(elr)).doing("bootstrap.checkpoint")?;
-        fs::remove_dir_all(&folder).doing(folder.display())
+        fs::copy(written, &new).context("bootstrap.checkpoint")?;
+        fs::rename(new, self.bootstrap_checkpoint(elr)).context("bootstrap.checkpoint")?;
+        fs::remove_dir_all(&folder).context(folder.display())
     }
 }
 
@@ -197,53 +197,53 @@ fn pom() -> String {
     )
 }
 
-/// Waits for whoever else is filling the cache.
-pub async fn locked(lock: &File) -> Outcome<()> {
-    let mut told = false;
+/// Acquires a file lock, waiting while another lab holds it.
+pub async fn acquire_lock(lock: &File) -> LabResult<()> {
+    let mut has_printed_notice = false;
     loop {
         match lock.try_lock() {
             Ok(()) => return Ok(()),
-            Err(TryLockError::Error(error)) => return Err(error).doing("the lock of the cache"),
-            Err(TryLockError::WouldBlock) if told => {}
+            Err(TryLockError::Error(error)) => return Err(error).context("the lock of the cache"),
+            Err(TryLockError::WouldBlock) if has_printed_notice => {}
             Err(TryLockError::WouldBlock) => {
                 eprintln!("another lab is getting Kafka; waiting for it …");
-                told = true;
+                has_printed_notice = true;
             }
         }
         sleep(LOCK_POLL).await;
     }
 }
 
-/// Kafka 4 runs on Java 17 or newer: of JAVA_HOME, or else on the path.
-async fn java() -> Outcome<PathBuf> {
-    let get = "install a Java runtime of version 17 or newer (Debian: apt install openjdk-17-jre-headless, macOS: brew \
+/// Finds Java 17 or newer, in JAVA_HOME or else on the path.
+async fn java() -> LabResult<PathBuf> {
+    let advice = "install a Java runtime of version 17 or newer (Debian: apt install openjdk-17-jre-headless, macOS: brew \
                install openjdk@17) so that `java -version` works, or let JAVA_HOME name one";
     let home = std::env::var_os("JAVA_HOME").filter(|home| !home.is_empty());
     let java = match home {
-        Some(home) => std::path::absolute(Path::new(&home).join("bin/java")).doing("JAVA_HOME")?,
+        Some(home) => std::path::absolute(Path::new(&home).join("bin/java")).context("JAVA_HOME")?,
         None => "java".into(),
     };
-    let asking = Command::new(&java).arg("-version").kill_on_drop(true).output();
+    let pending = Command::new(&java).arg("-version").kill_on_drop(true).output();
     let output =
-        asking.await.map_err(|error| LabError(format!("Java is missing ({}: {error}): {get}.", java.display())))?;
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    match major_version(&said) {
+        pending.await.map_err(|error| LabError(format!("Java is missing ({}: {error}): {advice}.", java.display())))?;
+    let printed = String::from_utf8_lossy(&output.stderr).into_owned();
+    match major_version(&printed) {
         Some(version) if version >= 17 => Ok(java),
         _ => {
-            let first = said.lines().next().unwrap_or("no Java");
-            Err(LabError(format!("Kafka {VERSION} needs Java 17, {} is {first}: {get}.", java.display())))
+            let first = printed.lines().next().unwrap_or("no Java");
+            Err(LabError(format!("Kafka {VERSION} needs Java 17, {} is {first}: {advice}.", java.display())))
         }
     }
 }
 
 /// `openjdk version "17.0.15" 2025-04-15` → 17; `java version "1.8.0_392"` → 1.
-fn major_version(said: &str) -> Option<u32> {
-    let quoted = said.split('"').nth(1)?;
+fn major_version(printed: &str) -> Option<u32> {
+    let quoted = printed.split('"').nth(1)?;
     let digits: String = quoted.chars().take_while(char::is_ascii_digit).collect();
     digits.parse().ok()
 }
 
-fn cache_folder() -> Outcome<PathBuf> {
+fn cache_folder() -> LabResult<PathBuf> {
     let set = |name: &str| std::env::var(name).ok().filter(|text| Path::new(text).is_absolute());
     let cache = set("XDG_CACHE_HOME").map(PathBuf::from);
     let cache = cache.or_else(|| Some(PathBuf::from(set("HOME")?).join(".cache")));

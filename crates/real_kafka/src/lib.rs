@@ -1,11 +1,10 @@
-//! A real Apache Kafka 4.3 cluster on loopback, and stories run on it. Native only.
+//! Runs stories on a real Apache Kafka 4.3 cluster on loopback, and records what it does. The crate `lab` compares the
+//! recordings with the engine.
 //!
-//! `kafka` fetches Kafka, `processes` runs its nodes, `gate` stands between them and lets requests through one by one,
-//! `request` speaks to them, `tools` runs Kafka's own, `disk` and `metadata_log` read what they wrote. `lab` has them all: it does acts and looks.
-//! `quorum` and `voters` read and change a quorum; `java_host` and `java_clients` run Kafka's clients, `coordinators` asks about them.
-//! `support` says which stories it can run, `driver` turns their lines into acts,
-//! `expecting` checks what the story expects, `record` writes
-//! recordings, `watching` shows one as it is made. What is compared with what is in the crate `lab`.
+//! From the bottom up: `kafka` downloads Kafka, `processes` runs its nodes, and `proxy` sits between them. `wire`,
+//! `requests` and `admin_requests` speak Kafka's protocol; `disk` and `metadata_log` read its files. `cluster` combines
+//! these to perform acts and take snapshots. `support` says which stories can run, `driver` turns story lines into
+//! acts, `expectation` checks `expect` lines, and `record` produces the recording.
 
 #![allow(
     clippy::disallowed_types,
@@ -13,32 +12,26 @@
     reason = "real processes live in real time; nothing here reaches the engine"
 )]
 
+pub mod admin_requests;
 pub mod archives;
-pub mod asking;
 pub mod clients;
-mod coordinators;
+pub mod cluster;
 pub mod disk;
 pub mod driver;
 pub mod error;
-pub mod expecting;
-pub mod gate;
+pub mod expectation;
 mod internal_records;
 pub mod interrupted;
-mod java_clients;
 mod java_host;
 pub mod kafka;
-pub mod lab;
 pub mod load;
 pub mod metadata_log;
-pub mod observe;
-pub mod operating;
-pub mod plan;
 pub mod processes;
-mod quorum;
+pub mod progress_text;
+pub mod proxy;
 pub mod record;
-pub mod request;
+pub mod recorder;
+pub mod requests;
+pub mod spec;
 pub mod support;
-pub mod tape;
-pub mod tools;
-mod voters;
-pub mod watching;
+pub mod wire;

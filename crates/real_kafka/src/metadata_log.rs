@@ -1,4 +1,4 @@
-//! The controller's decisions in order, from its own log: the best source there is, complete and without a race.
+//! Decodes the controller's metadata log, which holds all its decisions in order.
 //!
 //! A record is a frame version, a type and a version as varints, then its fields. Source: MetadataRecordSerde,
 //! PartitionRegistration.merge, ReplicationControlManager.replay(ClearElrRecord).
@@ -14,7 +14,7 @@ pub const FOLDER: &str = "__cluster_metadata-0";
 
 type Uuid = u128;
 
-/// What the log says so far.
+/// The state after replaying the log.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct MetadataLog {
     /// By name.
@@ -59,8 +59,8 @@ impl MetadataLog {
 
     fn replay(&mut self, mut bytes: Bytes) -> Option<()> {
         let fields = &mut bytes;
-        number(fields)?;
-        let (kind, version) = (number(fields)?, number(fields)?);
+        varint(fields)?;
+        let (kind, version) = (varint(fields)?, varint(fields)?);
         match kind {
             REGISTER_BROKER => {
                 let broker = int(fields)?;
@@ -137,8 +137,8 @@ impl MetadataLog {
             on: BTreeMap::new(),
         };
         let name = format!("{topic}-{number}");
-        let after = after(&partition);
-        self.changes.push(json!({"rec": "PartitionRecord", "partition": name, "->": after}));
+        let leader_and_epochs = leader_and_epochs(&partition);
+        self.changes.push(json!({"rec": "PartitionRecord", "partition": name, "->": leader_and_epochs}));
         self.partitions.insert((topic, number), partition);
         Some(())
     }
@@ -173,12 +173,13 @@ impl MetadataLog {
             change["recovery"] = json!(recovery);
         }
         partition.partition_epoch += 1;
-        change["->"] = after(partition);
+        change["->"] = leader_and_epochs(partition);
         self.changes.push(change);
         Some(())
     }
 
-    /// Clears what there is to clear; the partition epoch moves only then. The empty name means every topic.
+    /// Clears the ELRs of a topic, or of all topics if the name is empty. The partition epoch rises only where
+    /// something was cleared.
     fn clear_elr(&mut self, of: &str) {
         for ((topic, number), partition) in &mut self.partitions {
             if (of.is_empty() || of == topic) && !(partition.elr.is_empty() && partition.last_known_elr.is_empty()) {
@@ -186,17 +187,18 @@ impl MetadataLog {
                 partition.last_known_elr.clear();
                 partition.partition_epoch += 1;
                 let name = format!("{topic}-{number}");
-                self.changes.push(json!({"rec": "ClearElrRecord", "partition": name, "->": after(partition)}));
+                self.changes
+                    .push(json!({"rec": "ClearElrRecord", "partition": name, "->": leader_and_epochs(partition)}));
             }
         }
     }
 }
 
-fn after(partition: &Partition) -> Value {
+fn leader_and_epochs(partition: &Partition) -> Value {
     json!([partition.leader, partition.leader_epoch, partition.partition_epoch])
 }
 
-fn number(bytes: &mut Bytes) -> Option<u32> {
+fn varint(bytes: &mut Bytes) -> Option<u32> {
     let mut value = 0;
     for shift in (0..35).step_by(7) {
         let byte = bytes.try_get_u8().ok()?;
@@ -217,12 +219,12 @@ fn uuid(bytes: &mut Bytes) -> Option<Uuid> {
 }
 
 pub(crate) fn compact_text(bytes: &mut Bytes) -> Option<String> {
-    let length = (number(bytes)? as usize).checked_sub(1)?;
+    let length = (varint(bytes)? as usize).checked_sub(1)?;
     (bytes.len() >= length).then(|| String::from_utf8_lossy(&bytes.split_to(length)).into_owned())
 }
 
 pub(crate) fn array<T>(bytes: &mut Bytes, item: fn(&mut Bytes) -> Option<T>) -> Option<Vec<T>> {
-    let length = number(bytes)?.saturating_sub(1);
+    let length = varint(bytes)?.saturating_sub(1);
     (0..length).map(|_| item(bytes)).collect()
 }
 
@@ -232,10 +234,10 @@ fn ints(bytes: &mut Bytes) -> Option<Vec<i32>> {
 
 /// Tagged fields.
 pub(crate) fn tags(bytes: &mut Bytes) -> Option<BTreeMap<u32, Bytes>> {
-    let count = number(bytes)?;
+    let count = varint(bytes)?;
     (0..count)
         .map(|_| {
-            let (tag, length) = (number(bytes)?, number(bytes)? as usize);
+            let (tag, length) = (varint(bytes)?, varint(bytes)? as usize);
             (bytes.len() >= length).then(|| (tag, bytes.split_to(length)))
         })
         .collect()

@@ -18,17 +18,17 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use tokio::time::sleep;
 
-use crate::error::{Doing, LabError, Outcome};
+use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{CLUSTER_ID, Kafka};
-use crate::plan::{ELR_VERSION, FEATURES, Plan};
+use crate::spec::{ClusterSpec, ELR_VERSION, FEATURES};
 
 const FIRST_PORT: u16 = 20_000;
 const BLOCK: u16 = 100;
 const BLOCKS: u16 = 120;
-/// Of a controlled shutdown.
-const STOPPING: Duration = Duration::from_secs(60);
+/// The time allowed for a controlled shutdown.
+const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A block of ports, as long as its first is held.
+/// A block of ports, reserved for as long as the first one is bound.
 #[derive(Debug)]
 struct Ports {
     first: u16,
@@ -36,7 +36,7 @@ struct Ports {
 }
 
 impl Ports {
-    fn claim() -> Outcome<Ports> {
+    fn claim() -> LabResult<Ports> {
         for block in 0..BLOCKS {
             let first = FIRST_PORT + block * BLOCK;
             let Ok(held) = TcpListener::bind(("127.0.0.1", first)) else {
@@ -60,7 +60,7 @@ struct Process {
 #[derive(Debug)]
 pub struct Processes {
     pub(crate) kafka: Kafka,
-    pub plan: Plan,
+    pub spec: ClusterSpec,
     pub folder: PathBuf,
     ports: Ports,
     running: BTreeMap<i32, Process>,
@@ -68,15 +68,15 @@ pub struct Processes {
 }
 
 impl Processes {
-    /// Writes what each node needs; starts none.
-    pub fn prepare(kafka: &Kafka, plan: Plan) -> Outcome<Processes> {
+    /// Writes the files of every node, without starting any.
+    pub fn prepare(kafka: &Kafka, spec: ClusterSpec) -> LabResult<Processes> {
         static LABS: AtomicU32 = AtomicU32::new(0);
         let number = LABS.fetch_add(1, Ordering::Relaxed);
         let folder = std::env::temp_dir().join(format!("highwater-lab-{}-{number}", std::process::id()));
         let ports = Ports::claim()?;
-        fs::create_dir(&folder).doing(folder.display())?;
+        fs::create_dir(&folder).context(folder.display())?;
         let mut processes =
-            Processes { kafka: kafka.clone(), plan, ports, running: BTreeMap::new(), watchdog: None, folder };
+            Processes { kafka: kafka.clone(), spec, ports, running: BTreeMap::new(), watchdog: None, folder };
         processes.watchdog = Some(watchdog(&processes.folder)?);
         for node in processes.nodes() {
             processes.format(node)?;
@@ -85,26 +85,26 @@ impl Processes {
     }
 
     pub fn nodes(&self) -> Vec<i32> {
-        self.plan.controllers.iter().chain(&self.plan.brokers).copied().collect()
+        self.spec.controllers.iter().chain(&self.spec.brokers).copied().collect()
     }
 
-    /// Where clients reach a broker: never through the gate.
+    /// Where clients reach a broker: never through the proxy.
     pub fn client_port(&self, broker: i32) -> u16 {
         self.ports.first + 10 + broker as u16
     }
 
-    /// Where a node really listens for the others.
+    /// The port on which a node listens behind the proxy.
     pub fn inner_port(&self, node: i32) -> u16 {
-        self.ports.first + 30 + small(node)
+        self.ports.first + 30 + port_offset(node)
     }
 
-    /// The node's advertised port, which is the gate's.
-    pub fn gate_port(&self, node: i32) -> u16 {
-        self.ports.first + 60 + small(node)
+    /// The node's advertised port, which is the proxy's.
+    pub fn proxy_port(&self, node: i32) -> u16 {
+        self.ports.first + 60 + port_offset(node)
     }
 
     pub fn node_folder(&self, node: i32) -> PathBuf {
-        self.folder.join(format!("n{}", self.plan.process(node)))
+        self.folder.join(format!("n{}", self.spec.process(node)))
     }
 
     pub fn data(&self, node: i32) -> PathBuf {
@@ -115,30 +115,31 @@ impl Processes {
         self.data(broker).join(format!("{topic}-{partition}"))
     }
 
-    /// What StorageTool would write, without starting a JVM for it.
-    pub(crate) fn format(&mut self, node: i32) -> Outcome<()> {
-        let node = self.plan.process(node);
+    /// Formats a node's disk as StorageTool would, without starting a JVM, and writes its properties.
+    pub(crate) fn format(&mut self, node: i32) -> LabResult<()> {
+        let node = self.spec.process(node);
         let data = self.data(node);
-        fs::create_dir_all(&data).doing(data.display())?;
+        fs::create_dir_all(&data).context(data.display())?;
         let meta = format!("version=1\ncluster.id={CLUSTER_ID}\nnode.id={node}\n");
-        fs::write(data.join("meta.properties"), meta).doing("meta.properties")?;
-        let elr = self.plan.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
+        fs::write(data.join("meta.properties"), meta).context("meta.properties")?;
+        let elr = self.spec.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
         fs::copy(self.kafka.bootstrap_checkpoint(elr), data.join("bootstrap.checkpoint"))
-            .doing("bootstrap.checkpoint")?;
+            .context("bootstrap.checkpoint")?;
         let text: String = self.properties(node).iter().map(|(name, value)| format!("{name}={value}\n")).collect();
-        fs::write(self.node_folder(node).join("server.properties"), text).doing("server.properties")
+        fs::write(self.node_folder(node).join("server.properties"), text).context("server.properties")
     }
 
     fn properties(&self, node: i32) -> BTreeMap<String, String> {
-        let mut properties = self.plan.properties.clone();
+        let mut properties = self.spec.properties.clone();
         properties.retain(|name, _| !FEATURES.contains(&name.as_str()));
         let mut set = |name: &str, value: String| properties.insert(name.into(), value);
         let each_controller = |address: &dyn Fn(i32, u16) -> String| {
-            let addresses = self.plan.controllers.iter().map(|id| address(self.plan.process(*id), self.gate_port(*id)));
+            let addresses =
+                self.spec.controllers.iter().map(|id| address(self.spec.process(*id), self.proxy_port(*id)));
             Vec::from_iter(addresses).join(",")
         };
         set("node.id", node.to_string());
-        match self.plan.has_dynamic_voters() {
+        match self.spec.has_dynamic_voters() {
             true => set("controller.quorum.bootstrap.servers", each_controller(&|_, port| format!("127.0.0.1:{port}"))),
             false => set("controller.quorum.voters", each_controller(&|id, port| format!("{id}@127.0.0.1:{port}"))),
         };
@@ -149,16 +150,16 @@ impl Processes {
         let mut roles = Vec::new();
         // Name, real port and advertised port.
         let mut listeners = Vec::new();
-        if let controller @ FIRST_CONTROLLER.. = self.plan.raft_node(node) {
+        if let controller @ FIRST_CONTROLLER.. = self.spec.raft_node(node) {
             roles.push("controller");
-            listeners.push(("CONTROLLER", self.inner_port(controller), self.gate_port(controller)));
+            listeners.push(("CONTROLLER", self.inner_port(controller), self.proxy_port(controller)));
         }
         if node < FIRST_CONTROLLER {
             roles.push("broker");
             listeners.push(("CLIENT", self.client_port(node), self.client_port(node)));
-            listeners.push(("REPLICATION", self.inner_port(node), self.gate_port(node)));
+            listeners.push(("REPLICATION", self.inner_port(node), self.proxy_port(node)));
             set("inter.broker.listener.name", "REPLICATION".into());
-            if let Some(rack) = self.plan.racks.get(&node) {
+            if let Some(rack) = self.spec.racks.get(&node) {
                 set("broker.rack", rack.clone());
             }
         }
@@ -173,8 +174,8 @@ impl Processes {
         properties
     }
 
-    pub fn start(&mut self, node: i32) -> Outcome<()> {
-        let node = self.plan.process(node);
+    pub fn start(&mut self, node: i32) -> LabResult<()> {
+        let node = self.spec.process(node);
         let role = if node >= FIRST_CONTROLLER { "controller" } else { "broker" };
         let archive = self.kafka.archive(role);
         let archive = archive.exists().then(|| format!("-XX:SharedArchiveFile={}", archive.display()));
@@ -182,13 +183,13 @@ impl Processes {
     }
 
     /// Starts a node that leaves an archive of its classes when it ends.
-    pub fn start_archiving(&mut self, node: i32, archive: &Path) -> Outcome<()> {
+    pub fn start_archiving(&mut self, node: i32, archive: &Path) -> LabResult<()> {
         self.start_with(node, Some(format!("-XX:ArchiveClassesAtExit={}", archive.display())))
     }
 
-    fn start_with(&mut self, node: i32, option: Option<String>) -> Outcome<()> {
+    fn start_with(&mut self, node: i32, option: Option<String>) -> LabResult<()> {
         let folder = self.node_folder(node);
-        let out = fs::OpenOptions::new().create(true).append(true).open(folder.join("out.log")).doing("out.log")?;
+        let out = fs::OpenOptions::new().create(true).append(true).open(folder.join("out.log")).context("out.log")?;
         let java = self.kafka.command();
         // The shell writes the pid file before it execs the JVM, so no node can run unknown to the watchdog.
         let child = Command::new("sh")
@@ -199,25 +200,25 @@ impl Processes {
             .arg(folder.join("server.properties"))
             .current_dir(&folder)
             .stdin(Stdio::null())
-            .stdout(out.try_clone().doing("out.log")?)
+            .stdout(out.try_clone().context("out.log")?)
             .stderr(out)
             .process_group(0)
             .spawn()
-            .doing("java")?;
+            .context("java")?;
         self.running.insert(node, Process { child, paused: false });
         Ok(())
     }
 
     /// `up`, `paused` or `down`.
     pub fn state(&mut self, node: i32) -> &'static str {
-        let Some(process) = self.running.get_mut(&self.plan.process(node)) else {
+        let Some(process) = self.running.get_mut(&self.spec.process(node)) else {
             return "down";
         };
         match (process.child.try_wait(), process.paused) {
             (Ok(None), true) => "paused",
             (Ok(None), false) => "up",
             _ => {
-                self.gone(node);
+                self.forget(node);
                 "down"
             }
         }
@@ -227,61 +228,61 @@ impl Processes {
         nodes.iter().copied().filter(|node| self.state(*node) == "up").collect()
     }
 
-    fn gone(&mut self, node: i32) {
+    fn forget(&mut self, node: i32) {
         let _ = fs::remove_file(self.node_folder(node).join("pid"));
-        self.running.remove(&self.plan.process(node));
+        self.running.remove(&self.spec.process(node));
     }
 
-    fn signal(&self, node: i32, signal: Signal) -> Outcome<()> {
+    fn signal(&self, node: i32, signal: Signal) -> LabResult<()> {
         let process =
-            self.running.get(&self.plan.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
-        kill(Pid::from_raw(process.child.id() as i32), signal).doing(format!("signal to node {node}"))
+            self.running.get(&self.spec.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
+        kill(Pid::from_raw(process.child.id() as i32), signal).context(format!("signal to node {node}"))
     }
 
-    pub fn crash(&mut self, node: i32) -> Outcome<()> {
+    pub fn crash(&mut self, node: i32) -> LabResult<()> {
         let process =
-            self.running.get_mut(&self.plan.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
-        process.child.kill().and_then(|()| process.child.wait()).doing("kill")?;
-        self.gone(node);
+            self.running.get_mut(&self.spec.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
+        process.child.kill().and_then(|()| process.child.wait()).context("kill")?;
+        self.forget(node);
         Ok(())
     }
 
     /// Kills the node if it runs, and gives it an empty, formatted directory.
-    pub fn lose_disk(&mut self, node: i32) -> Outcome<()> {
+    pub fn lose_disk(&mut self, node: i32) -> LabResult<()> {
         if self.state(node) != "down" {
             self.crash(node)?;
         }
         let data = self.data(node);
-        fs::remove_dir_all(&data).doing(data.display())?;
+        fs::remove_dir_all(&data).context(data.display())?;
         self.format(node)
     }
 
-    pub async fn stop(&mut self, node: i32) -> Outcome<()> {
+    pub async fn stop(&mut self, node: i32) -> LabResult<()> {
         self.signal(node, Signal::SIGTERM)?;
         let begin = Instant::now();
         while self.state(node) != "down" {
-            if begin.elapsed() > STOPPING {
-                return Err(LabError(format!("node {node} does not stop{}", self.last_words(node))));
+            if begin.elapsed() > STOP_TIMEOUT {
+                return Err(LabError(format!("node {node} does not stop{}", self.log_tail(node))));
             }
             sleep(Duration::from_millis(20)).await;
         }
         Ok(())
     }
 
-    pub fn pause(&mut self, node: i32, paused: bool) -> Outcome<()> {
+    pub fn pause(&mut self, node: i32, paused: bool) -> LabResult<()> {
         self.signal(node, if paused { Signal::SIGSTOP } else { Signal::SIGCONT })?;
-        if let Some(process) = self.running.get_mut(&self.plan.process(node)) {
+        if let Some(process) = self.running.get_mut(&self.spec.process(node)) {
             process.paused = paused;
         }
         Ok(())
     }
 
-    /// The end of what a node printed, for an error.
-    pub fn last_words(&self, node: i32) -> String {
+    /// The end of a node's log, to append to an error message.
+    pub fn log_tail(&self, node: i32) -> String {
         let text = fs::read_to_string(self.node_folder(node).join("out.log")).unwrap_or_default();
         let lines: Vec<&str> = text.lines().collect();
         let end = lines[lines.len().saturating_sub(15)..].join("\n  ");
-        format!("; node {node} says:\n  {end}")
+        format!("; the log of node {node} ends with:\n  {end}")
     }
 }
 
@@ -302,8 +303,8 @@ impl Drop for Processes {
     }
 }
 
-/// Brokers from 0, controllers from 20.
-fn small(node: i32) -> u16 {
+/// A node's offset within a range of ports: a broker's id, or from 20 for controllers.
+fn port_offset(node: i32) -> u16 {
     match node >= FIRST_CONTROLLER {
         true => (node - FIRST_CONTROLLER) as u16 + 20,
         false => node as u16,
@@ -311,7 +312,7 @@ fn small(node: i32) -> u16 {
 }
 
 /// Waits until the lab's end of the pipe closes; then kills the nodes whose pid files are left.
-fn watchdog(folder: &Path) -> Outcome<Child> {
+fn watchdog(folder: &Path) -> LabResult<Child> {
     let script = r#"while read -r line; do :; done
 for pid in "$1"/n*/pid; do [ -f "$pid" ] && kill -9 "$(cat "$pid")" 2>/dev/null; done
 [ -n "$HIGHWATER_LAB_KEEP" ] || rm -rf "$1" || { sleep 1; rm -rf "$1"; }"#;
@@ -323,5 +324,5 @@ for pid in "$1"/n*/pid; do [ -f "$pid" ] && kill -9 "$(cat "$pid")" 2>/dev/null;
         .stderr(Stdio::null())
         .process_group(0)
         .spawn()
-        .doing("sh")
+        .context("sh")
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lab::act::Act;
 use lab::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
-use lab::recording::Want;
+use lab::recording::WaitCondition;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
 use replication::message::admin::{CreatableTopic, Placement};
@@ -14,13 +14,21 @@ use scenario::printed::Tool;
 use scenario::story::Story;
 use simulation::raft::Setup;
 
-use crate::driver::java_lines::tool_command;
+/// The command line of kafka-consumer-groups or kafka-transactions that a line stands for.
+pub(crate) fn tool_command(command: &Command) -> Option<String> {
+    match command {
+        Command::Print(tool @ (Tool::Groups(_) | Tool::Transactions(_))) => tool.query_command(),
+        Command::Group(command) => command.command_line(),
+        Command::Txn(command) => command.command_line(),
+        _ => None,
+    }
+}
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
     Some(match command {
         _ if created_topic(command).is_some_and(|topic| matches!(topic.placement, Placement::Automatic { .. })) => {
-            "topic without assignment=: the controller places replicas by chance"
+            "topic without assignment=: the controller places replicas at random"
         }
         Command::Produce(produce) if produce.every.is_some() => {
             "produce rate=: records per second are real time, which is not compared"
@@ -40,7 +48,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         | Command::Step { links, .. }
         | Command::Lose(links)
         | Command::Reset(links)
-            if of_client(links) =>
+            if involves_client(links) =>
         {
             "a client's connection: the lab's clients reach brokers directly, one connection for each request"
         }
@@ -71,7 +79,7 @@ fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
     })
 }
 
-fn of_client(links: &LinksName) -> bool {
+fn involves_client(links: &LinksName) -> bool {
     let client = |name: &NodeName| matches!(name, NodeName::Client(_));
     match links {
         LinksName::One(link) => client(&link.from) || client(&link.to) || link.purpose == Some(ModelPurpose::Client),
@@ -123,7 +131,7 @@ pub(crate) fn is_left_out(line: &Line) -> bool {
     line.lab == Lab::Skips
 }
 
-/// What the lab leaves out of a story.
+/// The text of the lines that the lab skips.
 pub fn left_out(story: &Story) -> Vec<String> {
     story.lines.iter().filter(|line| is_left_out(line)).map(|line| line.text.clone()).collect()
 }
@@ -139,22 +147,22 @@ pub fn refusals(story: &Story) -> Vec<String> {
         {
             partitions.insert(name, assignment.len());
         }
-        let by_chance = match &line.command {
+        let random_placement = match &line.command {
             Command::Produce(produce) if produce.partition.is_none() && produce.records.key.is_none() => {
                 let many = partitions.get(produce.topic.as_str()).is_some_and(|count| *count > 1);
                 many.then_some(
-                    "produce without key: the record goes to a partition by chance; name one with partition=0",
+                    "produce without key: the record goes to a random partition; name one with partition=0",
                 )
             }
             command => internal_topic(command).filter(|topic| !partitions.contains_key(topic)).map(|_| {
-                "Kafka places __consumer_offsets and __transaction_state by chance; create them first, with assignment="
+                "Kafka places __consumer_offsets and __transaction_state at random; create them first, with assignment="
             }),
         };
         let refusal = match line.lab {
             Lab::Refuses(why) => Some(why),
-            Lab::Runs | Lab::Skips => {
-                refused_form(&line.command).or(by_chance).or(refused_for_clients(&line.command, are_java_clients))
-            }
+            Lab::Runs | Lab::Skips => refused_form(&line.command)
+                .or(random_placement)
+                .or(refused_for_clients(&line.command, are_java_clients)),
         };
         if let Some(why) = refusal {
             refused.push(format!("line {}, {}: {why}", line.at.0, line.text));
@@ -163,14 +171,14 @@ pub fn refusals(story: &Story) -> Vec<String> {
     refused
 }
 
-/// What is wrong with the acts that stand in a story's comments.
+/// The errors in the `# Act:` and `# Wait:` comments of a story.
 pub fn mistakes_in_comments(text: &str) -> Vec<String> {
     let mut mistakes = Vec::new();
     for (at, line) in (1..).zip(text.lines()) {
         let comment = line.trim_start().strip_prefix("# ").unwrap_or_default();
         let wrong = match (comment.strip_prefix("Act: "), comment.strip_prefix("Wait: ")) {
             (Some(json), _) => serde_json::from_str::<Act>(json).err(),
-            (_, Some(json)) => serde_json::from_str::<Want>(json).err(),
+            (_, Some(json)) => serde_json::from_str::<WaitCondition>(json).err(),
             _ => None,
         };
         mistakes.extend(wrong.map(|error| format!("line {at}, {comment}: {error}")));

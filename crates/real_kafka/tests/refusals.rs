@@ -23,27 +23,29 @@ fn stories() -> Vec<Story> {
 
 #[test]
 fn the_grammar_says_of_a_real_cluster_what_the_lab_does() {
-    // By command: what the grammar says, how often the lab does it, how often it does not.
+    // By command: whether the reference says that the lab runs it, and how many lines it runs and refuses.
     let mut found: BTreeMap<&str, (bool, u32, u32)> = BTreeMap::new();
     for story in stories() {
         let (refused, left_out) = (refusals(&story), left_out(&story));
         for line in story.lines.iter().filter(|line| line.tool.is_none()) {
             let mut words = line.text.split_whitespace();
             let spec = find(words.next().unwrap_or_default(), words.next()).expect("a command of the language");
-            let is_refused = refused.iter().any(|told| told.contains(&format!(", {}: ", line.text)));
+            let is_refused = refused.iter().any(|refusal| refusal.contains(&format!(", {}: ", line.text)));
             let is_not_done = is_refused || left_out.contains(&line.text);
             let entry = found.entry(spec.name).or_insert((spec.lab == Lab::Runs, 0, 0));
             *(if is_not_done { &mut entry.2 } else { &mut entry.1 }) += 1;
         }
     }
-    let wrong: Vec<_> =
-        found.iter().filter(|(_, (said, done, not_done))| if *said { *done == 0 } else { *not_done == 0 }).collect();
-    assert!(wrong.is_empty(), "(said, done, not done): {wrong:?}");
+    let wrong: Vec<_> = found
+        .iter()
+        .filter(|(_, (documented, done, not_done))| if *documented { *done == 0 } else { *not_done == 0 })
+        .collect();
+    assert!(wrong.is_empty(), "(documented, done, not done): {wrong:?}");
 }
 
-/// Before anything is started, and each with its reason.
+/// All refusals come before any process starts, each with its reason.
 #[test]
-fn everything_the_lab_cannot_do_is_said_at_once() {
+fn everything_the_lab_cannot_do_is_reported_at_once() {
     let text = "# Much that a real cluster cannot do.\n\
                 cluster brokers=3\n\
                 topic t partitions=2\n\

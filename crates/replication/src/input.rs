@@ -11,17 +11,17 @@ use crate::message::{Connection, Envelope};
 pub enum Input<'a> {
     Message(&'a Envelope),
     Timer(Timer),
-    /// A client's application wants something.
+    /// A call from a client's application, such as `send()`.
     Command(&'a Command),
-    /// The retention task of a broker deletes what a replica has below an offset, as far as segments end there.
+    /// A story's `retention` command: delete a replica's committed records below this offset.
     Retention(TopicPartition, Offset),
-    /// These replicas of a broker were held back, or released.
+    /// These replicas have just entered or left `Disk::held_back`.
     HeldBack(&'a [TopicPartition]),
-    /// A controller writes these records without deciding anything: a run begins in a state that was observed elsewhere.
+    /// The controller appends these records without validating them, so that a run can start from a pasted cluster.
     WriteMetadata(&'a [MetadataRecord]),
-    /// SIGTERM: end in an orderly way.
+    /// SIGTERM: begin a controlled shutdown.
     Stop,
-    /// The other side closed the connection, or died; what was in flight is gone.
+    /// The peer closed the connection or crashed. Messages in flight on it are lost.
     Disconnected(Connection),
     /// The other machine has accepted a new connection, though its process has not read from it yet.
     Connected(Connection),

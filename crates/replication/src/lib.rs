@@ -1,7 +1,7 @@
 //! Kafka's replication rules: brokers, controller and clients as values that turn one input into effects.
 //!
-//! This crate knows no clock, no network, no randomness and no files. It has no dependencies. What it leaves out stands
-//! in `docs/not-modelled.md`, which the page shows too; add to it what you leave out, with what a learner will not see.
+//! This crate has no clock, network, randomness, files or dependencies. Its simplifications are listed in
+//! `docs/not-modelled.md`, which the page shows under Help.
 
 pub mod base;
 pub mod broker;

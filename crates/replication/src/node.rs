@@ -1,4 +1,4 @@
-//! A process of any kind, and the one way to make it act.
+//! The enum of all process types, which dispatches each input to the right handler.
 
 use crate::base::config::NodeConfig;
 use crate::base::id::IncarnationId;
@@ -13,7 +13,7 @@ use crate::log::disk::Disk;
 use crate::outbox::Outbox;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[allow(clippy::large_enum_variant, reason = "a node lies behind a pointer of its own")]
+#[allow(clippy::large_enum_variant, reason = "every node is already behind an Arc")]
 pub enum Node {
     Broker(Broker),
     Controller(Controller),
@@ -23,7 +23,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// Keeps a restarted client from taking an answer to its predecessor for its own.
+    /// Makes a restarted client ignore responses that were meant for its previous incarnation.
     pub fn set_client_incarnation(&mut self, incarnation: IncarnationId) {
         match self {
             Node::Producer(producer) => producer.client.set_incarnation(incarnation),
@@ -32,7 +32,7 @@ impl Node {
         }
     }
 
-    /// Applies one input. Total: stale or wrong input is answered as Kafka answers it.
+    /// Applies one input. It never fails: stale or invalid input gets the error response that Kafka would send.
     pub fn handle(&mut self, disk: &mut Disk, at: SimTime, config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match self {
             Node::Broker(broker) => broker.handle(disk, at, config, input, out),

@@ -7,7 +7,7 @@ use crate::base::why::Why;
 use crate::message::application::Completion;
 use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
 
-/// How long a timer runs. The world draws within a range; a handler never does.
+/// How long a timer runs. The simulation draws a value from a range, because handlers have no source of randomness.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Delay {
     Exactly(Micros),
@@ -29,13 +29,13 @@ pub enum Effect {
         delay: Delay,
     },
     CancelTimer(Timer),
-    /// Closes a connection from this side: what is in flight on it is gone, the other side is told.
+    /// Closes a connection. Messages in flight on it are lost, and the peer is notified.
     Disconnect(Connection),
-    /// A client tells its application how something ended.
+    /// A client reports the result of a call to its application.
     Complete(Completion),
     /// Why something happened, was refused or has to wait.
     Explain(Why),
-    /// The process ends itself in an orderly way.
+    /// The process exits.
     Exit,
 }
 
@@ -50,7 +50,7 @@ impl Outbox {
         self.effects.push(Effect::Send(Envelope { connection, correlation, body: Body::Request(request) }));
     }
 
-    /// Answers a request over the connection it came by.
+    /// Sends a response on the connection of its request.
     pub fn reply(&mut self, connection: Connection, correlation: CorrelationId, response: Response) {
         self.effects.push(Effect::Send(Envelope { connection, correlation, body: Body::Response(response) }));
     }
@@ -85,7 +85,7 @@ impl Outbox {
         Outbox { effects }
     }
 
-    /// The world takes what was asked for, in order.
+    /// The effects, in the order in which the simulation applies them.
     pub fn into_effects(self) -> Vec<Effect> {
         self.effects
     }

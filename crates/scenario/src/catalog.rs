@@ -4,18 +4,18 @@ use crate::language::error::{Code, StoryError};
 use crate::language::value::quoted;
 use crate::story::{summary, title};
 
-/// A story by name.
+/// A story that is embedded in the engine.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Listed {
-    /// File name without its ending.
+pub struct ShippedStory {
+    /// The file name without `.story`.
     pub name: &'static str,
-    /// Without recorded output.
+    /// The story's text, without its recorded output and its questions.
     pub text: &'static str,
-    /// The heading under which it is offered; none for how Kafka is.
+    /// The heading under which it is listed; `None` for the stories in which all of Kafka's rules are on.
     pub group: Option<&'static str>,
 }
 
-impl Listed {
+impl ShippedStory {
     /// The name as a sentence.
     pub fn title(&self) -> String {
         title(self.name)
@@ -30,8 +30,8 @@ impl Listed {
 macro_rules! stories {
     ($($group:expr => { $($name:literal),* $(,)? })*) => {
         /// Every story.
-        pub static STORIES: &[Listed] = &[
-            $($(Listed {
+        pub static STORIES: &[ShippedStory] = &[
+            $($(ShippedStory {
                 name: $name,
                 text: include_str!(concat!(env!("OUT_DIR"), "/", $name, ".story")),
                 group: $group,
@@ -99,7 +99,7 @@ stories! {
         "combined_nodes_lose_two_of_three",
         "a_topic_whose_creation_timed_out_exists",
     }
-    // Each switches one of its rules off.
+    // Each of these stories switches one of Kafka's safety rules off.
     Some("What if Kafka did not …?") => {
         "without_truncation_by_epoch_a_follower_throws_away_committed_records",
         "without_the_epoch_in_the_answer_a_fork_stays_in_the_logs",
@@ -128,7 +128,7 @@ stories! {
 }
 
 /// A story by its name.
-pub fn find(name: &str) -> Result<&'static Listed, StoryError> {
+pub fn find(name: &str) -> Result<&'static ShippedStory, StoryError> {
     STORIES.iter().find(|story| story.name == name).ok_or_else(|| {
         let names: Vec<&str> = STORIES.iter().map(|story| story.name).collect();
         StoryError::new(Code::UnknownStory, (1, 1), quoted(name), format!("stories are {}", names.join(", ")))

@@ -1,23 +1,23 @@
 //! A challenge, and the judging of a player's attempt at it.
 //!
-//! The runner shows every step to the attempt, which notes where a part of the goal changes. The verdict for any position is
-//! then a lookup, and going back in time only drops notes.
+//! The runner calls `Attempt::observe` after every step, which records the positions at which a part of the goal changes.
+//! The verdict for any position is then a lookup, and going back in time only truncates that record.
 
 use std::sync::Arc;
 
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
+use crate::facts::{StoryContext, holds, node};
 use crate::language::command::{Command, Line};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::lesson::{Goal, GoalKind, Lines, Move};
 use crate::language::value::{At, NodeName};
-use crate::reading::{Memory, holds, node};
 use crate::runner::Mark;
 
 #[derive(Clone, Debug, Default)]
 pub struct Challenge {
-    /// Of its `challenge` line.
+    /// The location of its `challenge` line.
     pub at: At,
     pub title: String,
     pub text: String,
@@ -46,11 +46,11 @@ pub enum GoalState {
     Broken,
 }
 
-/// How an attempt stands at one position.
+/// The state of an attempt at one position.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
     pub parts: Vec<GoalState>,
-    /// Made so far, or until the challenge was solved.
+    /// The number of moves made so far, or until the challenge was solved.
     pub moves: usize,
     /// For each move: whether it can be made now.
     pub available: Vec<bool>,
@@ -116,11 +116,11 @@ impl Attempt {
     }
 
     /// Judges the state after a step.
-    pub(crate) fn observe(&mut self, history: &History, memory: &Memory, now: Mark) {
+    pub(crate) fn observe(&mut self, history: &History, context: &StoryContext, now: Mark) {
         let before = self.progress.last().map(|(_, parts)| parts);
         let parts = self.challenge.goals.iter().enumerate().map(|(index, goal)| {
             let before = before.map(|parts| parts[index]);
-            let is_met = || holds(&goal.condition, history, memory);
+            let is_met = || holds(&goal.condition, history, context);
             let was = |state| before.is_some_and(|before| before.state == state);
             let (state, since) = match goal.kind {
                 GoalKind::Never if was(GoalState::Broken) || is_met() => (GoalState::Broken, None),
@@ -191,7 +191,8 @@ impl Attempt {
     }
 }
 
-/// However it is spelled, and also as a call of one of Kafka's tools, which names the answer differently.
+/// Whether two lines do the same, whatever their spelling. A call of one of Kafka's tools matches the story command
+/// that sends the same request.
 fn is_same_move(allowed: &Line, line: &Line) -> bool {
     match (&allowed.command, &line.command) {
         _ if allowed.text == line.text => true,

@@ -7,41 +7,43 @@ use replication::base::raft::METADATA_PARTITION;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
-use simulation::invariant::Finding;
+use simulation::invariant::Violation;
 use simulation::world::World;
 
+use crate::facts::{node_name, partition_name};
 use crate::language::command::Command;
-use crate::reading::{node_name, partition_name};
 use crate::story::Story;
 
-/// What was found although the story does not expect it. With every rule of Kafka on, nothing is expected.
-pub fn unexpected(story: &Story, history: &mut History) -> Vec<(Position, Finding)> {
+/// The violations that no `expect finding` line lists, one for each invariant and partition.
+pub fn unexpected(story: &Story, history: &mut History) -> Vec<(Position, Violation)> {
     let expects = |invariant| {
         let expected = |command: &Command| matches!(command, Command::ExpectFinding(some) if some.contains(&invariant));
         story.lines.iter().any(|line| expected(&line.command))
     };
-    let mut found = history.track().findings().to_vec();
+    let mut found = history.track().violations().to_vec();
     found.extend(history.check());
-    let mut told = Set::new();
-    found.retain(|(_, finding)| !expects(finding.invariant) && told.insert((finding.invariant, finding.partition)));
+    let mut reported = Set::new();
+    found.retain(|(_, violation)| {
+        !expects(violation.invariant) && reported.insert((violation.invariant, violation.partition))
+    });
     found
 }
 
-/// A finding as one line, with the position after the step that showed it.
-pub fn finding_text(world: &World, position: Position, finding: &Finding) -> String {
-    format!("step {position}: {}", found_text(&world.cluster, finding))
+/// A violation as one line, with the position after the step that showed it.
+pub fn violation_at_step(world: &World, position: Position, violation: &Violation) -> String {
+    format!("step {position}: {}", describe_violation(&world.cluster, violation))
 }
 
-/// What was found, as one phrase.
-pub fn found_text(cluster: &Cluster, finding: &Finding) -> String {
+/// Describes a violation: the invariant, the partition, the brokers and the values involved.
+pub fn describe_violation(cluster: &Cluster, violation: &Violation) -> String {
     let brokers: Vec<String> =
-        finding.brokers.iter().map(|broker| node_name(cluster, NodeId::Broker(*broker))).collect();
-    let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        violation.brokers.iter().map(|broker| node_name(cluster, NodeId::Broker(*broker))).collect();
+    let facts: Vec<String> = violation.facts.iter().map(|(name, value)| format!("{name}={value}")).collect();
     format!(
         "{} does not hold for {}{}: {}",
-        finding.invariant,
-        partition_name(cluster, finding.partition),
-        if finding.partition == METADATA_PARTITION && brokers.is_empty() {
+        violation.invariant,
+        partition_name(cluster, violation.partition),
+        if violation.partition == METADATA_PARTITION && brokers.is_empty() {
             String::new()
         } else {
             format!(" ({})", brokers.join(", "))

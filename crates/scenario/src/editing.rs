@@ -1,10 +1,10 @@
-//! Services for whoever edits a story's text: completion, highlighting and renaming. All read lines as the parser does.
+//! Editor support for a story's text: completion, highlighting and renaming. All read lines as the parser does.
 
 pub mod complete;
 pub mod highlight;
 pub mod rename;
 
-use crate::language::spec::{Arg, Need, Spec};
+use crate::language::spec::{Arg, Presence, Spec};
 use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank};
 use crate::story::text_lines;
@@ -28,13 +28,13 @@ fn has_line(text: &str, command: &str, arguments: &[&str]) -> bool {
     })
 }
 
-/// The argument that a word with this key is, after the arguments `before`. `None` for a setting or a fact.
+/// The definition of the next argument: by its key, or else by its position after `before`. `None` for a setting or a fact.
 fn argument_of(spec: &Spec, before: &[Token], key: Option<&str>) -> Option<&'static Arg> {
     match key {
         Some(key) => spec.keys.iter().find(|arg| arg.name == key),
         None => {
             let index = before.iter().filter(|word| word.key.is_none()).count();
-            spec.words.get(index).or(spec.words.last().filter(|arg| arg.need == Need::Many))
+            spec.words.get(index).or(spec.words.last().filter(|arg| arg.presence == Presence::Repeated))
         }
     }
 }

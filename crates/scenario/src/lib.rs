@@ -1,6 +1,6 @@
 //! Stories (scenario files that serve as test, lesson and documentation) and interactive sessions that continue them.
 //!
-//! `language` parses a story, `runner` runs it on a `simulation::History`, `reading` evaluates its expectations,
+//! `language` parses a story, `runner` runs it on a `simulation::History`, `facts` evaluates its expectations,
 //! and `recording` writes its output. `session` adds a user's actions, `rebuild`
 //! changes static settings, `challenge` judges a player's moves, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
 
@@ -8,18 +8,15 @@ pub mod catalog;
 pub mod challenge;
 pub mod checking;
 pub mod editing;
-pub mod effort;
-mod group_facts;
+pub mod facts;
 pub mod language;
-mod ledger_facts;
-mod raft_facts;
 mod raw_request;
-pub mod reading;
 pub mod rebuild;
 pub mod recording;
 pub mod runner;
 pub mod session;
 pub mod story;
 mod unsettled;
+pub mod work_budget;
 
 pub use tools::printed;

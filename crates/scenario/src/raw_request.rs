@@ -13,14 +13,14 @@ use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
 use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest};
-use replication::message::offset_for_leader_epoch::{EpochQuestion, OffsetForLeaderEpochRequest};
+use replication::message::offset_for_leader_epoch::{OffsetForLeaderEpochRequest, OffsetForLeaderPartition};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use simulation::world::World;
 
 use crate::language::command::{RawRequest, Records};
 
-/// More than any log of a story holds.
+/// A fetch size that does not limit the response.
 const NO_LIMIT: i32 = i32::MAX;
 
 /// The request that a line asks for, sent by `sender`.
@@ -77,7 +77,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
             partitions: vec![(partition, Offset(*before))],
         }),
         RawRequest::OffsetForLeaderEpoch { of, epoch } => Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
-            partitions: vec![EpochQuestion {
+            partitions: vec![OffsetForLeaderPartition {
                 partition,
                 current_leader_epoch: epoch.map(LeaderEpoch),
                 leader_epoch: LeaderEpoch(*of),
@@ -96,7 +96,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
 
 /// The records in one batch, numbered after what this client sent before.
 fn batch(world: &World, sender: ClientId, records: &Records, timestamp: i64) -> RecordBatch {
-    let sent = world.ghosts.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
+    let sent = world.truth.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
     let records = (sent..).zip(records.texts()).map(|(n, (key, value))| {
         Record::new(RecordId { producer: sender, n }, timestamp, Payload::new(key.as_deref(), value.as_deref()))
     });

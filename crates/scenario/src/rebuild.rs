@@ -6,28 +6,28 @@
 use replication::base::config::{Acks, ProducerConfig};
 
 use crate::language::command::{Command, Line};
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, StoryError};
 use crate::language::token::{in_quotes, tokens};
 use crate::language::value::is_server_name;
 use crate::language::{line, split};
 use crate::story::{Story, split_recorded, text_lines};
 
-/// The story with another setting of a process: of every broker and the controller for "", of `b1`, or of a client by its
-/// name. An empty value leaves it to its default.
-pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, StoryError> {
+/// Returns the story with one setting changed. `owner` is a broker such as `b1`, a client's name, or empty for all brokers
+/// and the controller. An empty value restores the default.
+pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, StoryError> {
     let (script, _) = split_recorded(text);
     let mut written: Vec<String> = text_lines(script).map(String::from).collect();
     let lines = read(&written)?;
-    match place(&lines, whose, name)? {
-        Place::Change(at) => {
+    match find_edit(&lines, owner, name)? {
+        Edit::Change(at) => {
             let key = match name {
                 "broker.rack" => "racks",
                 _ => name,
             };
             written[at] = with_key(&written[at], key, value)?;
         }
-        Place::Insert(at, begin) => written.insert(at, with_key(&begin, name, value)?),
+        Edit::Insert(at, begin) => written.insert(at, with_key(&begin, name, value)?),
     }
     let mut text = written.join("\n");
     text.push('\n');
@@ -38,7 +38,7 @@ pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<
 /// The story with another number of controllers on its `cluster` line. One is the default single controller.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
     let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
-    let Place::Change(at) = place(&read(&written)?, "", "")? else { unreachable!("the cluster has a line") };
+    let Edit::Change(at) = find_edit(&read(&written)?, "", "")? else { unreachable!("the cluster has a line") };
     let voters = count.to_string();
     let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
     for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
@@ -66,78 +66,78 @@ pub fn without_expectations(text: &str) -> String {
     text.join("\n")
 }
 
-enum Place {
-    /// The line that starts it.
+enum Edit {
+    /// Change the line with this index, which starts the process.
     Change(usize),
-    /// There is no such line: one that begins like this belongs here.
+    /// No line starts the process: insert one that begins with this text at this index.
     Insert(usize, String),
 }
 
-/// What stands on each line.
+/// Parses each line; `None` for a blank line or a comment.
 fn read(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
-    let mut declared = Declared::default();
+    let mut declared = Declarations::default();
     let numbered = (1..).zip(written);
     numbered.map(|(number, text)| line(number, text, &mut declared)).collect()
 }
 
-fn place(lines: &[Option<Line>], whose: &str, name: &str) -> Result<Place, StoryError> {
+fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, StoryError> {
     let at = |wanted: &dyn Fn(&Command) -> bool| {
         let is_wanted = |line: &Option<Line>| line.as_ref().is_some_and(|line| wanted(&line.command));
         lines.iter().position(is_wanted)
     };
     let cluster = at(&|command| matches!(command, Command::Cluster(_)));
-    let cluster = cluster.ok_or_else(|| unknown(whose))?;
-    if whose.is_empty() {
-        return Ok(Place::Change(cluster));
+    let cluster = cluster.ok_or_else(|| unknown(owner))?;
+    if owner.is_empty() {
+        return Ok(Edit::Change(cluster));
     }
-    if is_server_name(whose) && name == "broker.rack" {
+    if is_server_name(owner) && name == "broker.rack" {
         let expected = "racks are given for all brokers together, such as a,b,c";
         return Err(StoryError::new(Code::NotPossible, (1, 1), "set the rack of one broker", expected));
     }
-    if is_server_name(whose) {
-        return Ok(place_of_process(lines, cluster, whose));
+    if is_server_name(owner) {
+        return Ok(find_server_edit(lines, cluster, owner));
     }
     let started = at(&|command| match command {
-        Command::Producer { name, .. } | Command::Consumer { name, .. } => name == whose,
+        Command::Producer { name, .. } | Command::Consumer { name, .. } => name == owner,
         _ => false,
     });
     if let Some(at) = started {
-        return Ok(Place::Change(at));
+        return Ok(Edit::Change(at));
     }
     let introduced = lines.iter().enumerate().find_map(|(at, line)| {
         let begin = match &line.as_ref()?.command {
-            Command::Produce(produce) if produce.from.new && produce.from.name == whose => {
-                format!("producer {whose}{}", settings_of(&produce.config))
+            Command::Produce(produce) if produce.from.new && produce.from.name == owner => {
+                format!("producer {owner}{}", settings_of(&produce.config))
             }
-            Command::Consume { by, .. } if by.new && by.name == whose => format!("consumer {whose}"),
+            Command::Consume { by, .. } if by.new && by.name == owner => format!("consumer {owner}"),
             _ => return None,
         };
-        Some(Place::Insert(at, begin))
+        Some(Edit::Insert(at, begin))
     });
-    introduced.ok_or_else(|| unknown(whose))
+    introduced.ok_or_else(|| unknown(owner))
 }
 
-/// Beside the cluster's own line, where lines about single processes may stand already.
-fn place_of_process(lines: &[Option<Line>], cluster: usize, whose: &str) -> Place {
+/// A single broker's or controller's setting goes on its `config process` line right after the `cluster` line.
+fn find_server_edit(lines: &[Option<Line>], cluster: usize, owner: &str) -> Edit {
     let head = lines.iter().enumerate().skip(cluster + 1);
     let mut head = head.map_while(|(at, line)| match line.as_ref().map(|line| &line.command) {
         None => Some((at, false)),
-        Some(Command::Configure { process: name, .. }) => Some((at, name.to_string() == whose)),
+        Some(Command::Configure { process: name, .. }) => Some((at, name.to_string() == owner)),
         Some(_) => None,
     });
     match head.find(|(_, is_it)| *is_it) {
-        Some((at, _)) => Place::Change(at),
-        None => Place::Insert(cluster + 1, format!("config process {whose}")),
+        Some((at, _)) => Edit::Change(at),
+        None => Edit::Insert(cluster + 1, format!("config process {owner}")),
     }
 }
 
-/// Everything that a producer does not have by default, as a line says it.
+/// A producer's settings that differ from the defaults, as `key=value` arguments.
 fn settings_of(config: &ProducerConfig) -> String {
     let default = ProducerConfig::default();
     let settings = ProducerConfig::SETTINGS.iter().filter_map(|setting| {
         let value = config.get(setting.name)?;
         let is_written = match setting.name {
-            // Other acks switch it off by themselves.
+            // acks=0 and acks=1 turn idempotence off without the line saying so.
             "enable.idempotence" => config.acks == Acks::All && !config.enable_idempotence,
             name => default.get(name)? != value,
         };
@@ -146,8 +146,8 @@ fn settings_of(config: &ProducerConfig) -> String {
     settings.collect()
 }
 
-fn unknown(whose: &str) -> StoryError {
-    StoryError::new(Code::UnknownNode, (1, 1), whose, "no line of the story starts a process of this name")
+fn unknown(owner: &str) -> StoryError {
+    StoryError::new(Code::UnknownNode, (1, 1), owner, "no line of the story starts a process of this name")
 }
 
 /// A line with another value of a key, or without it where the value is empty.
@@ -160,7 +160,7 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
         "" => String::new(),
         _ => format!(" {key}={}", quoted(value)),
     };
-    let arguments = split(&words, &Declared::default()).map(|(_, arguments)| arguments).unwrap_or_default();
+    let arguments = split(&words, &Declarations::default()).map(|(_, arguments)| arguments).unwrap_or_default();
     let known = arguments.iter().find(|word| word.key.as_deref() == Some(key));
     let (end, from) = match known {
         Some(word) => {
@@ -202,8 +202,8 @@ expect t-0 isr=1,2,3
 ";
 
     /// The lines that are different, or new.
-    fn changed(whose: &str, name: &str, value: &str) -> Vec<String> {
-        let text = with_setting(STORY, whose, name, value).unwrap_or_else(|error| panic!("{error}"));
+    fn changed(owner: &str, name: &str, value: &str) -> Vec<String> {
+        let text = with_setting(STORY, owner, name, value).unwrap_or_else(|error| panic!("{error}"));
         let (before, _) = split_recorded(STORY);
         let is_new = |line: &&str| !before.lines().any(|old| old == *line);
         text.lines().filter(is_new).map(String::from).collect()
@@ -244,9 +244,9 @@ expect t-0 isr=1,2,3
     }
 
     #[test]
-    fn what_is_wrong_with_it_is_said_at_its_place() {
-        let error = |whose: &str, name: &str, value: &str| {
-            let error = with_setting(STORY, whose, name, value).expect_err("it is wrong");
+    fn an_invalid_setting_is_reported_with_its_location() {
+        let error = |owner: &str, name: &str, value: &str| {
+            let error = with_setting(STORY, owner, name, value).expect_err("it is wrong");
             (error.code, error.line, error.column)
         };
         assert_eq!(error("", "replica.lag.time.max.ms", "0"), (Code::OutOfBounds, 2, 55));

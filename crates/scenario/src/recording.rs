@@ -8,61 +8,63 @@ use std::fmt::Write;
 use replication::base::id::NodeId;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
-use simulation::event::{Happening, Step};
-use simulation::history::Observed;
+use simulation::event::{Step, StepKind};
+use simulation::history::ObservedStep;
 
-use crate::checking::found_text;
+use crate::checking::describe_violation;
+use crate::facts::node_name;
 use crate::language::command::Command;
-use crate::reading::node_name;
-use crate::runner::{Done, Mark, Runner};
+use crate::runner::{ExecutedLine, Mark, Runner};
 
 /// The whole recording, from `begin` to the end.
 pub fn recording(run: &mut Runner, trace_all: bool) -> String {
     let begin = run.begin.unwrap_or(Mark { position: 0, time: 0 });
-    let mut out = Writing { zero: begin.time, out: String::new() };
-    let findings = run.history.track().findings().to_vec();
-    // The track keeps only the weightier moments of a long run, so every step is replayed and judged again.
+    let mut out = OutputWriter { begin_time: begin.time, out: String::new() };
+    let violations = run.history.track().violations().to_vec();
+    // The history keeps only the important moments of a long run, so the steps are replayed to get all of them.
     let mut replay = run.history.replay_from(begin.position);
-    for done in run.done.iter().filter(|done| done.from.position >= begin.position) {
-        out.line(done);
-        while let Some((observed, after)) = replay.next_up_to(done.to.position) {
-            let mut found = findings.iter().filter(|(at, _)| *at == observed.step.number).peekable();
+    for executed in run.executed.iter().filter(|executed| executed.from.position >= begin.position) {
+        out.line(executed);
+        while let Some((observed, after)) = replay.next_up_to(executed.to.position) {
+            let mut found = violations.iter().filter(|(at, _)| *at == observed.step.number).peekable();
             if trace_all || observed.is_moment() || found.peek().is_some() {
                 out.step(&after.cluster, &observed, trace_all);
             }
-            for (_, finding) in found {
-                out.add(observed.step.at.0, &format!("! {}", found_text(&after.cluster, finding)));
+            for (_, violation) in found {
+                out.add(observed.step.at.0, &format!("! {}", describe_violation(&after.cluster, violation)));
             }
         }
     }
     out.out
 }
 
-struct Writing {
-    zero: u64,
+struct OutputWriter {
+    begin_time: u64,
     out: String,
 }
 
-impl Writing {
+impl OutputWriter {
     fn add(&mut self, time: u64, what: &str) {
-        let since = time.saturating_sub(self.zero);
+        let since = time.saturating_sub(self.begin_time);
         let _ = writeln!(self.out, "{:>4}.{:06}  {what}", since / 1_000_000, since % 1_000_000);
     }
 
-    fn line(&mut self, done: &Done) {
-        let text = &done.line.text;
-        match &done.line.command {
-            Command::Say { headline, .. } => self.add(done.from.time, &format!("  -- {headline}")),
-            _ if done.line.group.acts() && done.line.tool.is_none() => self.add(done.from.time, &format!("> {text}")),
+    fn line(&mut self, executed: &ExecutedLine) {
+        let text = &executed.line.text;
+        match &executed.line.command {
+            Command::Say { headline, .. } => self.add(executed.from.time, &format!("  -- {headline}")),
+            _ if executed.line.group.acts() && executed.line.tool.is_none() => {
+                self.add(executed.from.time, &format!("> {text}"))
+            }
             _ => {}
         }
-        if let Some(printed) = &done.printed {
-            self.add(done.from.time, &format!("> {text}"));
+        if let Some(printed) = &executed.printed {
+            self.add(executed.from.time, &format!("> {text}"));
             self.out.push_str(printed);
         }
     }
 
-    fn step(&mut self, cluster: &Cluster, observed: &Observed, trace_all: bool) {
+    fn step(&mut self, cluster: &Cluster, observed: &ObservedStep, trace_all: bool) {
         let step = &observed.step;
         if trace_all {
             let happened = happening(cluster, step);
@@ -78,34 +80,34 @@ impl Writing {
 
 fn happening(cluster: &Cluster, step: &Step) -> String {
     let name = |id: NodeId| node_name(cluster, id);
-    match &step.happening {
-        Happening::Arrived { connection, direction, api, .. } => match direction {
+    match &step.kind {
+        StepKind::Arrived { connection, direction, api, .. } => match direction {
             Direction::Request => format!("{} ← {} from {}", name(connection.to), api.name(), name(connection.from)),
             Direction::Response => {
                 format!("{} ← answer to {} from {}", name(connection.from), api.name(), name(connection.to))
             }
         },
-        Happening::Disconnected { connection, told, .. } => {
+        StepKind::Disconnected { connection, notified: told, .. } => {
             let other = if *told == connection.from { connection.to } else { connection.from };
             format!("{} learns that its connection with {} is gone", name(*told), name(other))
         }
-        Happening::Refused { connection } => format!("{} is refused by {}", name(connection.from), name(connection.to)),
-        Happening::InSocket { connection, direction } => {
+        StepKind::Refused { connection } => format!("{} is refused by {}", name(connection.from), name(connection.to)),
+        StepKind::InSocket { connection, direction } => {
             let receiver = match direction {
                 Direction::Request => connection.to,
                 Direction::Response => connection.from,
             };
             format!("a message waits in a socket of {}", name(receiver))
         }
-        Happening::Lost { connection, .. } => {
+        StepKind::Lost { connection, .. } => {
             format!("a message between {} and {} is lost", name(connection.from), name(connection.to))
         }
-        Happening::TimerFired { node, timer, .. } => format!("{}: timer {timer:?}", name(*node)),
-        Happening::TimerOverdue { node, timer } => format!("{}: timer {timer:?} is overdue", name(*node)),
-        Happening::Late { node } => format!("{} gets what waited for it", name(*node)),
-        Happening::Called { client } => format!("the application of {} sends", name(NodeId::Client(*client))),
-        Happening::Operated => "done".into(),
-        Happening::Waited => "time passes".into(),
-        Happening::Ineffective(why) => format!("nothing: {why:?}"),
+        StepKind::TimerFired { node, timer, .. } => format!("{}: timer {timer:?}", name(*node)),
+        StepKind::TimerOverdue { node, timer } => format!("{}: timer {timer:?} is overdue", name(*node)),
+        StepKind::Deferred { node } => format!("{} gets what waited for it", name(*node)),
+        StepKind::FeedRecord { client } => format!("the application of {} sends", name(NodeId::Client(*client))),
+        StepKind::Operated => "done".into(),
+        StepKind::Waited => "time passes".into(),
+        StepKind::Rejected(why) => format!("nothing: {why:?}"),
     }
 }

@@ -25,7 +25,7 @@ use std::sync::Arc;
 use replication::base::id::{NodeId, TopicPartition};
 use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
-use simulation::event::{Happening, Ineffective, Step};
+use simulation::event::{Rejected, Step, StepKind};
 use simulation::history::{History, Position};
 use simulation::names::Label;
 
@@ -33,19 +33,19 @@ use self::captions::ShowLine;
 pub use self::lesson::Question;
 use self::waiting::Task;
 use crate::challenge::Attempt;
-use crate::effort::Effort;
+use crate::facts::{StoryContext, node, partition};
 use crate::language::command::{Command, Line, Pace};
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
 use crate::language::sign::Focus;
 use crate::language::value::{At, NodeName, PartitionName, print_duration};
-use crate::reading::{Memory, node, partition};
 use crate::story::Story;
+use crate::work_budget::WorkBudget;
 
 /// Setting up may take this long, in µs.
 const SET_UP_TIMEOUT: u64 = 60_000_000;
 
-/// A place in the run: after so many steps, at this time in µs since the run began.
+/// A point in the run: the number of steps taken, and the time in µs since the run began.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Mark {
     pub position: Position,
@@ -59,7 +59,7 @@ pub struct Caption {
     pub id: String,
     pub headline: String,
     pub text: String,
-    /// What to look at.
+    /// What the stage highlights.
     pub focus: Focus,
     /// Where its step stops, if a `show` line says so; otherwise it stops at `at`.
     pub stop: Option<Mark>,
@@ -67,12 +67,12 @@ pub struct Caption {
 
 /// A line that was carried out.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Done {
+pub struct ExecutedLine {
     pub line: Arc<Line>,
     pub from: Mark,
     pub to: Mark,
-    /// Done by a person, not by the story.
-    pub by_hand: bool,
+    /// The user entered the line; it is not part of the story.
+    pub is_user_action: bool,
     /// What it printed.
     pub printed: Option<String>,
 }
@@ -81,19 +81,19 @@ pub struct Done {
 #[derive(Clone, Debug)]
 pub struct Runner {
     pub history: History,
-    pub memory: Memory,
-    pub done: Vec<Done>,
+    pub context: StoryContext,
+    pub executed: Vec<ExecutedLine>,
     pub captions: Vec<Caption>,
     pub paces: Vec<(Mark, Pace)>,
     pub questions: Vec<Question>,
     /// Set if the story is a challenge.
     pub attempt: Option<Attempt>,
-    /// Where the story begins to be shown.
+    /// The point of the `begin` line, where set-up ends.
     pub begin: Option<Mark>,
     /// The remaining work budget.
-    pub effort: Effort,
-    /// The line that was started and is not finished, and what is left to do for it.
-    current: Option<Done>,
+    pub budget: WorkBudget,
+    /// The line in progress. `tasks` holds what it still has to do.
+    current: Option<ExecutedLine>,
     tasks: VecDeque<Task>,
     /// The `show` line of the last caption.
     show_line: Option<ShowLine>,
@@ -105,14 +105,14 @@ impl Runner {
     pub fn new(seed: u64) -> Self {
         Runner {
             history: History::new(seed),
-            memory: Memory::default(),
-            done: Vec::new(),
+            context: StoryContext::default(),
+            executed: Vec::new(),
             captions: Vec::new(),
             paces: Vec::new(),
             questions: Vec::new(),
             attempt: None,
             begin: None,
-            effort: Effort::new(None),
+            budget: WorkBudget::new(None),
             current: None,
             tasks: VecDeque::new(),
             show_line: None,
@@ -133,31 +133,31 @@ impl Runner {
     }
 
     /// Carries out one line.
-    pub fn line(&mut self, line: &Line, by_hand: bool) -> Outcome {
-        self.shared_line(Arc::new(line.clone()), by_hand)
+    pub fn line(&mut self, line: &Line, is_user_action: bool) -> Outcome {
+        self.shared_line(Arc::new(line.clone()), is_user_action)
     }
 
-    fn shared_line(&mut self, line: Arc<Line>, by_hand: bool) -> Outcome {
-        self.start_line(line, by_hand)?;
+    fn shared_line(&mut self, line: Arc<Line>, is_user_action: bool) -> Outcome {
+        self.start_line(line, is_user_action)?;
         self.resume(u64::MAX).map(drop)
     }
 
     /// Carries out a line up to where it has to wait. `resume` does the rest.
-    pub(crate) fn start_line(&mut self, line: Arc<Line>, by_hand: bool) -> Outcome {
+    pub(crate) fn start_line(&mut self, line: Arc<Line>, is_user_action: bool) -> Outcome {
         let from = self.mark();
         if let Some(attempt) = &mut self.attempt {
             attempt.admit(&line, from.position)?;
         }
         let printed = self.command(&line).inspect_err(|_| self.tasks.clear())?;
-        self.current = Some(Done { line, from, to: from, by_hand, printed });
+        self.current = Some(ExecutedLine { line, from, to: from, is_user_action, printed });
         Ok(())
     }
 
     /// Continues the current line until the history's cost reaches `pause_at`. Returns whether the line is finished.
     pub(crate) fn resume(&mut self, pause_at: u64) -> Result<bool, StoryError> {
-        self.work_off_tasks(pause_at, self.current.as_ref().map_or((1, 1), |current| current.line.at))?;
+        self.run_tasks(pause_at, self.current.as_ref().map_or((1, 1), |current| current.line.at))?;
         if let Some(current) = self.current.take_if(|_| self.tasks.is_empty()) {
-            self.done.push(Done { to: self.mark(), ..current });
+            self.executed.push(ExecutedLine { to: self.mark(), ..current });
         }
         Ok(self.tasks.is_empty())
     }
@@ -172,9 +172,9 @@ impl Runner {
                 format!("a run has at most {steps} steps and {seconds} s, including its set-up before `begin`");
             return Err(StoryError::new(Code::RunTooLong, at, found, expected));
         }
-        if let Err(spent) = self.effort.spend(&world.cluster) {
-            let found = format!("{} steps of {} units", world.cluster.steps, spent.step);
-            let expected = "it plays only on request";
+        if let Err(spent) = self.budget.spend(&world.cluster) {
+            let found = format!("{} steps of {} units", world.cluster.steps, spent.step_cost);
+            let expected = "start it yourself to play it anyway";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
         let step = self.history.advance(act);
@@ -185,8 +185,8 @@ impl Runner {
 
     fn operate(&mut self, operation: Operation, at: At) -> Outcome {
         let step = self.advance(&Act::Operate(operation.clone()), at)?;
-        match step.happening {
-            Happening::Ineffective(why) => Err(not_possible(&self.history.world().cluster, &operation, &why, at)),
+        match step.kind {
+            StepKind::Rejected(why) => Err(not_possible(&self.history.world().cluster, &operation, &why, at)),
             _ => Ok(()),
         }
     }
@@ -210,25 +210,31 @@ impl Runner {
 
 /// Carries a story out to its end.
 pub fn run(story: &Story) -> Result<Runner, StoryError> {
-    let (runner, outcome) = run_to_first_error(story, Effort::new(None));
+    let (runner, outcome) = run_to_first_error(story, WorkBudget::new(None));
     outcome.map(|()| runner)
 }
 
-/// Also returns the run when a line fails. That line is then the last of `done`, with the steps it took.
-pub fn run_to_first_error(story: &Story, effort: Effort) -> (Runner, Result<(), StoryError>) {
+/// Also returns the run when a line fails. That line is then the last of `executed`, with the steps it took.
+pub fn run_to_first_error(story: &Story, budget: WorkBudget) -> (Runner, Result<(), StoryError>) {
     let mut runner = Runner::for_story(story);
-    runner.effort = effort;
+    runner.budget = budget;
     let outcome = story.lines.iter().try_for_each(|line| {
         let from = runner.mark();
         runner.shared_line(line.clone(), false).inspect_err(|_| {
-            runner.done.push(Done { line: line.clone(), from, to: runner.mark(), by_hand: false, printed: None });
+            runner.executed.push(ExecutedLine {
+                line: line.clone(),
+                from,
+                to: runner.mark(),
+                is_user_action: false,
+                printed: None,
+            });
         })
     });
     (runner, outcome)
 }
 
 /// "cannot crash b1: it is already down"
-fn not_possible(cluster: &Cluster, operation: &Operation, why: &Ineffective, at: At) -> StoryError {
+fn not_possible(cluster: &Cluster, operation: &Operation, why: &Rejected, at: At) -> StoryError {
     let (verb, node) = match *operation {
         Operation::Crash(node) => ("crash", Some(node)),
         Operation::Stop(node) => ("stop", Some(node)),
@@ -245,20 +251,18 @@ fn not_possible(cluster: &Cluster, operation: &Operation, why: &Ineffective, at:
         _ => ("run this command", None),
     };
     let cause = match (why, operation) {
-        (Ineffective::NothingDue, Operation::Rate { .. }) => {
-            "it is not sending at a rate; start that with produce rate="
-        }
-        (Ineffective::NothingDue, _) => "its target does not exist at this moment",
-        (Ineffective::NotRunning(_), Operation::Crash(_) | Operation::Stop(_)) => "it is already down",
-        (Ineffective::NotRunning(_), _) => "the process is down",
-        (Ineffective::AlreadyRunning(_), _) => "it is already running",
-        (Ineffective::AlreadyPaused(_), _) => "it is already paused",
-        (Ineffective::NotPaused(_), _) => "it is not paused",
-        (Ineffective::Unknown(_), _) => "the process has not been started yet",
-        (Ineffective::AlreadyThere(_), _) => "the process already exists",
-        (Ineffective::NobodyToTalkTo, _) => "there is no controller yet",
-        (Ineffective::NeedsQuorum, _) => "it needs a quorum; add controllers=1 or controllers=3 to the cluster line",
-        (Ineffective::Config(_), _) => "the process has no such setting",
+        (Rejected::NothingDue, Operation::Rate { .. }) => "it is not sending at a rate; start that with produce rate=",
+        (Rejected::NothingDue, _) => "its target does not exist at this moment",
+        (Rejected::NotRunning(_), Operation::Crash(_) | Operation::Stop(_)) => "it is already down",
+        (Rejected::NotRunning(_), _) => "the process is down",
+        (Rejected::AlreadyRunning(_), _) => "it is already running",
+        (Rejected::AlreadyPaused(_), _) => "it is already paused",
+        (Rejected::NotPaused(_), _) => "it is not paused",
+        (Rejected::Unknown(_), _) => "the process has not been started yet",
+        (Rejected::AlreadyThere(_), _) => "the process already exists",
+        (Rejected::NobodyToTalkTo, _) => "there is no controller yet",
+        (Rejected::NeedsQuorum, _) => "it needs a quorum; add controllers=1 or controllers=3 to the cluster line",
+        (Rejected::Config(_), _) => "the process has no such setting",
     };
     let action = node.map_or(verb.into(), |node| format!("{verb} {}", node.label(cluster)));
     StoryError::new(Code::NotPossible, at, action, cause)

@@ -9,20 +9,20 @@ use std::sync::Arc;
 use simulation::act::Act;
 use simulation::history::{History, Position};
 
-use self::opening::Opening;
+use self::loader::SessionLoader;
 use crate::challenge::Attempt;
 use crate::language::command::{Command, Line};
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::printed::{Printout, Tool};
-use crate::runner::{Caption, Done, Mark, Question, Runner, run};
+use crate::runner::{Caption, ExecutedLine, Mark, Question, Runner, run};
 use crate::story::{Story, split_recorded, text_lines};
 
-pub mod by_hand;
 pub mod console;
-pub mod opening;
+pub mod loader;
+pub mod user_actions;
 
 /// Steps that one call of `run_on` or `reach` takes at most.
 const STEPS_AT_ONCE: u64 = 10_000;
@@ -34,7 +34,7 @@ pub struct Session {
     /// How many of its lines are commands.
     commands: usize,
     runner: Runner,
-    declared: Declared,
+    declared: Declarations,
 }
 
 impl Session {
@@ -58,7 +58,7 @@ impl Session {
         &self.runner.history
     }
 
-    /// To seek in it. Acting goes by `act`.
+    /// For seeking only. Use `act` to change the run.
     pub fn history_mut(&mut self) -> &mut History {
         &mut self.runner.history
     }
@@ -76,7 +76,7 @@ impl Session {
         self.runner.attempt.as_ref()
     }
 
-    /// Where the story begins to be shown; its time is time zero.
+    /// The point of the `begin` line. Times shown to the user count from it.
     pub fn begin(&self) -> Mark {
         self.runner.begin.unwrap_or(Mark { position: 0, time: 0 })
     }
@@ -89,11 +89,11 @@ impl Session {
     }
 
     /// Lines that did something to the cluster, in order.
-    pub fn acts(&self) -> impl Iterator<Item = &Done> {
-        self.runner.done.iter().filter(|done| done.line.group.acts())
+    pub fn acts(&self) -> impl Iterator<Item = &ExecutedLine> {
+        self.runner.executed.iter().filter(|executed| executed.line.group.acts())
     }
 
-    /// What a line such as `describe` prints at the position the history is at. Nothing is done by it.
+    /// Parses a line that only prints, such as `describe`, into the tool that `print` runs.
     pub fn printing(&self, text: &str) -> Result<Tool, StoryError> {
         match line(1, text, &mut self.declared.clone())? {
             Some(Line { command: Command::Print(tool), tool: None, .. }) => Ok(tool),
@@ -108,14 +108,14 @@ impl Session {
         self.runner.print(tool)
     }
 
-    /// Does story lines at a position, all or none. If that is in the past, what lay ahead is gone. Returns the new end.
+    /// Runs story lines at a position, atomically. Everything after that position is dropped. Returns the new end.
     pub fn act(&mut self, position: Position, text: &str) -> Result<Mark, StoryError> {
         *self = self.start_act(position, text)?.finish()?;
         Ok(self.runner.mark())
     }
 
     /// Like `act`, but on a copy, which the caller plays slice by slice.
-    pub fn start_act(&self, position: Position, text: &str) -> Result<Opening, StoryError> {
+    pub fn start_act(&self, position: Position, text: &str) -> Result<SessionLoader, StoryError> {
         let position = self.between_lines(position.clamp(self.begin().position, self.runner.history.end()));
         let mut next = self.clone();
         next.go_back(position);
@@ -124,13 +124,13 @@ impl Session {
             let Some(line) = line(1, text, &mut next.declared)? else {
                 return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "expected a story line"));
             };
-            Session::may_be_done_by_hand(&line)?;
+            Session::check_user_action(&line)?;
             lines.push(Arc::new(line));
         }
-        Ok(Opening::of_lines(next, lines, true))
+        Ok(SessionLoader::of_lines(next, lines, true))
     }
 
-    fn may_be_done_by_hand(line: &Line) -> Result<(), StoryError> {
+    fn check_user_action(line: &Line) -> Result<(), StoryError> {
         if !matches!(line.command, Command::Begin | Command::TraceAll | Command::Lesson(_)) {
             return Ok(());
         }
@@ -144,17 +144,17 @@ impl Session {
 
     /// A line of several steps is atomic: a position inside it moves to its end.
     fn between_lines(&self, position: Position) -> Position {
-        let within = self.acts().find(|done| done.from.position < position && position < done.to.position);
-        within.map_or(position, |done| done.to.position)
+        let within = self.acts().find(|executed| executed.from.position < position && position < executed.to.position);
+        within.map_or(position, |executed| executed.to.position)
     }
 
-    /// Plays on beyond the end, at most for so much model time and a bounded number of steps. Returns the new end.
+    /// Extends the run by at most `micros` of model time and `STEPS_AT_ONCE` steps. Returns the new end.
     pub fn run_on(&mut self, micros: u64) -> Mark {
         let end = self.end();
         self.play_on(end.time.saturating_add(micros), Position::MAX)
     }
 
-    /// Plays on until so many steps have been played, within the same bound. Returns the new end.
+    /// Extends the run up to `position`, by at most `STEPS_AT_ONCE` steps. Returns the new end.
     pub fn reach(&mut self, position: Position) -> Mark {
         self.play_on(u64::MAX, position)
     }
@@ -173,26 +173,26 @@ impl Session {
         runner.mark()
     }
 
-    /// The run as a story: the text as it was typed, as far as the run follows it, and then what was done by hand.
+    /// The run as a story: the original text, as far as the run follows it, and then the user's actions.
     pub fn text(&mut self) -> String {
-        let done = &self.runner.done;
-        let (scripted, by_hand) = done.split_at(done.partition_point(|done| !done.by_hand));
+        let executed = &self.runner.executed;
+        let (scripted, user_lines) = executed.split_at(executed.partition_point(|executed| !executed.is_user_action));
         let kept = if scripted.len() == self.commands {
             usize::MAX
         } else {
-            scripted.last().map_or(0, |done| done.line.at.0 as usize)
+            scripted.last().map_or(0, |executed| executed.line.at.0 as usize)
         };
         let mut lines: Vec<String> = text_lines(&self.script).take(kept).map(String::from).collect();
-        lines.extend(by_hand.iter().map(|done| done.line.text.clone()));
+        lines.extend(user_lines.iter().map(|executed| executed.line.text.clone()));
         let end = self.runner.history.end();
-        lines.extend(self.place(end));
+        lines.extend(self.run_to_line(end));
         lines.push(String::new());
         lines.join("\n")
     }
 
-    /// The line that goes on from the last line done to a position; none if that is where it ended.
-    fn place(&mut self, position: Position) -> Option<String> {
-        let last = self.runner.done.last().map_or(Mark { position: 0, time: 0 }, |done| done.to);
+    /// The `run to` line that leads from the last executed line to a position; `None` if that line ended there.
+    fn run_to_line(&mut self, position: Position) -> Option<String> {
+        let last = self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to);
         if position <= last.position {
             return None;
         }
@@ -217,28 +217,28 @@ impl Session {
     fn go_back(&mut self, position: Position) {
         let runner = &mut self.runner;
         runner.history.cut_at(position);
-        runner.done.retain(|done| done.to.position <= position);
+        runner.executed.retain(|executed| executed.to.position <= position);
         runner.cut_captions_at(position);
         runner.cut_lesson_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);
-        self.declared = declared(&self.runner.done);
+        self.declared = declarations_of(&self.runner.executed);
         let declared = &self.declared;
-        self.runner.memory.labels.retain(|name, _| declared.labels.contains(name));
-        self.runner.memory.requests.retain(|request| request.at < position);
-        if let Some(text) = self.place(position) {
+        self.runner.context.labels.retain(|name, _| declared.labels.contains(name));
+        self.runner.context.requests.retain(|request| request.at < position);
+        if let Some(text) = self.run_to_line(position) {
             let line = line(1, &text, &mut self.declared).ok().flatten().expect("it was just written");
-            let from = self.runner.done.last().map_or(Mark { position: 0, time: 0 }, |done| done.to);
-            let (to, by_hand, printed) = (self.runner.mark(), true, None);
-            self.runner.done.push(Done { line: Arc::new(line), from, to, by_hand, printed });
+            let from = self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to);
+            let (to, is_user_action, printed) = (self.runner.mark(), true, None);
+            self.runner.executed.push(ExecutedLine { line: Arc::new(line), from, to, is_user_action, printed });
         }
     }
 }
 
-/// What lines have declared, all together.
-fn declared(done: &[Done]) -> Declared {
-    let mut declared = Declared::default();
-    for done in done {
-        line(1, &done.line.text, &mut declared).expect("it was read before");
+/// Rebuilds the declarations by parsing the executed lines again.
+fn declarations_of(executed: &[ExecutedLine]) -> Declarations {
+    let mut declared = Declarations::default();
+    for ExecutedLine { line: parsed, .. } in executed {
+        line(1, &parsed.text, &mut declared).expect("it was parsed before");
     }
     declared
 }

@@ -1,9 +1,9 @@
-//! A story as a text: its lines, what its head says, and the output recorded after `---`.
+//! A story's text: its parsed lines, its summary, and the output recorded after `---`.
 
 use std::sync::Arc;
 
 use crate::language::command::{Command, Line};
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, StoryError};
 use crate::language::spelling::is_dash;
 use crate::language::token::is_blank;
@@ -16,8 +16,8 @@ pub struct Story {
     pub lines: Vec<Arc<Line>>,
     /// The first comment line.
     pub summary: String,
-    /// What its lines declare, all together.
-    pub declared: Declared,
+    /// The names that its lines introduce.
+    pub declared: Declarations,
     /// What came after `---`, if there was such a line.
     pub recorded: Option<String>,
 }
@@ -30,7 +30,7 @@ impl Story {
             return Err(StoryError::new(Code::TextTooLong, (1, 1), format!("{} bytes", text.len()), expected));
         }
         let (script, recorded) = split_recorded(text);
-        let mut declared = Declared::default();
+        let mut declared = Declarations::default();
         let mut lines = Vec::new();
         for (number, text) in (1..).zip(text_lines(script)) {
             if number as usize > limits::LINES {
@@ -52,11 +52,11 @@ impl Story {
             return Vec::new();
         };
         let (script, _) = split_recorded(text);
-        let mut declared = Declared::default();
+        let mut declared = Declarations::default();
         let mut mistakes = Vec::new();
         for (number, text) in (1..).zip(text_lines(script).take(limits::LINES)) {
             if let Err(mistake) = line(number, text, &mut declared) {
-                declared.suppose(text);
+                declared.declare_despite_error(text);
                 mistakes.push(mistake);
             }
         }
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_whose_line_is_wrong_is_known_all_the_same() {
+    fn a_line_with_an_error_still_declares_its_name() {
         assert_eq!(
             places(
                 "cluster brokers=three\ntopic t assignment=1,1\nproducer app linger.ms=soon\nproduce t k from=app\ncrash b3"

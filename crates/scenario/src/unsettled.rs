@@ -1,12 +1,12 @@
-//! What is still under way, as phrases for an error.
+//! Why a cluster has not settled, as phrases for the error of a `settle` that timed out.
 
 use replication::base::id::NodeId;
 use simulation::settle::{NotSettled, settled};
 use simulation::world::World;
 
-use crate::reading::{node_name, partition_name};
+use crate::facts::{node_name, partition_name};
 
-/// Everything that keeps a world from being at rest.
+/// One phrase for each reason; empty if the cluster has settled.
 pub fn unsettled(world: &World) -> Vec<String> {
     match settled(world) {
         Ok(()) => Vec::new(),
@@ -19,14 +19,14 @@ fn phrase(world: &World, what: &NotSettled) -> String {
     let client = |id| node_name(cluster, NodeId::Client(id));
     let of = |partition| partition_name(cluster, partition);
     match *what {
-        NotSettled::RecordsUntold { client: id, records } => {
-            format!("{} waits to hear of {records} records", client(id))
+        NotSettled::RecordsPending { client: id, records } => {
+            format!("{} is waiting for the results of {records} records", client(id))
         }
         NotSettled::RecordsToSend { client: id, records } => {
             format!("the application of {} has {records} records to send", client(id))
         }
         NotSettled::MemberBusy(id) => {
-            format!("{} and its group's coordinator are not done with each other", client(id))
+            format!("{} has unfinished work with its group's coordinator", client(id))
         }
         NotSettled::NoOffsetsPartition(id) => format!(
             "{} finds no coordinator (__consumer_offsets needs as many brokers as offsets.topic.replication.factor, \
@@ -40,16 +40,18 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::ConsumerBehind { client: id, partition, next, high_watermark } => {
             format!("{} is at {next} of {}, high watermark {high_watermark}", client(id), of(partition))
         }
-        NotSettled::TimerRuns(node, timer) => format!("{} waits: {timer:?}", node_name(cluster, node)),
-        NotSettled::SessionRuns(broker) => format!("the session of {broker} is not over"),
+        NotSettled::TimerRuns(node, timer) => {
+            format!("{} is waiting for its timer {timer:?}", node_name(cluster, node))
+        }
+        NotSettled::SessionRuns(broker) => format!("the session of {broker} has not expired yet"),
         NotSettled::NoActiveController => "the controllers have not elected a leader".into(),
         NotSettled::QuorumMember(node, what) => format!("{} {what}", node_name(cluster, node)),
-        NotSettled::NotUnfenced(broker) => format!("{broker} is not unfenced"),
+        NotSettled::NotUnfenced(broker) => format!("{broker} is still fenced"),
         NotSettled::MetadataBehind { broker, applied, end } => {
             format!("{broker} has applied metadata up to {applied} of {end}")
         }
-        NotSettled::LeaderNotActing(partition) => format!("nobody acts as leader of {}", of(partition)),
-        NotSettled::ProposalPending(partition) => format!("an isr of {} is not confirmed", of(partition)),
+        NotSettled::LeaderNotActing(partition) => format!("no broker acts as leader of {}", of(partition)),
+        NotSettled::ProposalPending(partition) => format!("an ISR change of {} is not confirmed yet", of(partition)),
         NotSettled::HighWatermarkBehind { partition, high_watermark, log_end_offset } => {
             format!("{} has leo {log_end_offset} and hw {high_watermark}", of(partition))
         }

@@ -1,9 +1,8 @@
-//! What may happen next: the choices of a run, and the things a person can do to a cluster.
+//! The inputs of a simulation step: the next scheduled event, or an operation by a user, a story or the fuzzer.
 //!
-//! `Act::Due` is what happens by itself: the earliest thing on the schedule. Everything else is a departure from it, and is
-//! all that a history has to remember. Operations are named as people who run Kafka name them; a crash is `kill -9`, a stop
-//! is SIGTERM, a pause is a long GC or SIGSTOP. Nothing here decides whether an operation makes sense at the moment: one
-//! that does not (starting what runs, crashing what is down) changes nothing and says so in its step.
+//! `Act::Due` is the default, so a history stores only the other acts. A crash is `kill -9`, a stop is SIGTERM, and a
+//! pause is a long GC or SIGSTOP. An operation that does not apply, such as crashing a process that is down, changes
+//! nothing and its step reports why.
 
 use std::sync::Arc;
 
@@ -19,53 +18,52 @@ use replication::message::{Connection, Purpose};
 use crate::feed::Feed;
 use crate::raft::{DiskFault, Setup};
 
-/// One choice. The cluster changes by applying one, and in no other way.
+/// The input of one step. A cluster changes only by applying one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(clippy::large_enum_variant, reason = "acts are passed by reference, and only departures are stored")]
 pub enum Act {
-    /// What is next on the schedule.
+    /// Runs the earliest event of the schedule.
     Due,
-    /// The head of this direction of a connection arrives now, ahead of its turn.
+    /// Delivers the oldest message in this direction of a connection now, before it is due.
     Deliver(Connection, Direction),
-    /// Somebody does something.
     Operate(Operation),
-    /// Nobody does anything: the clock moves on to this moment, but never past what is due.
+    /// Advances the clock to this time, but never past the next scheduled event.
     Wait(SimTime),
 }
 
 /// Which way a message travels on a connection.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Direction {
-    /// From the side that connected.
+    /// From the process that opened the connection.
     Request,
-    /// Back to it.
+    /// To the process that opened the connection.
     Response,
 }
 
 /// An operation on the cluster, by a user, a story or the fuzzer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Operation {
-    /// Introduces a controller process and starts it.
+    /// Adds a controller and starts it.
     AddController {
         id: ControllerId,
         config: ControllerConfig,
     },
-    /// Introduces a broker with an empty disk and starts it.
+    /// Adds a broker with an empty disk and starts it.
     AddBroker {
         id: BrokerId,
         config: BrokerConfig,
     },
-    /// Introduces a client and starts it. Its `ClientId` is its place in the order of introduction, from 0.
+    /// Adds a client and starts it. Clients get their `ClientId` in the order in which they are added, from 0.
     AddClient {
         name: Arc<str>,
         kind: ClientKind,
     },
-    /// A client's application calls its client.
+    /// An API call by the client's application, such as `send()`.
     Command {
         client: ClientId,
         command: Command,
     },
-    /// A client's application goes on handing it records, one after another.
+    /// The client's application starts to send records at a fixed rate.
     Feed {
         client: ClientId,
         feed: Feed,
@@ -75,7 +73,7 @@ pub enum Operation {
         client: ClientId,
         every: Option<Micros>,
     },
-    /// Starts a process that is down, on the disk it left.
+    /// Restarts a process that is down, with the contents of its disk.
     Start(NodeId),
     /// SIGTERM.
     Stop(NodeId),
@@ -84,12 +82,12 @@ pub enum Operation {
     /// The process stops running but keeps its memory and its connections.
     Pause(NodeId),
     Resume(NodeId),
-    /// As a crash, and what was not flushed is gone. By default each log ends at its recovery point; a chooser may let more
-    /// of it survive, by whole batches.
+    /// A crash that also loses unflushed records. By default each log is cut at its recovery point; a chooser may let
+    /// more batches survive.
     PowerLoss(BrokerId),
-    /// As a crash, and nothing is left on the disk.
+    /// A crash that also empties the disk.
     LoseDisk(BrokerId),
-    /// The retention task of a broker finds that everything of one replica below this offset is old enough.
+    /// Deletes the records of one replica below an offset, as if they had exceeded `retention.ms`.
     Retention {
         broker: BrokerId,
         partition: TopicPartition,
@@ -101,35 +99,35 @@ pub enum Operation {
         partitions: Vec<TopicPartition>,
         held: bool,
     },
-    /// Dictates records to the controller, to restore a state that was observed elsewhere.
+    /// Makes the controller write these records, to restore a state that was observed on a real cluster.
     WriteMetadata(Vec<MetadataRecord>),
-    /// Each message that makes this broker append takes this much longer. Zero ends it.
+    /// Adds latency to every message that makes this broker append. Zero removes it.
     SlowDisk {
         broker: BrokerId,
         per_append: Micros,
     },
-    /// Nothing gets through, nobody is told; what is sent waits for `Heal` unless its connection is closed before.
+    /// Blocks the links silently. Messages arrive after `Heal`, unless their connection is closed first.
     Cut(Links),
-    /// Ends a cut and a slowness of these links.
+    /// Undoes `Cut` and `Slow`.
     Heal(Links),
-    /// Messages take this much longer, one way. Zero ends it.
+    /// Adds one-way latency. Zero removes it.
     Slow {
         links: Links,
         latency: Micros,
     },
-    /// Messages wait at the receiver's door.
+    /// Holds messages just before delivery.
     Hold(Links),
-    /// The same for requests only.
+    /// Like `Hold`, but responses are still delivered.
     HoldRequests(Links),
-    /// Held messages go on, and later ones are not held.
+    /// Delivers the held messages and stops holding.
     Release(Links),
-    /// One held message is let through on each of these links that holds one.
+    /// Delivers one held message on each of these links.
     StepLink(Links),
     /// The next message that would arrive is dropped, and its connection is reset.
     Lose(Links),
-    /// Resets the connections: what is in flight is gone, both sides are told. The next message connects again.
+    /// Resets the connections: messages in flight are lost and both sides are notified. The next request reconnects.
     Reset(Links),
-    /// Sets a static setting of a process, by Kafka's name. It counts the next time the process reads it.
+    /// Changes a static setting of a process. It takes effect the next time the process reads it.
     Configure {
         node: NodeId,
         name: Arc<str>,
@@ -140,7 +138,7 @@ pub enum Operation {
         rule: Rule,
         on: bool,
     },
-    /// Makes the controllers that are added next a quorum. It comes before any process.
+    /// Makes the controllers that are added later a KRaft quorum. It must come before any process is added.
     FormatQuorum(Box<Setup>),
     ControllerDisk {
         id: ControllerId,
@@ -154,7 +152,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// A fault of a broker's or controller's disk. A client has none, and just dies.
+    /// The operation for a disk fault of any process. A client has no disk, so it only crashes.
     pub fn on_disk(node: NodeId, fault: DiskFault) -> Self {
         match (node, fault) {
             (NodeId::Broker(id), DiskFault::PowerLoss) => Operation::PowerLoss(id),
@@ -166,7 +164,6 @@ impl Operation {
     }
 }
 
-/// What a client is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ClientKind {
     Producer(ProducerConfig),
@@ -181,7 +178,7 @@ pub struct Links {
     pub to: NodeId,
     /// `None` means every purpose.
     pub purpose: Option<Purpose>,
-    /// Also what travels back.
+    /// Includes the opposite direction.
     pub both_ways: bool,
 }
 

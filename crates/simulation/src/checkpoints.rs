@@ -18,7 +18,7 @@ const MAX_SPACING: u64 = 5_000;
 pub(crate) struct Checkpoints {
     /// Oldest first, each with the cost of the run up to it. The first is at position 0.
     kept: Vec<(u64, Arc<World>)>,
-    /// Of the whole run.
+    /// The replay cost of the whole run.
     cost: u64,
 }
 
@@ -72,7 +72,7 @@ fn shrink_to_fit(world: &mut World) {
             shrink_unshared(log);
         }
     }
-    for sender in world.ghosts.senders.values_mut() {
+    for sender in world.truth.senders.values_mut() {
         sender.records.shrink_to_fit();
         sender.batches.shrink_to_fit();
     }

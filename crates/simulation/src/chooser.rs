@@ -12,48 +12,48 @@ use replication::base::timer::Timer;
 
 use crate::digest::Digest;
 
-/// A request for a random number in `least..=most`.
+/// A request for a random number in `min..=max`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Question {
-    pub topic: Topic,
-    /// How many times this was asked before in this run.
+    pub subject: Subject,
+    /// How many draws had the same subject earlier in this run.
     pub nth: u32,
-    pub least: u64,
-    pub most: u64,
+    pub min: u64,
+    pub max: u64,
 }
 
-/// What a question is about.
+/// What the random number decides.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Topic {
+pub enum Subject {
     /// How long a timer runs, in µs.
     TimerLength { node: NodeId, timer: Timer },
     /// How many batches above the recovery point survive a power loss. By default none.
     SurvivingBatches { broker: BrokerId, partition: TopicPartition },
 }
 
-/// Answers questions. Any function is one.
+/// Supplies the random numbers of a run.
 pub type Chooser<'a> = dyn FnMut(&Question) -> u64 + 'a;
 
-/// A number in `least..=most`, evenly spread.
-pub fn draw(seed: u64, about: &impl Hash, least: u64, most: u64) -> u64 {
-    let span = most.saturating_sub(least).saturating_add(1);
-    least + ((u128::from(Digest::of(&(seed, about))) * u128::from(span)) >> 64) as u64
+/// A uniformly distributed number in `min..=max` that depends only on `seed` and `about`.
+pub fn draw(seed: u64, about: &impl Hash, min: u64, max: u64) -> u64 {
+    let span = max.saturating_sub(min).saturating_add(1);
+    min + ((u128::from(Digest::of(&(seed, about))) * u128::from(span)) >> 64) as u64
 }
 
-/// What an unattended run answers.
+/// The default chooser.
 pub fn by_seed(seed: u64) -> impl FnMut(&Question) -> u64 {
-    move |question| match question.topic {
-        Topic::TimerLength { .. } => draw(seed, &(question.topic, question.nth), question.least, question.most),
-        Topic::SurvivingBatches { .. } => question.least,
+    move |question| match question.subject {
+        Subject::TimerLength { .. } => draw(seed, &(question.subject, question.nth), question.min, question.max),
+        Subject::SurvivingBatches { .. } => question.min,
     }
 }
 
-/// Answers from a list, in the order of the questions, then as `by_seed`. An answer out of bounds is brought within them.
+/// A chooser that uses up `answers` in order, clamped to each question's range, and then continues like `by_seed`.
 pub fn scripted(answers: impl IntoIterator<Item = u64>, seed: u64) -> impl FnMut(&Question) -> u64 {
     let mut answers: VecDeque<u64> = answers.into_iter().collect();
     let mut otherwise = by_seed(seed);
     move |question| match answers.pop_front() {
-        Some(answer) => answer.clamp(question.least, question.most),
+        Some(answer) => answer.clamp(question.min, question.max),
         None => otherwise(question),
     }
 }

@@ -13,21 +13,21 @@ use crate::history::Position;
 use crate::observe::Change;
 use crate::packed::{PackedList, Row};
 
-macro_rules! signs {
-    ($($(#[$doc:meta])* $sign:ident $name:literal;)*) => {
-        /// What a mark says.
+macro_rules! activities {
+    ($($(#[$doc:meta])* $activity:ident $name:literal;)*) => {
+        /// The kind of client activity that a mark stands for.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        pub enum ClientSign { $($(#[$doc])* $sign),* }
+        pub enum ClientActivity { $($(#[$doc])* $activity),* }
 
-        impl ClientSign {
-            const ALL: &[ClientSign] = &[$(ClientSign::$sign),*];
+        impl ClientActivity {
+            const ALL: &[ClientActivity] = &[$(ClientActivity::$activity),*];
 
-            pub fn name(self) -> &'static str { match self { $(ClientSign::$sign => $name),* } }
+            pub fn name(self) -> &'static str { match self { $(ClientActivity::$activity => $name),* } }
         }
     };
 }
 
-signs! {
+activities! {
     /// A client sent records to a broker.
     Sent "sent";
     /// A broker answered a Produce with an error. A producer may try again.
@@ -45,11 +45,11 @@ pub struct ClientMark {
     /// The position after the first of the merged steps.
     pub position: Position,
     pub at: SimTime,
-    pub sign: ClientSign,
-    /// Unknown for records that never got as far as a partition.
+    pub activity: ClientActivity,
+    /// `None` for records that failed before they were assigned a partition.
     pub partition: Option<TopicPartition>,
     pub records: u64,
-    /// So many marks in one.
+    /// The number of marks merged into this one.
     pub count: u32,
 }
 
@@ -61,7 +61,7 @@ impl Row for ClientMark {
         Some([
             self.position,
             self.at.0,
-            self.sign as u64,
+            self.activity as u64,
             topic.0.into(),
             partition as u64,
             self.records,
@@ -69,19 +69,19 @@ impl Row for ClientMark {
         ])
     }
 
-    fn from_columns(&[position, at, sign, topic, partition, records, count]: &Self::Columns) -> Self {
+    fn from_columns(&[position, at, activity, topic, partition, records, count]: &Self::Columns) -> Self {
         let partition = Some(TopicPartition::new(TopicId(topic as u32), partition as i32));
-        let sign = ClientSign::ALL[sign as usize];
-        ClientMark { position, at: SimTime(at), sign, partition, records, count: count as u32 }
+        let activity = ClientActivity::ALL[activity as usize];
+        ClientMark { position, at: SimTime(at), activity, partition, records, count: count as u32 }
     }
 }
 
-/// Marks that are kept at most.
+/// Above this number, marks are merged.
 const MARKS: usize = 12_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClientTrace {
-    /// In the order of the run.
+    /// Oldest first.
     marks: PackedList<ClientMark>,
 }
 
@@ -94,10 +94,10 @@ impl ClientTrace {
         for change in changes {
             match change {
                 Change::ProduceSent { partition, records, .. } => {
-                    self.add(step, ClientSign::Sent, Some(*partition), u64::from(*records));
+                    self.add(step, ClientActivity::Sent, Some(*partition), u64::from(*records));
                 }
                 Change::ProduceAnswered { partition, error, .. } if error.is_error() => {
-                    self.add(step, ClientSign::Refused, Some(*partition), 0);
+                    self.add(step, ClientActivity::Refused, Some(*partition), 0);
                 }
                 _ => {}
             }
@@ -105,17 +105,17 @@ impl ClientTrace {
         for completion in &step.completed {
             match completion {
                 Completion::Sent { records, partition, outcome, .. } => {
-                    let sign = match outcome {
-                        SendOutcome::Acknowledged { .. } => ClientSign::Acknowledged,
-                        SendOutcome::Failed { .. } => ClientSign::Failed,
+                    let activity = match outcome {
+                        SendOutcome::Acknowledged { .. } => ClientActivity::Acknowledged,
+                        SendOutcome::Failed { .. } => ClientActivity::Failed,
                     };
-                    self.add(step, sign, *partition, records.len() as u64);
+                    self.add(step, activity, *partition, records.len() as u64);
                 }
                 Completion::Received { partition, from, next, .. } => {
                     let records = next.0.abs_diff(from.0);
-                    self.add(step, ClientSign::Read, Some(*partition), records);
+                    self.add(step, ClientActivity::Read, Some(*partition), records);
                 }
-                Completion::ReadFailed { partition, .. } => self.add(step, ClientSign::Failed, Some(*partition), 0),
+                Completion::ReadFailed { partition, .. } => self.add(step, ClientActivity::Failed, Some(*partition), 0),
                 Completion::Answered { answer, .. } => self.answered(step, answer),
             }
         }
@@ -127,28 +127,28 @@ impl ClientTrace {
         let Response::Produce(produced) = &**response else {
             return;
         };
-        for told in produced.partitions.iter().filter(|told| !told.error.is_error()) {
-            self.add(step, ClientSign::Acknowledged, Some(told.partition), 0);
+        for result in produced.partitions.iter().filter(|result| !result.error.is_error()) {
+            self.add(step, ClientActivity::Acknowledged, Some(result.partition), 0);
         }
     }
 
-    fn add(&mut self, step: &Step, sign: ClientSign, partition: Option<TopicPartition>, records: u64) {
-        self.marks.push(ClientMark { position: step.number, at: step.at, sign, partition, records, count: 1 });
+    fn add(&mut self, step: &Step, activity: ClientActivity, partition: Option<TopicPartition>, records: u64) {
+        self.marks.push(ClientMark { position: step.number, at: step.at, activity, partition, records, count: 1 });
         if self.marks.len() > MARKS {
             self.thin();
         }
     }
 
-    /// Of each kind and partition, every second mark goes into the one before it; the last of each stays as it is.
+    /// Halves the number of marks by merging consecutive pairs of the same kind and partition.
     fn thin(&mut self) {
         let mut kept: Vec<ClientMark> = Vec::with_capacity(MARKS * 5 / 8);
-        // Per kind and partition, the place of the mark that takes in the next one.
+        // For each kind and partition, the index of the mark that the next one is merged into.
         let mut open: Map<_, Option<usize>> = Map::new();
         for mark in self.marks() {
-            let open = open.entry((mark.sign, mark.partition)).or_default();
+            let open = open.entry((mark.activity, mark.partition)).or_default();
             match open.take() {
-                Some(place) => {
-                    let before = &mut kept[place];
+                Some(index) => {
+                    let before = &mut kept[index];
                     before.records += mark.records;
                     before.count += mark.count;
                 }
@@ -170,13 +170,13 @@ impl ClientTrace {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::event::{Happening, Ineffective};
+    use crate::event::{Rejected, StepKind};
 
     fn step(number: u64) -> Step {
         Step {
             number,
             at: SimTime(number * 10),
-            happening: Happening::Ineffective(Ineffective::NothingDue),
+            kind: StepKind::Rejected(Rejected::NothingDue),
             explained: Vec::new(),
             completed: Vec::new(),
         }
@@ -188,16 +188,16 @@ mod tests {
         let partition = |n| Some(TopicPartition::new(TopicId(1), n));
         let all = 40_000u64;
         for n in 0..all {
-            let sign = if n % 4 == 3 { ClientSign::Refused } else { ClientSign::Acknowledged };
-            trace.add(&step(n), sign, partition((n % 2) as i32), 10);
+            let activity = if n % 4 == 3 { ClientActivity::Refused } else { ClientActivity::Acknowledged };
+            trace.add(&step(n), activity, partition((n % 2) as i32), 10);
         }
         assert!(trace.marks().len() <= MARKS);
-        let sum = |sign| -> (u64, u64) {
-            let of = trace.marks().filter(|mark| mark.sign == sign);
+        let sum = |activity| -> (u64, u64) {
+            let of = trace.marks().filter(|mark| mark.activity == activity);
             of.fold((0, 0), |(count, records), mark| (count + u64::from(mark.count), records + mark.records))
         };
-        assert_eq!(sum(ClientSign::Refused), (all / 4, all / 4 * 10));
-        assert_eq!(sum(ClientSign::Acknowledged), (all / 4 * 3, all / 4 * 30));
+        assert_eq!(sum(ClientActivity::Refused), (all / 4, all / 4 * 10));
+        assert_eq!(sum(ClientActivity::Acknowledged), (all / 4 * 3, all / 4 * 30));
         assert!(trace.marks().is_sorted_by_key(|mark| mark.position));
         assert_eq!(trace.marks().next().unwrap().position, 0);
     }

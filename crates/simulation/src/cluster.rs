@@ -22,14 +22,14 @@ use replication::outbox::{Delay, Effect, Outbox};
 use replication::quorum::image::MetadataImage;
 
 use crate::act::{Act, Direction};
-use crate::chooser::{Chooser, Question, Topic};
-use crate::event::{Event, Happening, Ineffective, Late, Step};
-use crate::feed::Feeding;
-use crate::network::{Content, LinkId, Network, Parcel, direction_of};
+use crate::chooser::{Chooser, Question, Subject};
+use crate::event::{Deferred, Event, Rejected, Step, StepKind};
+use crate::feed::ActiveFeed;
+use crate::network::{Content, LinkId, Network, Packet, direction_of};
 use crate::raft::Quorum;
 use crate::schedule::Schedule;
 
-/// One process and what outlives it.
+/// A process together with what survives its restarts: disk and configuration.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Slot {
     /// `None` while it is down.
@@ -39,31 +39,30 @@ pub struct Slot {
     /// How many times it was started.
     pub incarnation: u32,
     pub paused: bool,
-    /// Added to the arrival of each message that makes it append.
+    /// Extra latency of each message that makes the process append.
     pub slow_disk: Micros,
-    /// Timers that run; empty while it is down.
-    pub timers: Map<Timer, Alarm>,
-    /// Timers that ran out while it was paused, in that order.
-    pub overdue: Vec<(Timer, Alarm)>,
-    /// What reached it while it was paused, in that order.
+    /// Empty while the process is down.
+    pub timers: Map<Timer, ScheduledTimer>,
+    /// Timers that expired during a pause, oldest first.
+    pub overdue: Vec<(Timer, ScheduledTimer)>,
+    /// Inputs that arrived during a pause, oldest first.
     pub waiting: VecDeque<Waiting>,
 }
 
-/// When a timer fires.
+/// A running timer's entry in the schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Alarm {
+pub struct ScheduledTimer {
     pub at: SimTime,
-    /// Its number on the schedule.
+    /// Orders events that are due in the same microsecond.
     pub seq: u64,
-    /// The step that set it.
-    pub because: u64,
+    pub caused_by_step: u64,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Waiting {
-    /// The head of this lane is in the socket.
+    /// The first packet of this lane waits in the socket buffer.
     InSocket(LinkId, Direction),
-    Late(Late),
+    Deferred(Deferred),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -78,44 +77,52 @@ pub struct Cluster {
     pub network: Network,
     /// Names of the clients, by `ClientId`.
     pub clients: Vec<Arc<str>>,
-    /// In force in every process.
+    /// Which of Kafka's safety rules are switched on. Every process has a copy.
     pub rules: Rules,
-    /// Applications that go on sending by themselves, by number.
-    pub feeds: Map<u64, Feeding>,
-    /// Records handed to each client so far.
+    /// Applications that send records at a rate, by feed id.
+    pub feeds: Map<u64, ActiveFeed>,
+    /// How many records each client's application has passed to `send()`.
     pub(crate) sent: Map<ClientId, u32>,
-    /// With a quorum, the committed metadata. Otherwise what the controller knew when it last ended.
+    /// With a quorum, the committed metadata. Otherwise the controller's metadata when it last went down.
     pub(crate) last_metadata: Option<Arc<MetadataImage>>,
     /// `None` with the single controller that a story has by default.
     pub quorum: Option<Arc<Quorum>>,
     next_seq: u64,
-    /// How many times each question was asked.
-    asked: Map<Topic, u32>,
+    /// The number of random draws so far, by subject.
+    draw_counts: Map<Subject, u32>,
 }
 
-/// An observer of the cluster. It sees every process before and after each input.
-pub trait Watch {
-    fn before(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>);
-    fn after(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]);
-    /// A process began; these are the effects of its start.
-    fn started(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, effects: &[Effect]);
-    /// A process ended, in whatever way.
-    fn ended(&mut self, cluster: &Moment, id: NodeId, end: End);
+/// Hooks that see every process before and after each input. The ground truth is recorded through them.
+pub trait Observer {
+    fn before(&mut self, cluster: &StepTime, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>);
+    fn after(
+        &mut self,
+        cluster: &StepTime,
+        id: NodeId,
+        node: &Node,
+        disk: &Disk,
+        input: &Input<'_>,
+        effects: &[Effect],
+    );
+    /// A process has started, with these effects.
+    fn started(&mut self, cluster: &StepTime, id: NodeId, node: &Node, disk: &Disk, effects: &[Effect]);
+    /// A process has exited or was killed.
+    fn ended(&mut self, cluster: &StepTime, id: NodeId, end: End);
     /// A recycled empty list, to avoid an allocation in every step.
     fn spare_effects(&mut self) -> Vec<Effect> {
         Vec::new()
     }
-    /// Takes a list back.
+    /// Returns the list for reuse.
     fn keep_effects(&mut self, _: Vec<Effect>) {}
-    /// A fault, and not its process, removed data from a disk.
-    fn harmed(&mut self, cluster: &Moment, broker: BrokerId, before: &Disk, after: &Disk);
+    /// A power loss or disk failure has removed data from a disk.
+    fn disk_damaged(&mut self, cluster: &StepTime, broker: BrokerId, before: &Disk, after: &Disk);
     /// Metadata records were committed, and led to this image.
-    fn committed(&mut self, _: &Moment, _: &[Arc<MetadataRecord>], _: &MetadataImage, _unclean_requested: bool) {}
+    fn committed(&mut self, _: &StepTime, _: &[Arc<MetadataRecord>], _: &MetadataImage, _unclean_requested: bool) {}
 }
 
-/// Which step it is.
+/// The number and time of a step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Moment {
+pub struct StepTime {
     pub step: u64,
     pub at: SimTime,
 }
@@ -123,31 +130,31 @@ pub struct Moment {
 /// How a process ended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum End {
-    /// By itself, in an orderly way.
+    /// It shut down cleanly.
     Stopped,
     Crashed,
     PowerLost,
     DiskLost,
 }
 
-/// Nobody looks.
-impl Watch for () {
-    fn before(&mut self, _: &Moment, _: NodeId, _: &Node, _: &Disk, _: &Input<'_>) {}
-    fn after(&mut self, _: &Moment, _: NodeId, _: &Node, _: &Disk, _: &Input<'_>, _: &[Effect]) {}
-    fn started(&mut self, _: &Moment, _: NodeId, _: &Node, _: &Disk, _: &[Effect]) {}
-    fn ended(&mut self, _: &Moment, _: NodeId, _: End) {}
-    fn harmed(&mut self, _: &Moment, _: BrokerId, _: &Disk, _: &Disk) {}
+/// The observer that records nothing.
+impl Observer for () {
+    fn before(&mut self, _: &StepTime, _: NodeId, _: &Node, _: &Disk, _: &Input<'_>) {}
+    fn after(&mut self, _: &StepTime, _: NodeId, _: &Node, _: &Disk, _: &Input<'_>, _: &[Effect]) {}
+    fn started(&mut self, _: &StepTime, _: NodeId, _: &Node, _: &Disk, _: &[Effect]) {}
+    fn ended(&mut self, _: &StepTime, _: NodeId, _: End) {}
+    fn disk_damaged(&mut self, _: &StepTime, _: BrokerId, _: &Disk, _: &Disk) {}
 }
 
 /// The context of one act: its chooser, its observer and the step being reported.
-pub(crate) struct Doing<'a, 'b, W> {
-    pub decide: &'a mut Chooser<'b>,
-    pub watch: &'a mut W,
+pub(crate) struct StepContext<'a, 'b, W> {
+    pub chooser: &'a mut Chooser<'b>,
+    pub observer: &'a mut W,
     pub step: Step,
 }
 
 impl Cluster {
-    /// Nothing and nobody, at time zero.
+    /// An empty cluster at time zero.
     pub fn new(seed: u64) -> Self {
         Cluster {
             seed,
@@ -163,16 +170,16 @@ impl Cluster {
             last_metadata: None,
             quorum: None,
             next_seq: 0,
-            asked: Map::new(),
+            draw_counts: Map::new(),
         }
     }
 
-    /// What happens if nobody does anything.
+    /// `Act::Due`, unless the schedule is empty.
     pub fn next_due(&self) -> Option<Act> {
         (!self.queue.is_empty()).then_some(Act::Due)
     }
 
-    /// When that will be.
+    /// The time of the next scheduled event.
     pub fn next_due_at(&self) -> Option<SimTime> {
         self.queue.next_at()
     }
@@ -193,79 +200,79 @@ impl Cluster {
         acts
     }
 
-    /// Applies one act. Total: one that makes no sense now changes nothing but the number of steps.
-    pub fn apply(&mut self, act: &Act, decide: &mut Chooser<'_>) -> Step {
-        self.apply_watched(act, decide, &mut ())
+    /// Applies one act. An act that does not apply changes nothing except the step count.
+    pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>) -> Step {
+        self.apply_observed(act, chooser, &mut ())
     }
 
-    pub fn apply_watched<W: Watch>(&mut self, act: &Act, decide: &mut Chooser<'_>, watch: &mut W) -> Step {
+    pub fn apply_observed<W: Observer>(&mut self, act: &Act, chooser: &mut Chooser<'_>, observer: &mut W) -> Step {
         self.steps += 1;
-        let mut doing = Doing {
-            decide,
-            watch,
+        let mut context = StepContext {
+            chooser,
+            observer,
             step: Step {
                 number: self.steps,
                 at: self.now,
-                happening: Happening::Ineffective(Ineffective::NothingDue),
+                kind: StepKind::Rejected(Rejected::NothingDue),
                 explained: Vec::new(),
                 completed: Vec::new(),
             },
         };
-        let happening = match act {
-            Act::Due => self.happen(&mut doing),
-            Act::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut doing),
+        let kind = match act {
+            Act::Due => self.run_next_event(&mut context),
+            Act::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut context),
             Act::Operate(operation) => {
                 let outcome = match self.quorum {
-                    Some(_) => self.operate_with_quorum(operation, &mut doing),
-                    None => self.operate(operation, &mut doing),
+                    Some(_) => self.operate_with_quorum(operation, &mut context),
+                    None => self.operate(operation, &mut context),
                 };
-                outcome.map_or_else(Happening::Ineffective, |()| Happening::Operated)
+                outcome.map_or_else(StepKind::Rejected, |()| StepKind::Operated)
             }
             Act::Wait(until) => {
                 let until = self.next_due_at().map_or(*until, |due| due.min(*until));
                 self.now = self.now.max(until);
-                Happening::Waited
+                StepKind::Waited
             }
         };
-        Step { at: self.now, happening, ..doing.step }
+        Step { at: self.now, kind, ..context.step }
     }
 
-    pub(crate) fn moment(&self) -> Moment {
-        Moment { step: self.steps, at: self.now }
+    pub(crate) fn step_time(&self) -> StepTime {
+        StepTime { step: self.steps, at: self.now }
     }
 
-    /// The earliest entry of the schedule happens.
-    fn happen<W: Watch>(&mut self, doing: &mut Doing<'_, '_, W>) -> Happening {
+    /// Runs the earliest event of the schedule.
+    fn run_next_event<W: Observer>(&mut self, context: &mut StepContext<'_, '_, W>) -> StepKind {
         let Some((at, event)) = self.queue.take_next() else {
-            return Happening::Ineffective(Ineffective::NothingDue);
+            return StepKind::Rejected(Rejected::NothingDue);
         };
         self.now = self.now.max(at);
         match event {
             Event::Arrival(link, direction) => {
                 self.network.link_mut(link).lane_mut(direction).due = None;
-                self.arrive(link, direction, doing)
+                self.arrive(link, direction, context)
             }
-            Event::Timer(node, timer) => self.fire(node, timer, doing),
-            Event::Late(node, late) => {
-                match (late, node) {
-                    (Late::Command(command), NodeId::Client(client)) => self.hand_over(client, &command, doing),
-                    (Late::Command(command), _) => self.run(node, Input::Command(&command), doing),
-                    (Late::Stop, _) => self.run(node, Input::Stop, doing),
+            Event::Timer(node, timer) => self.fire(node, timer, context),
+            Event::Deferred(node, deferred) => {
+                match (deferred, node) {
+                    (Deferred::Command(command), NodeId::Client(client)) => self.call_client(client, &command, context),
+                    (Deferred::Command(command), _) => self.run(node, Input::Command(&command), context),
+                    (Deferred::Stop, _) => self.run(node, Input::Stop, context),
                 }
-                Happening::Late { node }
+                StepKind::Deferred { node }
             }
-            Event::Feed(number) => self.feed(number, doing),
+            Event::Feed(number) => self.feed(number, context),
         }
     }
 
-    /// The head of a lane arrives now, whatever the schedule says.
-    fn deliver<W: Watch>(
+    /// Delivers the first packet of a lane now, before it is due.
+    fn deliver<W: Observer>(
         &mut self,
         connection: Connection,
         direction: Direction,
-        doing: &mut Doing<'_, '_, W>,
-    ) -> Happening {
-        let nothing = Happening::Ineffective(Ineffective::NothingDue);
+        context: &mut StepContext<'_, '_, W>,
+    ) -> StepKind {
+        let nothing = StepKind::Rejected(Rejected::NothingDue);
         let Some(id) = self.network.find(connection) else {
             return nothing;
         };
@@ -277,10 +284,15 @@ impl Cluster {
         if let Some(key) = lane.due.take() {
             self.queue.remove(key);
         }
-        self.arrive(id, direction, doing)
+        self.arrive(id, direction, context)
     }
 
-    fn arrive<W: Watch>(&mut self, id: LinkId, direction: Direction, doing: &mut Doing<'_, '_, W>) -> Happening {
+    fn arrive<W: Observer>(
+        &mut self,
+        id: LinkId,
+        direction: Direction,
+        context: &mut StepContext<'_, '_, W>,
+    ) -> StepKind {
         let link = self.network.link_mut(id);
         let (connection, receiver) = (link.connection, link.receiver(direction));
         if let Some(slot) = self.slots.get_mut(&receiver)
@@ -294,78 +306,78 @@ impl Cluster {
                 && link.completes_handshake()
                 && self.slots.get(&connection.from).is_some_and(|slot| !slot.paused)
             {
-                self.run(connection.from, Input::Connected(connection), doing);
+                self.run(connection.from, Input::Connected(connection), context);
             }
-            return Happening::InSocket { connection, direction };
+            return StepKind::InSocket { connection, direction };
         }
         let lane = link.lane_mut(direction);
         lane.in_socket = false;
         lane.let_through = lane.let_through.saturating_sub(1);
-        let Some(parcel) = lane.parcels.pop_front() else {
-            return Happening::Ineffective(Ineffective::NothingDue);
+        let Some(packet) = lane.packets.pop_front() else {
+            return StepKind::Rejected(Rejected::NothingDue);
         };
-        let happening = if lane.condition.lose {
-            self.lose(id, direction, parcel)
+        let kind = if lane.condition.lose {
+            self.lose(id, direction, packet)
         } else {
-            self.receive(id, direction, receiver, parcel, doing)
+            self.receive(id, direction, receiver, packet, context)
         };
         self.reschedule(id, direction);
-        happening
+        kind
     }
 
-    /// Hands a parcel to the process at the end of its lane.
-    fn receive<W: Watch>(
+    /// Passes a packet to the process at the end of its lane.
+    fn receive<W: Observer>(
         &mut self,
         id: LinkId,
         direction: Direction,
         receiver: NodeId,
-        parcel: Parcel,
-        doing: &mut Doing<'_, '_, W>,
-    ) -> Happening {
+        packet: Packet,
+        context: &mut StepContext<'_, '_, W>,
+    ) -> StepKind {
         let runs = self.slots.get(&receiver).is_some_and(|slot| slot.process.is_some());
-        let (now, because) = (self.now, parcel.because);
+        let (now, caused_by_step) = (self.now, packet.sent_in_step);
         let link = self.network.link_mut(id);
         let connection = link.connection;
-        match parcel.content {
+        match packet.content {
             Content::Closed => {
                 if direction == Direction::Response {
                     link.note_closed();
                     self.reschedule(id, Direction::Request);
                 }
-                self.run(receiver, Input::Disconnected(connection), doing);
-                Happening::Disconnected { connection, told: receiver, because }
+                self.run(receiver, Input::Disconnected(connection), context);
+                StepKind::Disconnected { connection, notified: receiver, caused_by_step }
             }
             Content::Message(_) if !runs => {
-                link.close(receiver, false, now, doing.step.number);
+                link.close(receiver, false, now, context.step.number);
                 self.reschedule(id, Direction::Response);
-                Happening::Refused { connection }
+                StepKind::Refused { connection }
             }
             Content::Message(envelope) => {
                 if direction == Direction::Request {
                     link.note_read(envelope.correlation);
                 }
-                self.run(receiver, Input::Message(&envelope), doing);
-                Happening::Arrived {
+                self.run(receiver, Input::Message(&envelope), context);
+                StepKind::Arrived {
                     connection,
                     direction,
                     correlation: envelope.correlation,
                     api: envelope.body.api(),
-                    because,
+                    caused_by_step,
                 }
             }
         }
     }
 
     /// Drops a message on arrival and resets its connection. Both sides are notified.
-    fn lose(&mut self, id: LinkId, direction: Direction, parcel: Parcel) -> Happening {
+    fn lose(&mut self, id: LinkId, direction: Direction, packet: Packet) -> StepKind {
         let path = self.network.link(id).path(direction);
         self.network.change(path.into(), |condition| condition.lose = false);
         self.network.change(path.without_purpose().into(), |condition| condition.lose = false);
         self.reset(id);
-        Happening::Lost {
+        StepKind::Lost {
             connection: self.network.link(id).connection,
             direction,
-            correlation: match parcel.content {
+            correlation: match packet.content {
                 Content::Message(envelope) => Some(envelope.correlation),
                 Content::Closed => None,
             },
@@ -380,57 +392,62 @@ impl Cluster {
         self.reschedule(id, Direction::Response);
     }
 
-    fn fire<W: Watch>(&mut self, node: NodeId, timer: Timer, doing: &mut Doing<'_, '_, W>) -> Happening {
+    fn fire<W: Observer>(&mut self, node: NodeId, timer: Timer, context: &mut StepContext<'_, '_, W>) -> StepKind {
         let Some(slot) = self.slots.get_mut(&node).map(Arc::make_mut) else {
-            return Happening::Ineffective(Ineffective::Unknown(node));
+            return StepKind::Rejected(Rejected::Unknown(node));
         };
-        let Some(alarm) = slot.timers.remove(&timer) else {
-            return Happening::Ineffective(Ineffective::NothingDue);
+        let Some(scheduled) = slot.timers.remove(&timer) else {
+            return StepKind::Rejected(Rejected::NothingDue);
         };
         if slot.paused {
-            slot.overdue.push((timer, alarm));
-            return Happening::TimerOverdue { node, timer };
+            slot.overdue.push((timer, scheduled));
+            return StepKind::TimerOverdue { node, timer };
         }
-        self.run(node, Input::Timer(timer), doing);
-        Happening::TimerFired { node, timer, because: alarm.because }
+        self.run(node, Input::Timer(timer), context);
+        StepKind::TimerFired { node, timer, caused_by_step: scheduled.caused_by_step }
     }
 
     /// Lets a running process handle an input, and applies its effects.
-    pub(crate) fn run<W: Watch>(&mut self, id: NodeId, input: Input<'_>, doing: &mut Doing<'_, '_, W>) {
-        let moment = self.moment();
+    pub(crate) fn run<W: Observer>(&mut self, id: NodeId, input: Input<'_>, context: &mut StepContext<'_, '_, W>) {
+        let when = self.step_time();
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
         };
         let Some(process) = &mut slot.process else { return };
-        doing.watch.before(&moment, id, process, &slot.disk, &input);
-        let mut out = Outbox::reusing(doing.watch.spare_effects());
+        context.observer.before(&when, id, process, &slot.disk, &input);
+        let mut out = Outbox::reusing(context.observer.spare_effects());
         let node = Arc::make_mut(process);
         let disk = Arc::make_mut(&mut slot.disk);
-        node.handle(disk, moment.at, &slot.config, input, &mut out);
+        node.handle(disk, when.at, &slot.config, input, &mut out);
         let mut effects = out.into_effects();
-        doing.watch.after(&moment, id, node, disk, &input, &effects);
+        context.observer.after(&when, id, node, disk, &input, &effects);
         if self.quorum.is_some() {
-            self.note_quorum(id, doing);
+            self.note_quorum(id, context);
         }
-        self.carry_out(id, &mut effects, doing);
-        doing.watch.keep_effects(effects);
+        self.apply_effects(id, &mut effects, context);
+        context.observer.keep_effects(effects);
     }
 
-    /// Does what a process asked for, in order.
-    pub(crate) fn carry_out<W: Watch>(&mut self, id: NodeId, effects: &mut Vec<Effect>, doing: &mut Doing<'_, '_, W>) {
+    /// Applies the effects of a handler in order.
+    pub(crate) fn apply_effects<W: Observer>(
+        &mut self,
+        id: NodeId,
+        effects: &mut Vec<Effect>,
+        context: &mut StepContext<'_, '_, W>,
+    ) {
         for effect in effects.drain(..) {
             match effect {
                 Effect::Send(envelope) => self.send(envelope),
-                Effect::SetTimer { timer, delay } => self.set_timer(id, timer, delay, doing.decide),
+                Effect::SetTimer { timer, delay } => self.set_timer(id, timer, delay, context.chooser),
                 Effect::CancelTimer(timer) => self.cancel_timer(id, timer),
                 Effect::Disconnect(connection) => self.disconnect(id, connection),
-                Effect::Complete(completion) => doing.step.completed.push(completion),
-                Effect::Explain(why) => doing.step.explained.push(why),
+                Effect::Complete(completion) => context.step.completed.push(completion),
+                Effect::Explain(why) => context.step.explained.push(why),
                 Effect::Exit => {
                     self.end(id, End::Stopped);
-                    doing.watch.ended(&self.moment(), id, End::Stopped);
+                    context.observer.ended(&self.step_time(), id, End::Stopped);
                     if self.quorum.is_some() {
-                        self.end_other_half(id, doing);
+                        self.end_other_half(id, context);
                     }
                 }
             }
@@ -459,7 +476,7 @@ impl Cluster {
         }
     }
 
-    /// What the receiver's disk adds to a message that makes it append.
+    /// The latency that slow disks add to a message.
     fn append_time(&self, envelope: &Envelope) -> Micros {
         let appends = match &envelope.body {
             Body::Request(Request::Produce(_)) => true,
@@ -485,22 +502,22 @@ impl Cluster {
         }
     }
 
-    fn set_timer(&mut self, id: NodeId, timer: Timer, delay: Delay, decide: &mut Chooser<'_>) {
+    fn set_timer(&mut self, id: NodeId, timer: Timer, delay: Delay, chooser: &mut Chooser<'_>) {
         let length = match delay {
             Delay::Exactly(length) => length,
-            Delay::Between(least, most) => {
-                let topic = Topic::TimerLength { node: id, timer };
-                Micros(self.ask(topic, least.0, most.0, decide))
+            Delay::Between(min, max) => {
+                let subject = Subject::TimerLength { node: id, timer };
+                Micros(self.choose(subject, min.0, max.0, chooser))
             }
         };
-        let alarm = Alarm { at: self.now + length, seq: self.take_seq(), because: self.steps };
+        let scheduled = ScheduledTimer { at: self.now + length, seq: self.take_seq(), caused_by_step: self.steps };
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
         };
-        if let Some(old) = slot.timers.insert(timer, alarm) {
+        if let Some(old) = slot.timers.insert(timer, scheduled) {
             self.queue.remove((old.at, old.seq));
         }
-        self.queue.enter((alarm.at, alarm.seq), Event::Timer(id, timer));
+        self.queue.enter((scheduled.at, scheduled.seq), Event::Timer(id, timer));
     }
 
     fn cancel_timer(&mut self, id: NodeId, timer: Timer) {
@@ -514,11 +531,11 @@ impl Cluster {
     }
 
     /// Asks the chooser and clamps its answer.
-    pub(crate) fn ask(&mut self, topic: Topic, least: u64, most: u64, decide: &mut Chooser<'_>) -> u64 {
-        let asked = self.asked.entry(topic).or_default();
-        let question = Question { topic, nth: *asked, least, most: most.max(least) };
-        *asked += 1;
-        decide(&question).clamp(question.least, question.most)
+    pub(crate) fn choose(&mut self, subject: Subject, min: u64, max: u64, chooser: &mut Chooser<'_>) -> u64 {
+        let count = self.draw_counts.entry(subject).or_default();
+        let question = Question { subject, nth: *count, min, max: max.max(min) };
+        *count += 1;
+        chooser(&question).clamp(question.min, question.max)
     }
 
     pub(crate) fn take_seq(&mut self) -> u64 {
@@ -526,7 +543,7 @@ impl Cluster {
         self.next_seq
     }
 
-    /// Brings the schedule in line with the head of a lane.
+    /// Updates the scheduled arrival of a lane after its first packet or its faults have changed.
     pub(crate) fn reschedule(&mut self, id: LinkId, direction: Direction) {
         let link = self.network.link_mut(id);
         let wanted = link.head_arrives_at(direction).map(|at| at.max(self.now));
@@ -545,7 +562,7 @@ impl Cluster {
         }
     }
 
-    /// The process of a slot is gone: its timers never fire, its connections end.
+    /// Removes a process, cancels its timers and closes its connections.
     pub(crate) fn end(&mut self, id: NodeId, end: End) {
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
@@ -558,8 +575,8 @@ impl Cluster {
         slot.paused = false;
         slot.overdue.clear();
         slot.waiting.clear();
-        for alarm in std::mem::take(&mut slot.timers).into_values() {
-            self.queue.remove((alarm.at, alarm.seq));
+        for scheduled in std::mem::take(&mut slot.timers).into_values() {
+            self.queue.remove((scheduled.at, scheduled.seq));
         }
         let (now, step) = (self.now, self.steps);
         for link in self.network.links_of(id) {
@@ -574,23 +591,22 @@ impl Cluster {
         self.slots.iter().filter_map(|(id, slot)| id.broker().map(|broker| (broker, slot.as_ref())))
     }
 
-    /// The client of this name.
     pub fn client_named(&self, name: &str) -> Option<ClientId> {
-        let place = self.clients.iter().position(|client| &**client == name)?;
-        Some(ClientId(place as u16))
+        let index = self.clients.iter().position(|client| &**client == name)?;
+        Some(ClientId(index as u16))
     }
 
-    /// A message on its way.
-    pub fn head(&self, connection: Connection, direction: Direction) -> Option<&Parcel> {
+    /// The oldest packet in flight in one direction of a connection.
+    pub fn head(&self, connection: Connection, direction: Direction) -> Option<&Packet> {
         let id = self.network.find(connection)?;
-        self.network.link(id).lane(direction).parcels.front()
+        self.network.link(id).lane(direction).packets.front()
     }
 
     /// Finds a request or response in flight.
-    pub fn parcel(&self, connection: Connection, direction: Direction, correlation: CorrelationId) -> Option<&Parcel> {
+    pub fn packet(&self, connection: Connection, direction: Direction, correlation: CorrelationId) -> Option<&Packet> {
         let id = self.network.find(connection)?;
-        let carries = |parcel: &&Parcel| matches!(&parcel.content, Content::Message(m) if m.correlation == correlation);
-        self.network.link(id).lane(direction).parcels.iter().find(carries)
+        let carries = |packet: &&Packet| matches!(&packet.content, Content::Message(m) if m.correlation == correlation);
+        self.network.link(id).lane(direction).packets.iter().find(carries)
     }
 }
 
@@ -606,7 +622,7 @@ mod tests {
     const A: NodeId = NodeId::Client(ClientId(0));
     const B: NodeId = NodeId::Client(ClientId(1));
 
-    /// Two clients that do nothing by themselves.
+    /// A cluster of two admin clients, which send nothing by themselves.
     fn two() -> Cluster {
         let mut cluster = Cluster::new(7);
         for name in ["a", "b"] {
@@ -616,15 +632,15 @@ mod tests {
         cluster
     }
 
-    fn operate(cluster: &mut Cluster, operation: Operation) -> Happening {
-        cluster.apply(&Act::Operate(operation), &mut by_seed(7)).happening
+    fn operate(cluster: &mut Cluster, operation: Operation) -> StepKind {
+        cluster.apply(&Act::Operate(operation), &mut by_seed(7)).kind
     }
 
     fn connection(purpose: Purpose) -> Connection {
         Connection { from: A, to: B, purpose }
     }
 
-    /// A asks B something. With `Purpose::Fetch` as a broker would; B is an admin client and never answers by itself.
+    /// Sends a request from A to B. B never responds by itself.
     fn ask(cluster: &mut Cluster, purpose: Purpose, n: u64) {
         let connection = connection(purpose);
         // As between brokers: one request is answered before the next is read.
@@ -649,9 +665,9 @@ mod tests {
         let end = cluster.now + Micros(1_000_000);
         let mut arrived = Vec::new();
         while cluster.next_due_at().is_some_and(|at| at <= end) {
-            match cluster.apply(&Act::Due, &mut by_seed(7)).happening {
-                Happening::Arrived { correlation, .. } => arrived.push(correlation.0 as i64),
-                Happening::Disconnected { .. } => arrived.push(-1),
+            match cluster.apply(&Act::Due, &mut by_seed(7)).kind {
+                StepKind::Arrived { correlation, .. } => arrived.push(correlation.0 as i64),
+                StepKind::Disconnected { .. } => arrived.push(-1),
                 _ => {}
             }
         }
@@ -782,11 +798,11 @@ mod tests {
         operate(&mut cluster, Operation::Resume(B));
         let mut order = Vec::new();
         while cluster.next_due().is_some() {
-            order.push(cluster.apply(&Act::Due, &mut by_seed(7)).happening);
+            order.push(cluster.apply(&Act::Due, &mut by_seed(7)).kind);
         }
-        let arrived = |happening: &Happening| matches!(happening, Happening::Arrived { .. });
+        let arrived = |kind: &StepKind| matches!(kind, StepKind::Arrived { .. });
         assert!(arrived(&order[0]) && arrived(&order[1]), "{order:?}");
-        assert!(matches!(order[2], Happening::TimerFired { timer: t, .. } if t == timer), "{order:?}");
+        assert!(matches!(order[2], StepKind::TimerFired { timer: t, .. } if t == timer), "{order:?}");
     }
 
     #[test]
@@ -828,7 +844,7 @@ mod tests {
         let act = Act::Deliver(connection(Purpose::Fetch), Direction::Request);
         assert!(cluster.enabled().contains(&act));
         let step = cluster.apply(&act, &mut by_seed(7));
-        assert!(matches!(step.happening, Happening::Arrived { correlation: CorrelationId(2), .. }));
+        assert!(matches!(step.kind, StepKind::Arrived { correlation: CorrelationId(2), .. }));
         assert_eq!(settle(&mut cluster), [1]);
     }
 
@@ -837,13 +853,13 @@ mod tests {
         let mut cluster = two();
         let unknown = NodeId::Controller(ControllerId(9));
         let cases = [
-            (Operation::Start(A), Ineffective::AlreadyRunning(A)),
-            (Operation::Resume(A), Ineffective::NotPaused(A)),
-            (Operation::Crash(unknown), Ineffective::Unknown(unknown)),
+            (Operation::Start(A), Rejected::AlreadyRunning(A)),
+            (Operation::Resume(A), Rejected::NotPaused(A)),
+            (Operation::Crash(unknown), Rejected::Unknown(unknown)),
         ];
         for (operation, expected) in cases {
             let before = cluster.clone();
-            assert_eq!(operate(&mut cluster, operation), Happening::Ineffective(expected));
+            assert_eq!(operate(&mut cluster, operation), StepKind::Rejected(expected));
             cluster.steps = before.steps;
             assert_eq!(cluster, before);
         }

@@ -13,21 +13,21 @@ use replication::message::{Api, Connection};
 use crate::act::Direction;
 use crate::network::LinkId;
 
-/// Something that happens by itself when its time has come.
+/// An entry of the schedule.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Event {
-    /// The head of a lane arrives.
+    /// The first packet of a lane arrives.
     Arrival(LinkId, Direction),
     Timer(NodeId, Timer),
-    /// What waited while a process was paused, other than messages.
-    Late(NodeId, Late),
-    /// An application hands over the next record of this feed.
+    /// A call or signal that had to wait until the process was resumed.
+    Deferred(NodeId, Deferred),
+    /// The application sends the next record of the feed with this id.
     Feed(u64),
 }
 
-/// A call or signal that a paused process gets when it runs again.
+/// A call or signal that is delivered once a paused process is resumed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Late {
+pub enum Deferred {
     Command(Arc<Command>),
     Stop,
 }
@@ -35,54 +35,53 @@ pub enum Late {
 /// What one act did.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
-    /// From 1; the state after it is position `number`.
+    /// Starts at 1. The state after the step is position `number`.
     pub number: u64,
     pub at: SimTime,
-    pub happening: Happening,
+    pub kind: StepKind,
     /// Reasons given by the process that acted.
     pub explained: Vec<Why>,
-    /// What a client told its application.
+    /// Results that a client returned to its application.
     pub completed: Vec<Completion>,
 }
 
 impl Step {
     /// The process that acted, if it was a single one.
     pub fn actor(&self) -> Option<NodeId> {
-        Some(match &self.happening {
-            Happening::Arrived { connection, direction, .. } => match direction {
+        Some(match &self.kind {
+            StepKind::Arrived { connection, direction, .. } => match direction {
                 Direction::Request => connection.to,
                 Direction::Response => connection.from,
             },
-            Happening::TimerFired { node, .. } | Happening::Late { node } => *node,
-            Happening::Called { client } => NodeId::Client(*client),
-            Happening::Disconnected { told, .. } => *told,
+            StepKind::TimerFired { node, .. } | StepKind::Deferred { node } => *node,
+            StepKind::FeedRecord { client } => NodeId::Client(*client),
+            StepKind::Disconnected { notified, .. } => *notified,
             _ => return None,
         })
     }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happening {
-    /// A message reached a process, which acted on it.
+pub enum StepKind {
+    /// A process handled a message.
     Arrived {
         connection: Connection,
         direction: Direction,
         correlation: CorrelationId,
         api: Api,
-        /// The step that sent it.
-        because: u64,
+        caused_by_step: u64,
     },
-    /// A process learnt that a connection is gone.
+    /// A process was notified that a connection has closed.
     Disconnected {
         connection: Connection,
-        told: NodeId,
-        because: u64,
+        notified: NodeId,
+        caused_by_step: u64,
     },
-    /// A request came to a process that is down; the connection is refused.
+    /// A request reached a process that is down, so the connection was refused.
     Refused {
         connection: Connection,
     },
-    /// Something reached a paused process and waits in its socket.
+    /// A packet reached a paused process and waits in its socket buffer.
     InSocket {
         connection: Connection,
         direction: Direction,
@@ -96,19 +95,19 @@ pub enum Happening {
     TimerFired {
         node: NodeId,
         timer: Timer,
-        because: u64,
+        caused_by_step: u64,
     },
-    /// A timer ran out in a paused process; it fires when the process runs again.
+    /// A timer expired in a paused process. It fires after the process is resumed.
     TimerOverdue {
         node: NodeId,
         timer: Timer,
     },
-    /// A call or signal given to a process while it was paused.
-    Late {
+    /// A process handled a call or signal that it was sent during a pause.
+    Deferred {
         node: NodeId,
     },
-    /// An application called its client by itself.
-    Called {
+    /// An application sent the next record of its feed.
+    FeedRecord {
         client: ClientId,
     },
     /// An operation was carried out.
@@ -116,23 +115,23 @@ pub enum Happening {
     /// Time passed.
     Waited,
     /// The act changed nothing.
-    Ineffective(Ineffective),
+    Rejected(Rejected),
 }
 
 /// Why an act changed nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Ineffective {
-    /// Nothing is on the schedule, or nothing on that lane may arrive.
+pub enum Rejected {
+    /// No event is scheduled, or no packet on that lane can be delivered.
     NothingDue,
     /// There is no such process.
     Unknown(NodeId),
-    /// It was introduced before.
+    /// The process has been added before.
     AlreadyThere(NodeId),
     AlreadyRunning(NodeId),
     NotRunning(NodeId),
     AlreadyPaused(NodeId),
     NotPaused(NodeId),
-    /// A broker or client needs a controller or broker to talk to.
+    /// The operation needs a controller, and none has been added.
     NobodyToTalkTo,
     Config(ConfigError),
     /// The default single controller has no disk that could be lost or slowed.

@@ -13,12 +13,12 @@ use replication::log::log::Log;
 
 use crate::cluster::Cluster;
 use crate::gaps::Gaps;
-use crate::ghost::{Election, Harm, PartitionGhost};
+use crate::ground_truth::{Election, FailureCount, PartitionTruth};
 use crate::invariant::first_difference_from;
 use crate::queries::{Replica, accepts_requests};
 use crate::world::World;
 
-/// The end of a partition's latest exemption.
+/// The state of a partition's leader when its latest exemption ended.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Recovery {
     pub step: u64,
@@ -28,10 +28,10 @@ pub struct Recovery {
     pub log_end_offset: Offset,
 }
 
-impl PartitionGhost {
+impl PartitionTruth {
     /// Whether anything has happened that counts towards an exemption.
     pub(crate) fn is_at_risk(&self) -> bool {
-        self.worst.lossy > 0 || self.riskiest_election != Election::Clean || self.gaps != Gaps::default()
+        self.worst_failures.lossy_disks > 0 || self.riskiest_election != Election::Clean || self.gaps != Gaps::default()
     }
 
     /// Whether a replica that has just been loaded got its high watermark from before the last loss.
@@ -51,10 +51,11 @@ impl PartitionGhost {
 
 /// Whether the guarantee of acks=all is suspended for a partition now.
 pub fn is_exempt(world: &World, partition: TopicPartition) -> bool {
-    world.ghosts.partitions.get(&partition).is_some_and(|ghost| {
-        let is_leader_in_doubt = ghost.damaged_replica_has_led || ghost.riskiest_election == Election::LastKnownLeader;
-        ghost.riskiest_election == Election::Unclean
-            || ghost.gaps != Gaps::default()
+    world.truth.partitions.get(&partition).is_some_and(|tracked| {
+        let is_leader_in_doubt =
+            tracked.damaged_replica_has_led || tracked.riskiest_election == Election::LastKnownLeader;
+        tracked.riskiest_election == Election::Unclean
+            || tracked.gaps != Gaps::default()
             || is_leader_in_doubt && has_uncovered_loss(world, partition)
     })
 }
@@ -66,19 +67,20 @@ pub fn is_exempt(world: &World, partition: TopicPartition) -> bool {
 /// | min ISR 1, or ELR off | any number of processes killed, no records lost by a disk |
 /// | min ISR m >= 2, ELR on | any number of processes killed; or fewer than m ended uncleanly, records lost or not |
 pub fn has_uncovered_loss(world: &World, partition: TopicPartition) -> bool {
-    let Some(ghost) = world.ghosts.partitions.get(&partition).filter(|ghost| ghost.worst.lossy > 0) else {
+    let Some(tracked) = world.truth.partitions.get(&partition).filter(|tracked| tracked.worst_failures.lossy_disks > 0)
+    else {
         return false;
     };
-    let min_isr = ghost.least_min_isr.max(1) as u32;
-    let is_covered = ghost.riskiest_election == Election::Clean
+    let min_isr = tracked.least_min_isr.max(1) as u32;
+    let is_covered = tracked.riskiest_election == Election::Clean
         && min_isr > 1
         && world.cluster.metadata().is_some_and(|image| image.elr_enabled())
-        && ghost.worst.unclean_ends < min_isr;
+        && tracked.worst_failures.unclean_ends < min_isr;
     !is_covered
 }
 
 pub fn last_recovery(world: &World, partition: TopicPartition) -> Option<Recovery> {
-    world.ghosts.partitions.get(&partition)?.recovery
+    world.truth.partitions.get(&partition)?.recovery
 }
 
 /// Whether a partition is exempt, or has been.
@@ -90,7 +92,7 @@ pub fn was_ever_exempt(world: &World, partition: TopicPartition) -> bool {
 /// member of the ISR then, so it can only be missing after a later loss.
 pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: Offset, epoch: LeaderEpoch) -> bool {
     last_recovery(world, partition).is_some_and(|recovery| {
-        let later = world.ghosts.losses.iter().filter(|loss| loss.partition == partition && loss.step > recovery.step);
+        let later = world.truth.losses.iter().filter(|loss| loss.partition == partition && loss.step > recovery.step);
         let mut lost_later = later.flat_map(|loss| &loss.batches);
         epoch <= recovery.leader_epoch
             && !lost_later
@@ -103,31 +105,31 @@ pub fn has_lost_metadata(cluster: &Cluster) -> bool {
     cluster.quorum.as_ref().is_some_and(|quorum| quorum.has_amnesiac_voter && quorum.rewritten_from.is_some())
 }
 
-/// Forgets what has happened to a partition if it is healthy again.
+/// Ends the partition's exemption and resets its failure counts, if it is healthy again.
 pub(crate) fn end_if_recovered(world: &mut World, partition: TopicPartition) {
     let Some(leader) = leader_of_healthy(&world.cluster, partition) else { return };
     let (was_exempt, step) = (is_exempt(world, partition), world.cluster.steps);
-    let Some(ghost) = world.ghosts.partition_mut(partition) else { return };
+    let Some(tracked) = world.truth.partition_mut(partition) else { return };
     if was_exempt {
         let Replica { leader_epoch, high_watermark, log_end_offset, .. } = leader;
-        ghost.recovery = Some(Recovery { step, leader_epoch, high_watermark, log_end_offset });
-        ghost.true_high_watermark = high_watermark;
-        ghost.stale_checkpoints = Set::new();
+        tracked.recovery = Some(Recovery { step, leader_epoch, high_watermark, log_end_offset });
+        tracked.true_high_watermark = high_watermark;
+        tracked.stale_checkpoints = Set::new();
         for (broker, slot) in world.cluster.brokers() {
             if slot.disk.high_watermark_checkpoint.get(&partition).is_some_and(|offset| *offset > high_watermark) {
-                ghost.stale_checkpoints.insert(broker);
+                tracked.stale_checkpoints.insert(broker);
             }
         }
     }
-    if ghost.gaps.reused_offsets {
-        ghost.reused_below = leader.log_end_offset;
+    if tracked.gaps.reused_offsets {
+        tracked.reused_below = leader.log_end_offset;
     }
-    (ghost.gaps, ghost.riskiest_election) = (Gaps::default(), Election::Clean);
-    (ghost.damaged, ghost.damaged_replica_has_led) = (Set::new(), false);
-    (ghost.harm, ghost.worst) = (Harm::default(), Harm::default());
+    (tracked.gaps, tracked.riskiest_election) = (Gaps::default(), Election::Clean);
+    (tracked.damaged, tracked.damaged_replica_has_led) = (Set::new(), false);
+    (tracked.failures, tracked.worst_failures) = (FailureCount::default(), FailureCount::default());
 }
 
-/// The leader, if everybody who may be elected holds all that is committed, and no replica contradicts it.
+/// The leader, if every ISR member has all committed records and no replica's log differs from the leader's.
 fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Replica> {
     let record = cluster.registration(partition)?;
     let min_isr = cluster.metadata()?.effective_min_insync_replicas(partition);
@@ -142,7 +144,7 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
         cluster.node(NodeId::Broker(*id)).is_some_and(accepts_requests)
             && cluster.replica(*id, partition).is_some_and(|replica| replica.log_end_offset >= needed)
     };
-    // One that is in an earlier epoch may lead, or may yet hear that it was elected.
+    // A replica in an earlier epoch may still act as leader, or may yet learn that it was elected.
     let is_current = |(_, replica): &(BrokerId, Replica)| {
         replica.leader_epoch == leader.leader_epoch && replica.high_watermark <= leader.high_watermark
     };
@@ -155,8 +157,8 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     is_healthy.then_some(leader)
 }
 
-/// Whether a log has the leader's records as far as it goes, and knows the epoch of its last one. A log that was truncated
-/// within a batch goes further than its last record, and never copies the leader's records in between.
+/// Whether a log is a prefix of the leader's and knows the epoch of its last record. A log that was truncated within a
+/// batch ends above its last record, and never copies the leader's records in that gap.
 fn agrees(log: &Log, leaders: &Log) -> bool {
     let start = log.log_start_offset().max(leaders.log_start_offset());
     (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())

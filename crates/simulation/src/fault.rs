@@ -18,21 +18,25 @@ use replication::node::Node;
 use replication::outbox::Outbox;
 
 use crate::act::{ClientKind, Links, Operation};
-use crate::chooser::Topic;
-use crate::cluster::{Alarm, Cluster, Doing, End, Slot, Waiting, Watch};
-use crate::event::{Event, Ineffective, Late};
+use crate::chooser::Subject;
+use crate::cluster::{Cluster, End, Observer, ScheduledTimer, Slot, StepContext, Waiting};
+use crate::event::{Deferred, Event, Rejected};
 use crate::raft::DiskFault;
 
-type Outcome = Result<(), Ineffective>;
+type Outcome = Result<(), Rejected>;
 
 impl Cluster {
-    pub(crate) fn operate<W: Watch>(&mut self, operation: &Operation, doing: &mut Doing<'_, '_, W>) -> Outcome {
+    pub(crate) fn operate<W: Observer>(
+        &mut self,
+        operation: &Operation,
+        context: &mut StepContext<'_, '_, W>,
+    ) -> Outcome {
         match operation {
             Operation::AddController { id, config } => {
-                self.introduce(NodeId::Controller(*id), ProcessConfig::Controller(config.clone()), doing)
+                self.add_process(NodeId::Controller(*id), ProcessConfig::Controller(config.clone()), context)
             }
             Operation::AddBroker { id, config } => {
-                self.introduce(NodeId::Broker(*id), ProcessConfig::Broker(config.clone()), doing)
+                self.add_process(NodeId::Broker(*id), ProcessConfig::Broker(config.clone()), context)
             }
             Operation::AddClient { name, kind } => {
                 let id = NodeId::Client(ClientId(self.clients.len() as u16));
@@ -42,92 +46,92 @@ impl Cluster {
                     ClientKind::Consumer(config) => ProcessConfig::Consumer(config.clone()),
                     ClientKind::Admin => ProcessConfig::Admin,
                 };
-                self.introduce(id, config, doing)
+                self.add_process(id, config, context)
             }
             Operation::Command { client, command } => {
                 let id = NodeId::Client(*client);
-                let slot = self.running(id)?;
+                let slot = self.running_slot(id)?;
                 if slot.paused {
-                    let late = Late::Command(Arc::new(command.clone()));
-                    slot.waiting.push_back(Waiting::Late(late));
+                    let deferred = Deferred::Command(Arc::new(command.clone()));
+                    slot.waiting.push_back(Waiting::Deferred(deferred));
                 } else {
-                    self.hand_over(*client, command, doing);
+                    self.call_client(*client, command, context);
                 }
                 Ok(())
             }
-            Operation::Feed { client, feed } => self.begin_feed(*client, feed, doing),
+            Operation::Feed { client, feed } => self.begin_feed(*client, feed, context),
             Operation::Rate { client, every } => self.change_rate(*client, *every),
             Operation::Start(id) => {
-                if self.known(*id)?.process.is_some() {
-                    return Err(Ineffective::AlreadyRunning(*id));
+                if self.slot_mut(*id)?.process.is_some() {
+                    return Err(Rejected::AlreadyRunning(*id));
                 }
-                self.start(*id, doing)
+                self.start(*id, context)
             }
             Operation::Stop(id) => {
-                let slot = self.running(*id)?;
+                let slot = self.running_slot(*id)?;
                 if slot.paused {
-                    slot.waiting.push_back(Waiting::Late(Late::Stop));
+                    slot.waiting.push_back(Waiting::Deferred(Deferred::Stop));
                 } else {
-                    self.run(*id, Input::Stop, doing);
+                    self.run(*id, Input::Stop, context);
                 }
                 Ok(())
             }
             Operation::Retention { broker, partition, below } => {
                 let id = NodeId::Broker(*broker);
-                if self.running(id)?.paused {
-                    return Err(Ineffective::AlreadyPaused(id));
+                if self.running_slot(id)?.paused {
+                    return Err(Rejected::AlreadyPaused(id));
                 }
-                self.run(id, Input::Retention(*partition, *below), doing);
+                self.run(id, Input::Retention(*partition, *below), context);
                 Ok(())
             }
             Operation::HoldReplicas { broker, partitions, held } => {
                 let id = NodeId::Broker(*broker);
-                let slot = self.known(id)?;
+                let slot = self.slot_mut(id)?;
                 if slot.paused {
-                    return Err(Ineffective::AlreadyPaused(id));
+                    return Err(Rejected::AlreadyPaused(id));
                 }
                 let held_back = &mut Arc::make_mut(&mut slot.disk).held_back;
                 let mut changed = partitions.clone();
                 changed
                     .retain(|partition| if *held { held_back.insert(*partition) } else { held_back.remove(partition) });
-                self.run(id, Input::HeldBack(&changed), doing);
+                self.run(id, Input::HeldBack(&changed), context);
                 Ok(())
             }
             Operation::WriteMetadata(records) => {
-                let id = NodeId::Controller(self.deciding_controller().ok_or(Ineffective::NobodyToTalkTo)?);
-                self.running(id)?;
-                self.run(id, Input::WriteMetadata(records), doing);
+                let id = NodeId::Controller(self.deciding_controller().ok_or(Rejected::NobodyToTalkTo)?);
+                self.running_slot(id)?;
+                self.run(id, Input::WriteMetadata(records), context);
                 Ok(())
             }
             Operation::Crash(id) => {
-                self.running(*id)?;
-                self.die(*id, End::Crashed, doing);
+                self.running_slot(*id)?;
+                self.kill(*id, End::Crashed, context);
                 Ok(())
             }
             Operation::Pause(id) => {
-                let slot = self.running(*id)?;
+                let slot = self.running_slot(*id)?;
                 if std::mem::replace(&mut slot.paused, true) {
-                    return Err(Ineffective::AlreadyPaused(*id));
+                    return Err(Rejected::AlreadyPaused(*id));
                 }
                 Ok(())
             }
             Operation::Resume(id) => self.resume(*id),
-            Operation::PowerLoss(id) => self.lose_power(*id, doing),
-            Operation::LoseDisk(id) => self.lose_disk(*id, doing),
+            Operation::PowerLoss(id) => self.lose_power(*id, context),
+            Operation::LoseDisk(id) => self.lose_disk(*id, context),
             Operation::SlowDisk { broker, per_append } => {
-                self.known(NodeId::Broker(*broker))?.slow_disk = *per_append;
+                self.slot_mut(NodeId::Broker(*broker))?.slow_disk = *per_append;
                 Ok(())
             }
             Operation::FormatQuorum(setup) => self.format_quorum(setup),
             // A controller has flushed everything that it wrote.
             Operation::ControllerDisk { id, fault: DiskFault::PowerLoss } => {
                 let id = NodeId::Controller(*id);
-                if self.known(id)?.process.is_some() {
-                    self.die(id, End::PowerLost, doing);
+                if self.slot_mut(id)?.process.is_some() {
+                    self.kill(id, End::PowerLost, context);
                 }
                 Ok(())
             }
-            Operation::ControllerDisk { .. } | Operation::AliasController { .. } => Err(Ineffective::NeedsQuorum),
+            Operation::ControllerDisk { .. } | Operation::AliasController { .. } => Err(Rejected::NeedsQuorum),
             Operation::Configure { node, name, value } => self.configure(*node, name, value),
             Operation::SwitchRule { rule, on } => {
                 let switch = |rules: &mut replication::base::rule::Rules| match on {
@@ -147,11 +151,15 @@ impl Cluster {
                 let slow = (*latency != Micros(0)).then_some(*latency);
                 self.change_links(*links, |condition| condition.slow = slow)
             }
-            Operation::Hold(links) => self.change_links(*links, |way| (way.held, way.answers_pass) = (true, false)),
-            Operation::HoldRequests(links) => {
-                self.change_links(*links, |way| (way.held, way.answers_pass) = (true, true))
+            Operation::Hold(links) => {
+                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (true, false))
             }
-            Operation::Release(links) => self.change_links(*links, |way| (way.held, way.answers_pass) = (false, false)),
+            Operation::HoldRequests(links) => {
+                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (true, true))
+            }
+            Operation::Release(links) => {
+                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (false, false))
+            }
             Operation::Lose(links) => self.change_links(*links, |condition| condition.lose = true),
             Operation::StepLink(links) => self.step_links(*links),
             Operation::Reset(links) => {
@@ -169,22 +177,27 @@ impl Cluster {
         self.slots.get(&NodeId::Broker(broker)).is_some_and(|slot| slot.disk.held_back.contains(&partition))
     }
 
-    pub(crate) fn known(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
-        self.slots.get_mut(&id).map(Arc::make_mut).ok_or(Ineffective::Unknown(id))
+    pub(crate) fn slot_mut(&mut self, id: NodeId) -> Result<&mut Slot, Rejected> {
+        self.slots.get_mut(&id).map(Arc::make_mut).ok_or(Rejected::Unknown(id))
     }
 
-    pub(crate) fn running(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
-        let slot = self.known(id)?;
+    pub(crate) fn running_slot(&mut self, id: NodeId) -> Result<&mut Slot, Rejected> {
+        let slot = self.slot_mut(id)?;
         match slot.process {
             Some(_) => Ok(slot),
-            None => Err(Ineffective::NotRunning(id)),
+            None => Err(Rejected::NotRunning(id)),
         }
     }
 
-    /// Makes a place for a process and starts it.
-    fn introduce<W: Watch>(&mut self, id: NodeId, process: ProcessConfig, doing: &mut Doing<'_, '_, W>) -> Outcome {
+    /// Adds a process and starts it.
+    fn add_process<W: Observer>(
+        &mut self,
+        id: NodeId,
+        process: ProcessConfig,
+        context: &mut StepContext<'_, '_, W>,
+    ) -> Outcome {
         if self.slots.contains_key(&id) {
-            return Err(Ineffective::AlreadyThere(id));
+            return Err(Rejected::AlreadyThere(id));
         }
         let config = NodeConfig { process, rules: self.rules.clone() };
         let slot = Slot {
@@ -199,17 +212,17 @@ impl Cluster {
             waiting: Default::default(),
         };
         self.slots.insert(id, Arc::new(slot));
-        self.start(id, doing)
+        self.start(id, context)
     }
 
-    fn start<W: Watch>(&mut self, id: NodeId, doing: &mut Doing<'_, '_, W>) -> Outcome {
+    fn start<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         if self.quorum.is_some() {
             self.format_disks();
         }
         let controller = self.deciding_controller();
         let bootstrap: Vec<BrokerId> = self.brokers().map(|(broker, _)| broker).collect();
-        let (moment, now) = (self.moment(), self.now);
-        let slot = self.known(id)?;
+        let (when, now) = (self.step_time(), self.now);
+        let slot = self.slot_mut(id)?;
         let config = slot.config.clone();
         let incarnation = IncarnationId(slot.incarnation + 1);
         let disk = Arc::make_mut(&mut slot.disk);
@@ -217,7 +230,7 @@ impl Cluster {
         let mut process = match (id, &config.process) {
             (NodeId::Controller(id), _) => Node::Controller(Controller::start(id, disk, now, &config, &mut out)),
             (NodeId::Broker(id), _) => {
-                let controller = controller.ok_or(Ineffective::NobodyToTalkTo)?;
+                let controller = controller.ok_or(Rejected::NobodyToTalkTo)?;
                 Node::Broker(Broker::start(id, incarnation, controller, disk, now, &config, &mut out))
             }
             (NodeId::Client(id), ProcessConfig::Producer(_)) => {
@@ -231,29 +244,29 @@ impl Cluster {
         process.set_client_incarnation(incarnation);
         slot.incarnation = incarnation.0;
         let mut effects = out.into_effects();
-        doing.watch.started(&moment, id, &process, disk, &effects);
+        context.observer.started(&when, id, &process, disk, &effects);
         slot.process = Some(Arc::new(process));
         if self.quorum.is_some() {
-            self.note_quorum(id, doing);
+            self.note_quorum(id, context);
         }
-        self.carry_out(id, &mut effects, doing);
+        self.apply_effects(id, &mut effects, context);
         Ok(())
     }
 
-    pub(crate) fn die<W: Watch>(&mut self, id: NodeId, end: End, doing: &mut Doing<'_, '_, W>) {
+    pub(crate) fn kill<W: Observer>(&mut self, id: NodeId, end: End, context: &mut StepContext<'_, '_, W>) {
         self.end(id, end);
         if let Some(client) = id.client() {
             self.end_feeds(client);
         }
-        doing.watch.ended(&self.moment(), id, end);
+        context.observer.ended(&self.step_time(), id, end);
     }
 
-    /// What waits in the sockets is read first, in the order in which it came, then the overdue timers fire.
+    /// Resumes a process. It first handles the waiting inputs in the order of arrival, then its overdue timers.
     fn resume(&mut self, id: NodeId) -> Outcome {
         let now = self.now;
-        let slot = self.running(id)?;
+        let slot = self.running_slot(id)?;
         if !std::mem::replace(&mut slot.paused, false) {
-            return Err(Ineffective::NotPaused(id));
+            return Err(Rejected::NotPaused(id));
         }
         let waiting = std::mem::take(&mut slot.waiting);
         let overdue = std::mem::take(&mut slot.overdue);
@@ -263,37 +276,37 @@ impl Cluster {
                     self.network.link_mut(link).lane_mut(direction).in_socket = false;
                     self.reschedule(link, direction);
                 }
-                Waiting::Late(late) => {
+                Waiting::Deferred(deferred) => {
                     let seq = self.take_seq();
-                    self.queue.enter((now, seq), Event::Late(id, late));
+                    self.queue.enter((now, seq), Event::Deferred(id, deferred));
                 }
             }
         }
-        // One microsecond later, so that all that has reached the sockets by now comes first.
+        // One microsecond later, so that all packets that have arrived by now are handled first.
         let at = SimTime(now.0 + 1);
-        for (timer, alarm) in overdue {
+        for (timer, scheduled) in overdue {
             let seq = self.take_seq();
-            let slot = self.known(id)?;
-            slot.timers.insert(timer, Alarm { at, seq, ..alarm });
+            let slot = self.slot_mut(id)?;
+            slot.timers.insert(timer, ScheduledTimer { at, seq, ..scheduled });
             self.queue.enter((at, seq), Event::Timer(id, timer));
         }
         Ok(())
     }
 
-    fn lose_power<W: Watch>(&mut self, broker: BrokerId, doing: &mut Doing<'_, '_, W>) -> Outcome {
+    fn lose_power<W: Observer>(&mut self, broker: BrokerId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         let id = NodeId::Broker(broker);
-        let runs = self.known(id)?.process.is_some();
+        let runs = self.slot_mut(id)?.process.is_some();
         if runs {
-            self.die(id, End::PowerLost, doing);
+            self.kill(id, End::PowerLost, context);
         }
-        let before = self.known(id)?.disk.clone();
+        let before = self.slot_mut(id)?.disk.clone();
         let mut after = (*before).clone();
         for (partition, log) in &before.logs {
             let unflushed: Vec<_> = log.batches_from(log.recovery_point()).collect();
-            let topic = Topic::SurvivingBatches { broker, partition: *partition };
+            let subject = Subject::SurvivingBatches { broker, partition: *partition };
             let survivors = match unflushed.len() as u64 {
                 0 => continue,
-                most => self.ask(topic, 0, most, doing.decide),
+                max => self.choose(subject, 0, max, context.chooser),
             };
             let end = match unflushed.get(survivors as usize) {
                 Some(first_lost) => first_lost.base_offset.max(log.recovery_point()),
@@ -301,26 +314,26 @@ impl Cluster {
             };
             after.log_mut(*partition).expect("it is a copy").truncate_to(end, NOTHING_EXPIRES);
         }
-        doing.watch.harmed(&self.moment(), broker, &before, &after);
-        self.known(id)?.disk = Arc::new(after);
+        context.observer.disk_damaged(&self.step_time(), broker, &before, &after);
+        self.slot_mut(id)?.disk = Arc::new(after);
         Ok(())
     }
 
-    fn lose_disk<W: Watch>(&mut self, broker: BrokerId, doing: &mut Doing<'_, '_, W>) -> Outcome {
+    fn lose_disk<W: Observer>(&mut self, broker: BrokerId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         let id = NodeId::Broker(broker);
-        let runs = self.known(id)?.process.is_some();
+        let runs = self.slot_mut(id)?.process.is_some();
         if runs {
-            self.die(id, End::DiskLost, doing);
+            self.kill(id, End::DiskLost, context);
         }
-        let before = self.known(id)?.disk.clone();
+        let before = self.slot_mut(id)?.disk.clone();
         let after = before.replacement();
-        doing.watch.harmed(&self.moment(), broker, &before, &after);
-        self.known(id)?.disk = Arc::new(after);
+        context.observer.disk_damaged(&self.step_time(), broker, &before, &after);
+        self.slot_mut(id)?.disk = Arc::new(after);
         Ok(())
     }
 
     fn configure(&mut self, id: NodeId, name: &str, value: &str) -> Outcome {
-        let slot = self.known(id)?;
+        let slot = self.slot_mut(id)?;
         if let Some(Node::Consumer(consumer)) = slot.process.as_mut().map(Arc::make_mut) {
             consumer.end_steady_state();
         }
@@ -332,7 +345,7 @@ impl Cluster {
             ProcessConfig::Consumer(config) => config.set(name, value),
             ProcessConfig::Admin => Err(ConfigError::UnknownName { known: Vec::new() }),
         };
-        set.map_err(Ineffective::Config)
+        set.map_err(Rejected::Config)
     }
 
     fn change_links(&mut self, links: Links, change: impl Fn(&mut crate::network::Condition)) -> Outcome {
@@ -342,11 +355,11 @@ impl Cluster {
         Ok(())
     }
 
-    /// TCP sends again what a cut kept back.
+    /// Removes cuts and added latency. TCP retransmits what a cut has blocked.
     fn heal(&mut self, links: Links) -> Outcome {
         let now = self.now;
         for (id, direction) in self.network.lanes_of(links) {
-            self.network.link_mut(id).send_again(direction, now);
+            self.network.link_mut(id).retransmit(direction, now);
         }
         self.change_links(links, |condition| {
             condition.cut = false;
@@ -358,7 +371,7 @@ impl Cluster {
         let mut any = false;
         for (id, direction) in self.network.lanes_of(links) {
             let lane = self.network.link_mut(id).lane_mut(direction);
-            if lane.condition.held && lane.let_through < lane.parcels.len() as u32 {
+            if lane.condition.held && lane.let_through < lane.packets.len() as u32 {
                 lane.let_through += 1;
                 any = true;
                 self.reschedule(id, direction);
@@ -366,7 +379,7 @@ impl Cluster {
         }
         match any {
             true => Ok(()),
-            false => Err(Ineffective::NothingDue),
+            false => Err(Rejected::NothingDue),
         }
     }
 }

@@ -11,29 +11,29 @@ use replication::input::Input;
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 
-use crate::cluster::{Cluster, Doing, Watch};
-use crate::event::{Event, Happening, Ineffective};
+use crate::cluster::{Cluster, Observer, StepContext};
+use crate::event::{Event, Rejected, StepKind};
 use crate::schedule::Due;
 
-/// What an application is going to send.
+/// The records that an application still has to send.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Feed {
     pub topic: Arc<str>,
-    /// Of all its records.
+    /// The template of every record.
     pub payload: Arc<Payload>,
-    /// By explicit choice of the application.
+    /// `None` leaves the choice to the producer's partitioner.
     pub partition: Option<i32>,
     /// Number of the next record.
     pub next: i64,
     /// Records still to be sent; at least one.
     pub left: u64,
-    /// From one record to the next; `None` while it stands still.
+    /// The interval between records; `None` while the feed is paused.
     pub every: Option<Micros>,
 }
 
-/// A feed that has not come to its end.
+/// A feed that still has records to send.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Feeding {
+pub struct ActiveFeed {
     pub client: ClientId,
     pub feed: Arc<Feed>,
     /// Its entry on the schedule.
@@ -51,75 +51,80 @@ impl Feed {
 }
 
 impl Cluster {
-    /// Records that a client was handed so far.
+    /// How many records the client's application has passed to `send()`.
     pub fn sent_by(&self, client: ClientId) -> u32 {
         self.sent.get(&client).copied().unwrap_or(0)
     }
 
-    /// Records that its application will still hand to a client by itself.
+    /// How many records the client's feeds still have to send.
     pub fn to_be_sent_by(&self, client: ClientId) -> u64 {
-        let of_client = self.feeds.values().filter(|feeding| feeding.client == client);
-        of_client.map(|feeding| feeding.feed.left).sum()
+        let own_feeds = self.feeds.values().filter(|active| active.client == client);
+        own_feeds.map(|active| active.feed.left).sum()
     }
 
-    /// Begins a feed; its first record is handed over at once.
-    pub(crate) fn begin_feed<W: Watch>(
+    /// Starts a feed and sends its first record at once.
+    pub(crate) fn begin_feed<W: Observer>(
         &mut self,
         client: ClientId,
         feed: &Feed,
-        doing: &mut Doing<'_, '_, W>,
-    ) -> Result<(), Ineffective> {
-        self.running(NodeId::Client(client))?;
+        context: &mut StepContext<'_, '_, W>,
+    ) -> Result<(), Rejected> {
+        self.running_slot(NodeId::Client(client))?;
         let number = self.take_seq();
-        let feeding = Feeding { client, feed: Arc::new(feed.clone()), due: None };
-        self.feeds.insert(number, feeding);
-        self.feed(number, doing);
+        let active = ActiveFeed { client, feed: Arc::new(feed.clone()), due: None };
+        self.feeds.insert(number, active);
+        self.feed(number, context);
         Ok(())
     }
 
-    /// The next record of a feed is handed over.
-    pub(crate) fn feed<W: Watch>(&mut self, number: u64, doing: &mut Doing<'_, '_, W>) -> Happening {
-        let Some(mut feeding) = self.feeds.remove(&number) else {
-            return Happening::Ineffective(Ineffective::NothingDue);
+    /// Sends the next record of a feed.
+    pub(crate) fn feed<W: Observer>(&mut self, number: u64, context: &mut StepContext<'_, '_, W>) -> StepKind {
+        let Some(mut active) = self.feeds.remove(&number) else {
+            return StepKind::Rejected(Rejected::NothingDue);
         };
-        let client = feeding.client;
+        let client = active.client;
         if self.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused) {
             // The application is paused with its client, and misses its turn.
-            self.feeds.insert(number, feeding);
+            self.feeds.insert(number, active);
             self.schedule_feed(number);
-            return Happening::Waited;
+            return StepKind::Waited;
         }
-        let feed = Arc::make_mut(&mut feeding.feed);
+        let feed = Arc::make_mut(&mut active.feed);
         let records = vec![feed.next_record(RecordId { producer: client, n: self.sent_by(client) })];
         let topic = feed.topic.clone();
-        feeding.due = None;
+        active.due = None;
         if feed.left > 0 {
-            self.feeds.insert(number, feeding);
+            self.feeds.insert(number, active);
             self.schedule_feed(number);
         }
-        self.hand_over(client, &Command::Send { topic, records }, doing);
-        Happening::Called { client }
+        self.call_client(client, &Command::Send { topic, records }, context);
+        StepKind::FeedRecord { client }
     }
 
-    /// A client's application calls it.
-    pub(crate) fn hand_over<W: Watch>(&mut self, client: ClientId, command: &Command, doing: &mut Doing<'_, '_, W>) {
+    /// Passes an application's call to its client.
+    pub(crate) fn call_client<W: Observer>(
+        &mut self,
+        client: ClientId,
+        command: &Command,
+        context: &mut StepContext<'_, '_, W>,
+    ) {
         if let Command::Send { records, .. } = command {
             *self.sent.entry(client).or_default() += records.len() as u32;
         }
-        self.run(NodeId::Client(client), Input::Command(command), doing);
+        self.run(NodeId::Client(client), Input::Command(command), context);
     }
 
-    /// Gives all feeds of a client another rate, from now on.
-    pub(crate) fn change_rate(&mut self, client: ClientId, every: Option<Micros>) -> Result<(), Ineffective> {
-        let of_client = self.feeds.iter().filter(|(_, feeding)| feeding.client == client);
-        let numbers: Vec<u64> = of_client.map(|(number, _)| *number).collect();
+    /// Changes the interval of all feeds of a client.
+    pub(crate) fn change_rate(&mut self, client: ClientId, every: Option<Micros>) -> Result<(), Rejected> {
+        let own_feeds = self.feeds.iter().filter(|(_, active)| active.client == client);
+        let numbers: Vec<u64> = own_feeds.map(|(number, _)| *number).collect();
         if numbers.is_empty() {
-            return Err(Ineffective::NothingDue);
+            return Err(Rejected::NothingDue);
         }
         for number in numbers {
-            let feeding = self.feeds.get_mut(&number).expect("it was just listed");
-            Arc::make_mut(&mut feeding.feed).every = every;
-            if let Some(due) = feeding.due.take() {
+            let active = self.feeds.get_mut(&number).expect("it was just listed");
+            Arc::make_mut(&mut active.feed).every = every;
+            if let Some(due) = active.due.take() {
                 self.queue.remove(due);
             }
             self.schedule_feed(number);
@@ -127,21 +132,21 @@ impl Cluster {
         Ok(())
     }
 
-    /// An application ends with its client.
+    /// Removes the feeds of a client that has gone down.
     pub(crate) fn end_feeds(&mut self, client: ClientId) {
         if self.change_rate(client, None).is_ok() {
-            self.feeds.retain(|_, feeding| feeding.client != client);
+            self.feeds.retain(|_, active| active.client != client);
         }
     }
 
     fn schedule_feed(&mut self, number: u64) {
         let seq = self.take_seq();
-        let Some(feeding) = self.feeds.get_mut(&number) else {
+        let Some(active) = self.feeds.get_mut(&number) else {
             return;
         };
-        let Some(every) = feeding.feed.every else { return };
+        let Some(every) = active.feed.every else { return };
         let due = (self.now + every, seq);
-        feeding.due = Some(due);
+        active.due = Some(due);
         self.queue.enter(due, Event::Feed(number));
     }
 }

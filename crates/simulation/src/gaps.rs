@@ -1,12 +1,13 @@
-//! Situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine does as Kafka does, so each
-//! begins an exemption from the invariants (`exemption.rs`). `watch.rs` and `ghost_updates.rs` notice them.
+//! Situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine behaves like Kafka, so
+//! each of them begins an exemption from the invariants (`exemption.rs`). `recorder.rs` and `ground_truth/updates.rs`
+//! detect them.
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Gaps {
-    /// A leader was elected again without having heard that another led meanwhile, and kept what it remembered of followers that
-    /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
-    /// forgets only if the broker did not lead.
-    pub overslept: bool,
+    /// A leader was re-elected without having learnt that another broker led in between. It kept the log end offsets of
+    /// followers that may have truncated since, and so may commit records that they lack. Source:
+    /// Replica.resetReplicaState, which resets them only if the broker was not the leader.
+    pub stale_follower_state: bool,
     /// A crash brought deleted records back on a replica whose leader epoch cache was then empty. Such a replica truncates to
     /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
     /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
@@ -18,9 +19,9 @@ pub struct Gaps {
     /// member of the ELR. It may be there from an earlier assignment, and have deleted its log since. Source: the election was
     /// observed on 4.3.1; PartitionReassignmentReplicas.
     pub trusted_while_added: bool,
-    /// A leader may have committed without a member of the controller's ISR or ELR, for one of two reasons: it had dropped the proposal
-    /// that added this member (`PartitionGhost::overtaken`), or it had not yet applied a raised `min.insync.replicas`.
-    /// Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
+    /// A leader may have committed without a member of the controller's ISR or ELR. Either it had dropped the proposal
+    /// that added this member (`PartitionTruth::dropped_proposal`), or it had not yet applied a raised
+    /// `min.insync.replicas`. Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
     pub committed_without_candidate: bool,
     /// A follower lost records while a proposal to add it was under way. It had fetched before it registered, so the proposal
     /// has broker epoch -1, which the controller does not check. Source: ReplicationControlManager.ineligibleReplicasForIsr.

@@ -1,8 +1,8 @@
-//! A run that can be gone through in both directions.
+//! A run that can be replayed and rewound.
 //!
-//! A default step costs nothing to remember: history holds the choices that differ from the default, and checkpoints from
-//! which the rest is derived again. A position is a number of steps; position 0 is the empty cluster. Acting in the past
-//! drops what came after; a clone keeps it, and shares with the run all that neither has changed.
+//! Default steps are not stored: the history holds only the other acts, and checkpoints from which the rest is
+//! replayed. A position is a number of steps; position 0 is the empty cluster. Acting at an earlier position discards
+//! the later steps. A clone keeps them, and shares all unchanged state with the original.
 
 use replication::base::map::Map;
 use replication::base::set::Set;
@@ -11,22 +11,22 @@ use replication::base::time::SimTime;
 use crate::act::Act;
 use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
-use crate::diff::Before;
+use crate::diff::StateBefore;
 use crate::event::Step;
-use crate::invariant::{Checker, Coverage, Finding, check_all, check_closely};
+use crate::invariant::{Checker, Coverage, Violation, check_all, check_closely};
 use crate::observe::Change;
+use crate::recorder::StepNotes;
 use crate::track::{LeaderPoint, Track, moments_of};
-use crate::watch::Notes;
 use crate::world::World;
 
 /// A number of steps.
 pub type Position = u64;
 
-/// What was chosen in place of the default.
+/// A step that differs from the default.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
     pub act: Act,
-    /// Answers to the questions of this step, in order; the default answers what is left.
+    /// Values for this step's random draws, in order. The seed supplies any further ones.
     pub answers: Vec<u64>,
 }
 
@@ -42,13 +42,13 @@ impl Choice {
 
 /// One step and what it changed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Observed {
+pub struct ObservedStep {
     pub act: Act,
     pub step: Step,
     pub changes: Vec<Change>,
 }
 
-impl Observed {
+impl ObservedStep {
     /// Whether the step has a mark on the time line.
     pub fn is_moment(&self) -> bool {
         moments_of(self).next().is_some()
@@ -57,26 +57,26 @@ impl Observed {
 
 /// In check-only mode, the full invariant check runs at this interval.
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
-/// After a long replay the state this many steps before is kept, so that going on backwards is cheap.
+/// After a long replay, the state this many steps before the target is cached, so that stepping backwards is cheap.
 const NEAR: Position = 128;
-/// The events of about this many moments are asked for after a seek.
+/// After a seek, the page asks for the events of about this many moments.
 const RECENT_MOMENTS: usize = 16;
 
 #[derive(Clone, Debug)]
 pub struct History {
     world: World,
-    /// Of the step applied last.
-    notes: Notes,
-    /// By the position in which the choice was made.
+    /// The by-products of the last step.
+    notes: StepNotes,
+    /// Keyed by the position before the step.
     choices: Map<Position, Choice>,
     checkpoints: Checkpoints,
-    /// The world at the end, while the current position is elsewhere.
+    /// Cached state at the end of the run, while the current position is elsewhere.
     last: Option<World>,
-    /// One more checkpoint, a little before the position sought last.
+    /// Cached state shortly before the target of the last long seek.
     near: Option<World>,
-    /// Where the last move started. The steps since then are the ones whose changes are asked for next.
+    /// Cached state from before the last seek. The page next asks for the changes since then.
     previous: Option<World>,
-    /// Just before the last few moments that a seek passed.
+    /// Cached state before the last few moments that a seek passed.
     recent: Option<World>,
     track: Track,
     begin: Position,
@@ -86,14 +86,14 @@ pub struct History {
 }
 
 impl History {
-    /// The run that begins with this world, which has seen no step yet.
+    /// An empty run.
     pub fn new(seed: u64) -> Self {
         let world = World::new(seed);
         History {
             checkpoints: Checkpoints::new(&world),
             last: None,
             world,
-            notes: Notes::default(),
+            notes: StepNotes::default(),
             choices: Map::new(),
             near: None,
             previous: None,
@@ -106,7 +106,7 @@ impl History {
     }
 
     /// Switches to check-only mode: invariants are checked on what each step touches, and periodically on everything.
-    /// Violations go to `Track::findings`. Seeking back is no longer possible.
+    /// Violations go to `Track::violations`. Seeking back is no longer possible.
     pub fn check_every_step(&mut self) {
         self.checks = Some(Checker::default());
     }
@@ -116,17 +116,19 @@ impl History {
         self.checks.as_ref().map(Checker::coverage).unwrap_or_default()
     }
 
-    /// Replays the whole run, and checks what each step changed and everything at the end. Each finding comes with the
-    /// position after the step that showed it.
-    pub fn check(&mut self) -> Vec<(Position, Finding)> {
-        let (mut world, mut notes) = (self.world_at(0), Notes::default());
+    /// Replays the whole run, checking what each step changed and everything at the end. Each violation comes with the
+    /// position after the step that caused it.
+    pub fn check(&mut self) -> Vec<(Position, Violation)> {
+        let (mut world, mut notes) = (self.world_at(0), StepNotes::default());
         let (mut checker, mut found) = (Checker::default(), Vec::new());
         while world.cluster.steps < self.end {
             let act = self.choices.get(&world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
             let step = replay(&mut world, &self.choices, &mut notes);
-            found.extend(checker.check(act, &step, &notes, &world).into_iter().map(|finding| (step.number, finding)));
+            found.extend(
+                checker.check(act, &step, &notes, &world).into_iter().map(|violation| (step.number, violation)),
+            );
         }
-        found.extend(check_all(&world).into_iter().map(|finding| (self.end, finding)));
+        found.extend(check_all(&world).into_iter().map(|violation| (self.end, violation)));
         found
     }
 
@@ -139,7 +141,7 @@ impl History {
         self.world.cluster.steps
     }
 
-    /// Where the story begins to be shown.
+    /// The position of the story's `begin`, from which the run is shown.
     pub fn begin(&self) -> Position {
         self.begin
     }
@@ -162,7 +164,7 @@ impl History {
         &self.track
     }
 
-    /// What was chosen by hand, by position.
+    /// The steps that differ from the default, by position.
     pub fn choices(&self) -> &Map<Position, Choice> {
         &self.choices
     }
@@ -171,12 +173,12 @@ impl History {
         self.checkpoints.worlds().map(|world| world.cluster.steps)
     }
 
-    /// What was or would be chosen at a position.
+    /// The act that follows a position.
     pub fn act_at(&self, position: Position) -> Act {
         self.choices.get(&position).map_or(Act::Due, |choice| choice.act.clone())
     }
 
-    /// Goes one step on. In the past, an act other than what happened there drops what came after.
+    /// Advances by one step. Before the end of the run, an act other than the recorded one discards the later steps.
     pub fn advance(&mut self, act: &Act) -> Step {
         self.advance_with(Choice::of(act.clone()))
     }
@@ -199,58 +201,58 @@ impl History {
         step
     }
 
-    /// Goes on by default until `stop` says so, or nothing is scheduled.
+    /// Runs scheduled events until `stop` returns true or the schedule is empty.
     pub fn run_until(&mut self, mut stop: impl FnMut(&World) -> bool) {
         while !stop(&self.world) && self.world.cluster.next_due().is_some() {
             self.advance(&Act::Due);
         }
     }
 
-    /// One step on, and all that it changed.
-    pub fn advance_observed(&mut self, act: &Act) -> Observed {
-        let before = Before::of(&self.world, act);
+    /// Advances by one step and returns what it changed.
+    pub fn advance_observed(&mut self, act: &Act) -> ObservedStep {
+        let before = StateBefore::of(&self.world, act);
         let step = self.advance(act);
         let changes = before.changes(&self.world, &step, &self.notes.sent_on);
-        Observed { act: act.clone(), step, changes }
+        ObservedStep { act: act.clone(), step, changes }
     }
 
     /// Replays the step before a position and returns its changes and the world after it. The current position is
     /// unchanged.
-    pub fn step_at(&mut self, position: Position) -> Option<(Observed, World)> {
+    pub fn step_at(&mut self, position: Position) -> Option<(ObservedStep, World)> {
         let mut found = None;
         self.steps_at(&[position], &mut |observed, after| found = Some((observed, after.clone())));
         found
     }
 
     /// `step_at` for ascending positions, replaying the steps between them only once.
-    pub fn steps_at(&mut self, positions: &[Position], look: &mut dyn FnMut(Observed, &World)) {
+    pub fn steps_at(&mut self, positions: &[Position], visit: &mut dyn FnMut(ObservedStep, &World)) {
         let mut here = None;
         for position in positions.iter().copied() {
             if position == 0 || position > self.end {
                 continue;
             }
             let mut world = self.world_from(here.take(), position - 1);
-            look(replay_observed(&mut world, &self.choices, &mut self.notes), &world);
+            visit(replay_observed(&mut world, &self.choices, &mut self.notes), &world);
             here = Some(world);
         }
     }
 
-    /// The steps after a position, to be taken one at a time. The current position stays.
+    /// An iterator-like replay of the steps after a position. The current position is unchanged.
     pub fn replay_from(&mut self, position: Position) -> Replay<'_> {
-        Replay { world: self.world_at(position.min(self.end)), history: self, notes: Notes::default() }
+        Replay { world: self.world_at(position.min(self.end)), history: self, notes: StepNotes::default() }
     }
 
-    /// Goes over the steps after a position up to another, each with the world after it. The current position stays.
-    pub fn each_step(&mut self, after: Position, to: Position, look: &mut dyn FnMut(&Step, &World)) {
+    /// Calls `visit` for each step in `after + 1..=to`, with the state after it. The current position is unchanged.
+    pub fn each_step(&mut self, after: Position, to: Position, visit: &mut dyn FnMut(&Step, &World)) {
         let mut world = self.world_at(after.min(self.end));
-        let mut notes = Notes::default();
+        let mut notes = StepNotes::default();
         while world.cluster.steps < to.min(self.end) {
             let step = replay(&mut world, &self.choices, &mut notes);
-            look(&step, &world);
+            visit(&step, &world);
         }
     }
 
-    /// Goes to a position; one beyond the end is the end.
+    /// Moves to a position, or to the end if it lies beyond that.
     pub fn seek(&mut self, position: Position) {
         let position = position.min(self.end);
         if position == self.position() {
@@ -279,7 +281,7 @@ impl History {
         }
     }
 
-    /// The latest world at hand that meets a condition, which position 0 must meet.
+    /// The latest checkpoint or cached state that meets a condition. Position 0 must meet it.
     fn latest_known(&self, fits: impl Fn(&World) -> bool) -> &World {
         let known = self
             .checkpoints
@@ -303,7 +305,7 @@ impl History {
         let here = here.filter(|here| (known.cluster.steps..=position).contains(&here.cluster.steps));
         let mut world = here.unwrap_or_else(|| known.clone());
         let far = position - world.cluster.steps > 2 * NEAR;
-        let mut notes = Notes::default();
+        let mut notes = StepNotes::default();
         while world.cluster.steps < position {
             if far && position - world.cluster.steps == NEAR {
                 self.near = Some(world.clone());
@@ -318,8 +320,9 @@ impl History {
         let known = self.latest_known(|world| world.cluster.now <= at).cluster.steps;
         self.keep_recent(known.max(self.track.last_moment_by(at)));
         let mut world = self.latest_known(|world| world.cluster.now <= at).clone();
-        let mut notes = Notes::default();
-        // The world at the last two of every so many steps: the older of them is a little before wherever this ends.
+        let mut notes = StepNotes::default();
+        // Keeps the two latest samples taken every `NEAR` steps. The older one is shortly before the target, and is
+        // cached.
         let mut passed = (None, None);
         let mut next = world.cluster.steps + NEAR;
         while world.cluster.steps < self.end {
@@ -327,7 +330,8 @@ impl History {
                 passed = (passed.1, Some(world.clone()));
                 next += NEAR;
             }
-            // A choice may let time pass: when it is over is known only afterwards.
+            // A stored act may advance the clock, which is known only after it was applied. So it may have to be
+            // undone.
             let before = self.choices.contains_key(&world.cluster.steps).then(|| world.clone());
             if before.is_none() && world.cluster.next_due_at().is_none_or(|next_at| next_at > at) {
                 break;
@@ -361,15 +365,15 @@ impl History {
         self.begin = self.begin.min(position);
     }
 
-    /// Plays a step for the first time: its changes are entered into the track.
+    /// Runs a new step and records it in the track.
     fn play_one(&mut self) -> Step {
         if let Some(checker) = &mut self.checks {
             let act = self.choices.get(&self.world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
             let step = replay(&mut self.world, &self.choices, &mut self.notes);
-            self.track.keep_answers(&step);
-            self.track.findings_of(&step, checker.check(act, &step, &self.notes, &self.world));
+            self.track.record_raw_results(&step);
+            self.track.record_violations(&step, checker.check(act, &step, &self.notes, &self.world));
             if step.number.is_multiple_of(STEPS_BETWEEN_CHECKS) {
-                self.track.findings_of(&step, check_all(&self.world));
+                self.track.record_violations(&step, check_all(&self.world));
             }
             return step;
         }
@@ -379,7 +383,7 @@ impl History {
         self.note_leaders(&observed.step, &observed.changes);
         self.checkpoints.step_played(1 + self.notes.work, &mut self.world);
         if let Some(before) = before {
-            self.track.findings_of(&observed.step, check_closely(&before, &self.world));
+            self.track.record_violations(&observed.step, check_closely(&before, &self.world));
         }
         observed.step
     }
@@ -394,15 +398,15 @@ impl History {
             _ => None,
         });
         for partition in partitions.collect::<Set<_>>() {
-            let Some(ghost) = self.world.ghosts.partitions.get(&partition) else {
+            let Some(tracked) = self.world.truth.partitions.get(&partition) else {
                 continue;
             };
             let point = LeaderPoint {
                 position: step.number,
                 at: step.at,
-                leader: ghost.registration.leader,
-                leader_epoch: ghost.registration.leader_epoch,
-                isr: ghost.registration.isr.clone(),
+                leader: tracked.registration.leader,
+                leader_epoch: tracked.registration.leader_epoch,
+                isr: tracked.registration.isr.clone(),
             };
             self.track.leader(partition, point);
         }
@@ -414,12 +418,12 @@ impl History {
 pub struct Replay<'a> {
     history: &'a History,
     world: World,
-    notes: Notes,
+    notes: StepNotes,
 }
 
 impl Replay<'_> {
     /// The next step and the world after it, unless it would lead past `last` or the end.
-    pub fn next_up_to(&mut self, last: Position) -> Option<(Observed, &World)> {
+    pub fn next_up_to(&mut self, last: Position) -> Option<(ObservedStep, &World)> {
         if self.world.cluster.steps >= last.min(self.history.end) {
             return None;
         }
@@ -427,20 +431,20 @@ impl Replay<'_> {
     }
 }
 
-fn replay_observed(world: &mut World, choices: &Map<Position, Choice>, notes: &mut Notes) -> Observed {
+fn replay_observed(world: &mut World, choices: &Map<Position, Choice>, notes: &mut StepNotes) -> ObservedStep {
     let act = choices.get(&world.cluster.steps).map_or(Act::Due, |choice| choice.act.clone());
-    let before = Before::of(world, &act);
+    let before = StateBefore::of(world, &act);
     let step = replay(world, choices, notes);
-    Observed { changes: before.changes(world, &step, &notes.sent_on), act, step }
+    ObservedStep { changes: before.changes(world, &step, &notes.sent_on), act, step }
 }
 
-/// The step that a run takes at its position.
-fn replay(world: &mut World, choices: &Map<Position, Choice>, notes: &mut Notes) -> Step {
+/// Applies the recorded or default act at the world's position.
+fn replay(world: &mut World, choices: &Map<Position, Choice>, notes: &mut StepNotes) -> Step {
     let seed = world.cluster.seed;
     match choices.get(&world.cluster.steps) {
         Some(choice) => {
-            let mut decide = scripted(choice.answers.iter().copied(), seed);
-            world.apply(&choice.act, &mut decide, notes)
+            let mut chooser = scripted(choice.answers.iter().copied(), seed);
+            world.apply(&choice.act, &mut chooser, notes)
         }
         None => world.apply(&Act::Due, &mut crate::chooser::by_seed(seed), notes),
     }

@@ -1,8 +1,8 @@
 //! The simulation: scheduling, network, faults and history.
 //!
 //! A `Cluster` is a value that only `Cluster::apply` changes. It contains no Kafka rule: it delivers messages, fires
-//! timers and injects faults. `World` adds ghost state, the facts that no process can know but that users and
-//! invariants need.
+//! timers and injects faults. `World` adds the ground truth, the facts that no process can know but that the ledger and
+//! the invariants need.
 
 pub mod act;
 mod checkpoints;
@@ -16,9 +16,7 @@ pub mod exemption;
 mod fault;
 pub mod feed;
 pub mod gaps;
-pub mod ghost;
-mod ghost_rows;
-mod ghost_updates;
+pub mod ground_truth;
 pub mod group;
 pub mod history;
 pub mod invariant;
@@ -30,11 +28,11 @@ pub mod outcome;
 mod packed;
 pub mod queries;
 pub mod raft;
+pub mod recorder;
 pub mod restore;
 pub mod schedule;
 pub mod settle;
 pub mod track;
 pub mod txn;
-pub mod watch;
 pub mod workload;
 pub mod world;

@@ -72,7 +72,7 @@ pub fn role(role: Role) -> &'static str {
     }
 }
 
-/// What a Java application sees: Kafka's error, or the client's own time-out.
+/// The name of the error or exception that a Java application would see.
 pub fn send_error(error: SendError) -> &'static str {
     match error {
         SendError::Broker(code) => code.name(),

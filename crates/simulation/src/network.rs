@@ -31,7 +31,7 @@ const LATENCY: (u64, u64) = (200, 400);
 /// Time a process takes to get to a request, in µs.
 const SERVICE: (u64, u64) = (50, 100);
 
-/// Place of a link in the network, in order of first use.
+/// The index of a link. Links are numbered in order of first use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct LinkId(pub u32);
 
@@ -41,7 +41,7 @@ pub struct Network {
     seed: u64,
     /// Shared with earlier copies until written.
     links: Vec<Arc<Link>>,
-    /// By the connection, packed.
+    /// Keyed by `packed(connection)`.
     index: Arc<Map<(u64, u64), LinkId>>,
     /// Injected faults by path. Each lane caches those that apply to it.
     conditions: Map<Path, Condition>,
@@ -75,7 +75,7 @@ pub struct Condition {
     pub cut: bool,
     pub held: bool,
     /// `held` applies to requests only.
-    pub answers_pass: bool,
+    pub responses_pass: bool,
     /// The next arrival is dropped and resets its connection.
     pub lose: bool,
     pub slow: Option<Micros>,
@@ -85,7 +85,7 @@ pub struct Condition {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Link {
     pub connection: Connection,
-    /// The side that connects believes it is connected.
+    /// Whether the process that opened the connection considers it open.
     pub open: bool,
     pub requests: Lane,
     pub responses: Lane,
@@ -93,9 +93,9 @@ pub struct Link {
     pub unanswered: Vec<Unanswered>,
     /// The receiver answers one request before it reads the next.
     pub one_at_a_time: bool,
-    /// One way, both ways the same.
+    /// One-way latency, the same in both directions.
     pub latency: Micros,
-    /// Of the process that takes the requests.
+    /// The time until the receiver gets to a request.
     pub service: Micros,
 }
 
@@ -110,27 +110,26 @@ pub struct Unanswered {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lane {
     /// Oldest first; only the first may arrive.
-    pub parcels: VecDeque<Parcel>,
+    pub packets: VecDeque<Packet>,
     pub condition: Condition,
-    /// Parcels that may pass although the lane is held.
+    /// How many packets may be delivered although the lane is held.
     pub let_through: u32,
-    /// When the head is on the schedule, and under which number.
+    /// The schedule entry of the first packet's arrival.
     pub due: Option<(SimTime, u64)>,
-    /// The head has reached a paused process and waits in its socket.
+    /// The first packet has reached a paused process and waits in its socket buffer.
     pub in_socket: bool,
-    /// No later parcel arrives before this.
+    /// No packet that is sent later arrives before this time.
     last_arrival: SimTime,
 }
 
-/// Something on a lane.
+/// A message in flight, or the notice that a connection has closed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Parcel {
+pub struct Packet {
     pub content: Content,
     pub sent_at: SimTime,
-    /// When it arrives if nothing holds it up.
+    /// When it arrives, unless a fault or an earlier request delays it.
     pub arrives_at: SimTime,
-    /// The step that sent it.
-    pub because: u64,
+    pub sent_in_step: u64,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -141,20 +140,20 @@ pub enum Content {
 }
 
 impl Lane {
-    /// Whether a condition keeps the head from arriving.
+    /// Whether a cut or a hold blocks the first packet.
     pub fn is_blocked(&self) -> bool {
         self.condition.cut || (self.condition.held && self.let_through == 0)
     }
 
-    /// Adds a parcel that is `delay` away, behind those before it.
-    fn push(&mut self, content: Content, now: SimTime, delay: Micros, service: Micros, because: u64) {
+    /// Queues a packet with a latency of `delay`, behind the earlier ones.
+    fn push(&mut self, content: Content, now: SimTime, delay: Micros, service: Micros, sent_in_step: u64) {
         let arrives_at = (now + delay).max(self.last_arrival) + service;
         self.last_arrival = arrives_at;
-        self.parcels.push_back(Parcel { content, sent_at: now, arrives_at, because });
+        self.packets.push_back(Packet { content, sent_at: now, arrives_at, sent_in_step });
     }
 
     fn ends_closed(&self) -> bool {
-        self.parcels.back().is_some_and(|parcel| parcel.content == Content::Closed)
+        self.packets.back().is_some_and(|packet| packet.content == Content::Closed)
     }
 }
 
@@ -195,18 +194,18 @@ impl Link {
         self.one_at_a_time && self.unanswered.iter().any(|request| request.delivered)
     }
 
-    /// The next request is the first of a client's new connection, and the way back is open.
+    /// Whether the next request opens a client's connection and the TCP handshake can complete.
     pub(crate) fn completes_handshake(&self) -> bool {
-        let first = self.requests.parcels.front().map(|parcel| &parcel.content);
+        let first = self.requests.packets.front().map(|packet| &packet.content);
         !self.responses.condition.cut
             && matches!(first, Some(Content::Message(Envelope { body: Body::Request(Request::ApiVersions(_)), .. })))
     }
 
-    /// When the head of this lane arrives, if nothing keeps it.
+    /// When the first packet of a lane arrives; `None` if there is none or it is blocked.
     pub fn head_arrives_at(&self, direction: Direction) -> Option<SimTime> {
         let lane = self.lane(direction);
-        let head = lane.parcels.front()?;
-        let free = !lane.is_blocked() && !lane.in_socket && !self.is_kept_waiting(head);
+        let head = lane.packets.front()?;
+        let free = !lane.is_blocked() && !lane.in_socket && !self.is_muted_request(head);
         free.then_some(head.arrives_at)
     }
 
@@ -214,13 +213,13 @@ impl Link {
         self.latency + self.lane(direction).condition.slow.unwrap_or(Micros(0))
     }
 
-    fn push(&mut self, direction: Direction, content: Content, now: SimTime, service: Micros, because: u64) {
+    fn push(&mut self, direction: Direction, content: Content, now: SimTime, service: Micros, sent_in_step: u64) {
         let delay = self.delay(direction);
-        self.lane_mut(direction).push(content, now, delay, service, because);
+        self.lane_mut(direction).push(content, now, delay, service, sent_in_step);
     }
 
     /// Queues a message, or drops it if its connection is gone. `append` is the delay of the receiver's disk.
-    pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, append: Micros, because: u64) {
+    pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, append: Micros, sent_in_step: u64) {
         let direction = direction_of(&envelope);
         match direction {
             Direction::Request => {
@@ -228,21 +227,21 @@ impl Link {
                     return;
                 }
                 self.open = true;
-                if expects_an_answer(&envelope) {
+                if expects_response(&envelope) {
                     self.unanswered.push(Unanswered { correlation: envelope.correlation, delivered: false });
                 }
                 let service = self.service + append;
-                self.push(direction, Content::Message(envelope), now, service, because);
+                self.push(direction, Content::Message(envelope), now, service, sent_in_step);
             }
             Direction::Response => {
-                let asked = self.unanswered.iter().position(|u| u.correlation == envelope.correlation);
-                let Some(place) = asked else { return };
-                self.unanswered.remove(place);
-                // The next request was waiting for this answer.
-                if let Some(next) = self.requests.parcels.front_mut() {
+                let request = self.unanswered.iter().position(|u| u.correlation == envelope.correlation);
+                let Some(index) = request else { return };
+                self.unanswered.remove(index);
+                // The connection is unmuted, so the receiver gets to the next request one service time from now.
+                if let Some(next) = self.requests.packets.front_mut() {
                     next.arrives_at = next.arrives_at.max(now + self.service);
                 }
-                self.push(direction, Content::Message(envelope), now, append, because);
+                self.push(direction, Content::Message(envelope), now, append, sent_in_step);
             }
         }
     }
@@ -254,8 +253,9 @@ impl Link {
         }
     }
 
-    /// One side closes the connection or dies. The other is told, after what the closing side had sent if `orderly`.
-    pub(crate) fn close(&mut self, by: NodeId, orderly: bool, now: SimTime, because: u64) {
+    /// Closes the connection from one side. The other side is notified; if `orderly`, it first receives what was in
+    /// flight.
+    pub(crate) fn close(&mut self, by: NodeId, orderly: bool, now: SimTime, sent_in_step: u64) {
         let by_client = by == self.connection.from;
         let (outgoing, incoming) = match by_client {
             true => (Direction::Request, Direction::Response),
@@ -267,7 +267,7 @@ impl Link {
         }
         self.unanswered.clear();
         if self.open && !self.lane(outgoing).ends_closed() {
-            self.push(outgoing, Content::Closed, now, Micros(0), because);
+            self.push(outgoing, Content::Closed, now, Micros(0), sent_in_step);
         }
         if by_client {
             self.open = false;
@@ -275,40 +275,40 @@ impl Link {
     }
 
     /// Resets the connection and notifies both sides.
-    pub(crate) fn reset(&mut self, now: SimTime, because: u64) {
+    pub(crate) fn reset(&mut self, now: SimTime, sent_in_step: u64) {
         let was_open = self.open;
-        self.close(self.connection.to, false, now, because);
+        self.close(self.connection.to, false, now, sent_in_step);
         if was_open {
-            self.push(Direction::Request, Content::Closed, now, Micros(0), because);
+            self.push(Direction::Request, Content::Closed, now, Micros(0), sent_in_step);
         }
     }
 
     /// Retransmits what a cut held back.
-    pub(crate) fn send_again(&mut self, direction: Direction, now: SimTime) {
+    pub(crate) fn retransmit(&mut self, direction: Direction, now: SimTime) {
         let delay = self.delay(direction);
         let lane = self.lane_mut(direction);
         if lane.condition.cut {
-            for parcel in &mut lane.parcels {
-                parcel.arrives_at = parcel.arrives_at.max(now + delay);
+            for packet in &mut lane.packets {
+                packet.arrives_at = packet.arrives_at.max(now + delay);
             }
             lane.last_arrival = lane.last_arrival.max(now + delay);
         }
     }
 
-    /// Whether a held head may be let through.
+    /// Whether the first packet could be delivered if the lane were not held.
     pub fn head_arrives_if_let_through(&self, direction: Direction) -> bool {
         let lane = self.lane(direction);
-        !lane.condition.cut && !lane.in_socket && lane.parcels.front().is_some_and(|head| !self.is_kept_waiting(head))
+        !lane.condition.cut && !lane.in_socket && lane.packets.front().is_some_and(|head| !self.is_muted_request(head))
     }
 
-    /// A request that the receiver does not read before it has answered another.
-    fn is_kept_waiting(&self, head: &Parcel) -> bool {
+    /// Whether the packet is a request on a muted connection.
+    fn is_muted_request(&self, head: &Packet) -> bool {
         let is_request =
             matches!(&head.content, Content::Message(message) if direction_of(message) == Direction::Request);
         is_request && self.is_muted()
     }
 
-    /// The side that connected learns that the connection is gone.
+    /// Records that the process that opened the connection has learnt of its end.
     pub(crate) fn note_closed(&mut self) {
         self.open = false;
         self.clear(Direction::Request);
@@ -317,7 +317,7 @@ impl Link {
 
     fn clear(&mut self, direction: Direction) {
         let lane = self.lane_mut(direction);
-        lane.parcels.clear();
+        lane.packets.clear();
         lane.in_socket = false;
         lane.last_arrival = SimTime::ZERO;
     }
@@ -331,8 +331,8 @@ pub fn direction_of(envelope: &Envelope) -> Direction {
     }
 }
 
-/// Everything but a Produce with acks=0 is answered.
-fn expects_an_answer(envelope: &Envelope) -> bool {
+/// Every request gets a response, except a Produce with acks=0.
+fn expects_response(envelope: &Envelope) -> bool {
     !matches!(&envelope.body, Body::Request(Request::Produce(produce)) if produce.acks == Acks::None)
 }
 
@@ -381,7 +381,7 @@ impl Network {
         (0..self.links.len() as u32).map(LinkId).filter(|id| has_end(self.link(*id))).collect()
     }
 
-    /// The link of this name, made at first use.
+    /// The link of a connection, created at first use.
     pub(crate) fn link_for(&mut self, connection: Connection, one_at_a_time: bool) -> LinkId {
         if let Some(id) = self.index.get(&packed(connection)) {
             return *id;
@@ -407,27 +407,28 @@ impl Network {
     }
 
     fn condition_of_lane(&self, link: &Link, direction: Direction) -> Condition {
-        let way = self.condition_of(link.path(direction));
-        Condition { held: way.held && !(way.answers_pass && direction == Direction::Response), ..way }
+        let faults = self.condition_of(link.path(direction));
+        Condition { held: faults.held && !(faults.responses_pass && direction == Direction::Response), ..faults }
     }
 
     /// The faults on a path: those of its purpose, or of the whole pair.
     pub fn condition_of(&self, path: Path) -> Condition {
         let of = |purpose| self.conditions.get(&Path { purpose, ..path }).copied().unwrap_or_default();
-        let (named, whole) = (of(path.purpose), of(None));
+        let (own, all_purposes) = (of(path.purpose), of(None));
         Condition {
-            cut: named.cut || whole.cut,
-            held: named.held || whole.held,
-            answers_pass: (named.held || whole.held) && [named, whole].iter().all(|one| one.answers_pass || !one.held),
-            lose: named.lose || whole.lose,
-            slow: named.slow.or(whole.slow),
+            cut: own.cut || all_purposes.cut,
+            held: own.held || all_purposes.held,
+            responses_pass: (own.held || all_purposes.held)
+                && [own, all_purposes].iter().all(|one| one.responses_pass || !one.held),
+            lose: own.lose || all_purposes.lose,
+            slow: own.slow.or(all_purposes.slow),
         }
     }
 
     /// Changes the faults on these paths, for future links too, and returns the affected lanes. A change to all
     /// purposes of a pair also applies to each purpose with its own entry.
     pub(crate) fn change(&mut self, links: Links, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
-        for (from, to) in ways(links) {
+        for (from, to) in directions(links) {
             let path = Path { from, to, purpose: links.purpose };
             change(self.conditions.entry(path).or_default());
             for (other, condition) in &mut self.conditions {
@@ -454,7 +455,7 @@ impl Network {
             }
             for direction in [Direction::Request, Direction::Response] {
                 let path = link.path(direction);
-                if ways(links).any(|way| way == (path.from, path.to)) {
+                if directions(links).any(|pair| pair == (path.from, path.to)) {
                     lanes.push((LinkId(n as u32), direction));
                 }
             }
@@ -473,8 +474,8 @@ fn packed(connection: Connection) -> (u64, u64) {
     (word(connection.from), word(connection.to) << 4 | connection.purpose as u64)
 }
 
-fn ways(links: Links) -> impl Iterator<Item = (NodeId, NodeId)> {
-    let there = (links.from, links.to);
+fn directions(links: Links) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let forward = (links.from, links.to);
     let back = links.both_ways.then_some((links.to, links.from));
-    std::iter::once(there).chain(back)
+    std::iter::once(forward).chain(back)
 }

@@ -12,7 +12,7 @@
 mod define;
 pub mod field;
 pub mod rules;
-mod words;
+mod text;
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ use replication::message::Connection;
 use replication::message::application::Completion;
 
 use self::define::events;
-use self::words::{completion_text, condition_text, ids, leader_text, path_text, plural};
+use self::text::{completion_text, condition_text, ids, leader_text, path_text, plural};
 use crate::cluster::Cluster;
 use crate::cluster::End;
 use crate::group::changes::assignment_text;
@@ -48,7 +48,7 @@ events! {
     step_moment ConsumerRead("consumer-read", 4, "records read");
     step_moment ConnectionLost("connection-lost", 3, "connection lost");
     step_moment Acted("acted", 10, "act");
-    step_moment Finding("finding", 10, "rule broken");
+    step_moment Violation("finding", 10, "rule broken");
     ---
 
     /// Records were appended to a replica's log.
@@ -57,10 +57,10 @@ events! {
         partition: TopicPartition,
         base_offset: Offset,
         next_offset: Offset,
-        /// Of the last batch.
+        /// The leader epoch of the last batch.
         epoch: LeaderEpoch,
         as_leader: bool,
-        /// As the replica had it after the append.
+        /// The replica's high watermark after the append.
         high_watermark: Offset,
     } => {
         moment Appended("appended", 6, "appended") in partition if *as_leader;
@@ -80,31 +80,31 @@ events! {
         rule if *as_leader { &LEADER_APPENDS } else { &FOLLOWER_APPENDS };
         where {
             LEADER_APPENDS "leader-appends" "Partition.appendRecordsToLeader"
-                "Only the leader appends a producer's records. It gives them the next offsets and its own leader epoch; the high watermark does not wait for that, and does not move by it while a follower is counted.";
+                "Only the leader appends a producer's records. It gives them the next offsets and its own leader epoch. The high watermark moves only when the other in-sync replicas have fetched them.";
             FOLLOWER_APPENDS "follower-appends" "ReplicaFetcherThread.processPartitionData, UnifiedLog.appendAsFollower"
-                "A follower appends what its leader gave it as it is: the same offsets, the same epochs, the same order."
+                "A follower appends the leader's batches unchanged: the same offsets, epochs and order."
                 - AnswerIsForPresentOffset, AnswerIsForPresentEpoch, RecordsOfKnownEpochs;
         }
     }
 
-    /// A broker threw its replica away: it is not among the assigned ones any more.
+    /// A broker deleted a replica that is no longer assigned to it.
     ReplicaDeleted { broker: BrokerId, partition: TopicPartition } => {
         moment ReplicaDeleted("replica-deleted", 5, "replica deleted") in partition;
         trace Always format!("{broker} deletes its replica of {}", partition.label(cluster));
         page "replica-deleted";
-        rule &STRAY_GOES;
+        rule &REPLICA_REMOVED;
         where {
-            STRAY_GOES "stray-goes" "ReplicaManager.applyDelta, stopPartitions"
-                "A broker that learns that it is not a replica of a partition any more stops it and renames its log directory to end in -delete. It removes the directory log.segment.delete.delay.ms later.";
+            REPLICA_REMOVED "stray-goes" "ReplicaManager.applyDelta, stopPartitions"
+                "When a partition is no longer assigned to a broker, the broker stops the replica and renames its log directory to end in -delete. It removes the directory log.segment.delete.delay.ms later.";
         }
     }
 
-    /// The directory of a deleted replica left the disk.
+    /// A broker removed the directory of a deleted replica.
     LogRemoved { broker: BrokerId, partition: TopicPartition } => {
         moment LogRemoved("log-removed", 3, "log directory removed") in partition;
         trace Always format!("{broker} removes the directory of {}", partition.label(cluster));
         page "log-removed";
-        rule &STRAY_GOES;
+        rule &REPLICA_REMOVED;
     }
 
     /// A starting broker found the log of a replica that it no longer has.
@@ -112,9 +112,9 @@ events! {
         moment ReplicaDeleted in partition;
         trace Always format!("{broker} sets its log of {} aside as stray", partition.label(cluster));
         page "stray-log-found";
-        rule &STRAY_STAYS;
+        rule &STRAY_LOG_KEPT;
         where {
-            STRAY_STAYS "stray-stays" "LogManager.loadLog, isStrayReplica"
+            STRAY_LOG_KEPT "stray-stays" "LogManager.loadLog, isStrayReplica"
                 "A starting broker renames a log to end in -stray if its topic id is unknown or the replica is no longer assigned to it. Kafka neither reads nor removes that directory.";
         }
     }
@@ -124,16 +124,16 @@ events! {
         moment LogStartMoved("log-start-moved", 6, "old records deleted") in partition;
         trace Always format!("{broker} deletes of {}: log start {from} → {to}", partition.label(cluster));
         page "log-start-moved";
-        rule &STARTS_LATER;
+        rule &LOG_START_ADVANCES;
         where {
-            STARTS_LATER "starts-later" "Partition.deleteRecordsOnLeader, UnifiedLog.maybeIncrementLogStartOffset"
-                "Records are deleted from the start of a log, and only below its high watermark. A follower follows its leader's log start offset when it hears of it in the answer to a fetch.";
+            LOG_START_ADVANCES "starts-later" "Partition.deleteRecordsOnLeader, UnifiedLog.maybeIncrementLogStartOffset"
+                "Records are deleted from the start of a log, and only below its high watermark. A follower adopts its leader's log start offset from the next fetch response.";
         }
     }
 
     /// After a crash a log begins at its checkpointed start again: deleted records are back.
     LogStartRestored { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
-        moment LogStartRestored("log-start-restored", 7, "deleted records back") in partition;
+        moment LogStartRestored("log-start-restored", 7, "deleted records restored") in partition;
         trace Always format!("{broker} has deleted records of {} again: log start {from} → {to}", partition.label(cluster));
         page "log-start-restored";
         rule &START_IS_CHECKPOINTED;
@@ -148,32 +148,32 @@ events! {
         moment Truncated("truncated", 9, "log truncated") in partition;
         trace Always format!("{broker} truncates {}: leo {from} → {to}", partition.label(cluster));
         page "truncated";
-        rule &CUT_WHERE_LOGS_PART;
+        rule &TRUNCATES_AT_DIVERGENCE;
         where {
-            CUT_WHERE_LOGS_PART "cut-where-logs-part" "AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-279, KIP-595"
-                "A follower cuts its log where the leader's epochs say that the two part, and copies what the leader has from there on. The longest log does not win."
+            TRUNCATES_AT_DIVERGENCE "cut-where-logs-part" "AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-279, KIP-595"
+                "A follower truncates its log at the offset where the leader epochs show that it diverges, and copies the leader's records from there. The longer log does not win."
                 - TruncationByEpoch, DivergenceNamesEpoch, TruncationForgetsEmptyEpochs;
         }
     }
 
     HighWatermarkMoved { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset, is_leader: bool } => {
         moment HighWatermarkMoved("high-watermark-moved", 7, "high watermark moved") in partition if *is_leader;
-        moment HighWatermarkLearnt("high-watermark-learnt", 2, "high watermark heard of") in partition;
+        moment HighWatermarkLearnt("high-watermark-learnt", 2, "follower's high watermark moved") in partition;
         trace Always {
             let whose = if *is_leader { "leader" } else { "follower" };
             format!("{broker} ({whose}) {}: hw {from} → {to}", partition.label(cluster))
         };
         page custom;
-        rule if *is_leader { &SMALLEST_POSITION } else if to < from { &BACK_WITH_LOG } else { &HEARD_OF };
+        rule if *is_leader { &LOWEST_LOG_END } else if to < from { &LOWERED_BY_TRUNCATION } else { &LEARNT_FROM_LEADER };
         where {
-            SMALLEST_POSITION "smallest-position" "Partition.maybeIncrementLeaderHW; KIP-497, KIP-966"
-                "The high watermark is the smallest log end offset, as the leader knows it, among the ISR and the caught-up followers about to join it. It never goes back while one leader leads, and stands while the ISR has fewer than min.insync.replicas members."
+            LOWEST_LOG_END "smallest-position" "Partition.maybeIncrementLeaderHW; KIP-497, KIP-966"
+                "The high watermark is the lowest log end offset, as the leader knows it, among the ISR and the caught-up followers about to join it. It never decreases under one leader, and does not move while the ISR has fewer than min.insync.replicas members."
                 - UnknownFollowerHoldsHighWatermark, LeavingMemberHoldsHighWatermark, JoiningMemberHoldsHighWatermark, MinIsrHoldsHighWatermark;
-            BACK_WITH_LOG "back-with-log" "UnifiedLog.truncateTo"
-                "A follower that cuts its log below its high watermark takes the high watermark back to where the log now ends."
+            LOWERED_BY_TRUNCATION "back-with-log" "UnifiedLog.truncateTo"
+                "A follower that truncates below its high watermark lowers the high watermark to its new log end offset."
                 - TruncationByEpoch;
-            HEARD_OF "heard-of" "ReplicaFetcherThread.processPartitionData"
-                "A follower hears of the high watermark in the answer to its fetch, so one fetch later than the leader, and never takes it beyond the end of its own log.";
+            LEARNT_FROM_LEADER "heard-of" "ReplicaFetcherThread.processPartitionData"
+                "A follower learns the high watermark from the leader's fetch responses, so it is one fetch behind. It never sets it above its own log end offset.";
         }
     }
 
@@ -183,12 +183,12 @@ events! {
         partition: TopicPartition,
         role: Role,
         epoch: LeaderEpoch,
-        /// Whom it follows, or itself.
+        /// The broker that it follows, or itself as leader.
         leader: Option<BrokerId>,
         log_end_offset: Offset,
         high_watermark: Offset,
     } => {
-        moment RoleChanged("role-changed", 3, "role taken up") in partition;
+        moment RoleChanged("role-changed", 3, "role changed") in partition;
         trace Always format!(
             "{broker} is {} of {} in epoch {epoch}: leo {log_end_offset}, hw {high_watermark}",
             names::role(*role),
@@ -198,15 +198,15 @@ events! {
         rule if *role == Role::Leader { &BEGINS_TO_LEAD } else { &BEGINS_TO_FOLLOW };
         where {
             BEGINS_TO_LEAD "begins-to-lead" "Partition.makeLeader; KIP-101"
-                "A new leader notes where its epoch begins: at the end of its log. It keeps its high watermark, which may be behind, and knows nothing of a follower before its first fetch."
+                "A new leader records its log end offset as the start of its epoch. It keeps its high watermark, which may be behind, and does not know a follower's position until that follower fetches."
                 - UnknownFollowerHoldsHighWatermark, JoinsFromEpochStart;
             BEGINS_TO_FOLLOW "begins-to-follow" "Partition.makeFollower, ReplicaManager.applyLocalFollowersDelta"
-                "A broker follows whom its metadata names, and begins anew with every leader epoch: it keeps its log and fetches from its end."
+                "A broker follows the leader that its metadata names. With every new leader epoch it restarts fetching, from the end of its own log."
                 - NewEpochRestartsFetching, TruncationByEpoch;
         }
     }
 
-    /// A leader gave its epoch a start offset.
+    /// A leader recorded the start offset of its epoch.
     EpochAssigned { broker: BrokerId, partition: TopicPartition, epoch: LeaderEpoch, start_offset: Offset } => {
         trace Detail format!("{broker} notes that epoch {epoch} of {} begins at {start_offset}", partition.label(cluster));
         page none;
@@ -220,13 +220,13 @@ events! {
         knew: Offset,
         asked_for: Offset,
     } => {
-        moment Fetched("fetched", 4, "follower's progress heard") in partition;
+        moment Fetched("fetched", 4, "follower's position updated") in partition;
         trace Always format!("{leader} hears that {follower} is at {asked_for} of {} (knew {knew})", partition.label(cluster));
         page custom;
-        rule &FETCH_TELLS;
+        rule &FETCH_REPORTS_PROGRESS;
         where {
-            FETCH_TELLS "fetch-tells" "Partition.updateFollowerFetchState, Replica.updateFetchStateOrThrow; KIP-903"
-                "A follower that asks for an offset has everything below it. That is the only way in which a leader learns how far a follower is."
+            FETCH_REPORTS_PROGRESS "fetch-tells" "Partition.updateFollowerFetchState, Replica.updateFetchStateOrThrow; KIP-903"
+                "A follower that fetches from an offset has everything below it. That is the only way in which a leader learns a follower's position."
                 - FetchFencedByLeaderEpoch, FetchFromCurrentIncarnation;
         }
     }
@@ -239,10 +239,10 @@ events! {
         rule if from.iter().all(|member| to.contains(member)) { &JOINS_ISR } else { &LEAVES_ISR };
         where {
             JOINS_ISR "joins-isr" "Partition.maybeExpandIsr, Partition.isFollowerInSync; KIP-497"
-                "A leader proposes to take into the ISR a follower that has reached its high watermark and the offset at which its epoch began, and whose broker is active."
+                "A leader proposes to add a follower to the ISR once the follower has reached both the high watermark and the start of the leader's epoch, and its broker is active."
                 - JoinsFromHighWatermark, JoinsFromEpochStart, ProposesCurrentIncarnation, JoiningMemberHoldsHighWatermark;
             LEAVES_ISR "leaves-isr" "Partition.maybeShrinkIsr"
-                "A leader proposes to take out of the ISR whoever has not been caught up for replica.lag.time.max.ms. How many records it lags does not count."
+                "A leader proposes to remove a follower from the ISR if it has not caught up for replica.lag.time.max.ms. The number of records by which it lags does not matter."
                 - LeavingMemberHoldsHighWatermark, RefusedProposalStaysPending;
         }
     }
@@ -259,7 +259,7 @@ events! {
         }
     }
 
-    /// A leader's proposal was settled; this is its committed ISR now.
+    /// A leader's ISR proposal is no longer pending. `isr` is its committed ISR.
     ProposalSettled { broker: BrokerId, partition: TopicPartition, isr: Vec<BrokerId> } => {
         trace Always format!("{broker} has isr {} of {}", ids(isr), partition.label(cluster));
         page none;
@@ -296,7 +296,7 @@ events! {
         rule &SENT_TO_LEADER;
         where {
             SENT_TO_LEADER "sent-to-leader" "Sender.sendProducerData, RecordAccumulator.ready"
-                "A producer sends each batch to the broker that leads the partition, as far as its metadata says. Neither a controller nor a follower passes records on.";
+                "A producer sends each batch to the partition's leader according to its own metadata. Neither a controller nor a follower forwards records.";
         }
     }
 
@@ -307,7 +307,7 @@ events! {
         base_offset: Offset,
         error: ErrorCode,
     } => {
-        moment ProduceRefused("produce-refused", 7, "refused and tried again") in partition if error.is_error();
+        moment ProduceRefused("produce-refused", 7, "produce refused") in partition if error.is_error();
         trace Always format!(
             "{broker} answers the produce of {} to {}: {}",
             client.label(cluster),
@@ -318,14 +318,14 @@ events! {
         rule rules::of_error(*error);
     }
 
-    /// A leader has a batch already, and answers it as the first copy was answered.
+    /// A leader received a batch again, and answered with the offset of the first copy.
     DuplicateRecognised {
         broker: BrokerId,
         partition: TopicPartition,
         producer: ProducerIdAndEpoch,
         base_sequence: i32,
         last_sequence: i32,
-        /// Of the first copy.
+        /// The offset of the first copy.
         base_offset: Offset,
     } => {
         moment DuplicateRecognised("duplicate-recognised", 7, "duplicate recognised") in partition;
@@ -342,10 +342,10 @@ events! {
             )
         };
         page custom;
-        rule &KNOWN_BATCH;
+        rule &DUPLICATE_BATCH;
         where {
-            KNOWN_BATCH "known-batch" "UnifiedLog.analyzeAndValidateProducerState, ProducerStateEntry.findDuplicateBatch; KIP-98"
-                "A leader remembers the last five batches of each producer. One that comes again, with the same epoch and sequence numbers, is answered with the offset of the first copy and not written."
+            DUPLICATE_BATCH "known-batch" "UnifiedLog.analyzeAndValidateProducerState, ProducerStateEntry.findDuplicateBatch; KIP-98"
+                "A leader remembers the last five batches of each producer. If one arrives again with the same epoch and sequence numbers, the leader answers with the offset of the first copy and writes nothing."
                 - DuplicatesAreRecognised;
         }
     }
@@ -355,7 +355,7 @@ events! {
         broker: BrokerId,
         reader: NodeId,
         partition: TopicPartition,
-        /// Of the first record; -1 when none comes.
+        /// The offset of the first record, or -1 if there is none.
         base_offset: Offset,
         records: u32,
         high_watermark: Offset,
@@ -374,7 +374,7 @@ events! {
         rule if error.is_error() { rules::of_error(*error) } else { &FETCH_ANSWERED };
         where {
             FETCH_ANSWERED "fetch-answered" "DelayedFetch.tryComplete, ReplicaManager.readFromLog"
-                "A leader answers a fetch as soon as there are fetch.min.bytes to give, or empty when its wait is over. The answer carries the high watermark of that moment.";
+                "A leader answers a fetch as soon as fetch.min.bytes are available, or when the fetch's maximum wait is over. The response carries the current high watermark.";
         }
     }
 
@@ -389,14 +389,14 @@ events! {
         page none;
     }
 
-    // The controller's record.
+    // Changes of the metadata.
     IsrChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
         moment IsrChanged("isr-changed", 8, "ISR changed") in partition;
         trace Always format!("{} {}: isr {} → {}", committer(cluster), partition.label(cluster), ids(from), ids(to));
         page custom;
-        rule &ISR_ON_RECORD;
+        rule &CONTROLLER_WRITES_ISR;
         where {
-            ISR_ON_RECORD "isr-on-record" "ReplicationControlManager.alterPartition; KIP-497, KIP-841"
+            CONTROLLER_WRITES_ISR "isr-on-record" "ReplicationControlManager.alterPartition; KIP-497, KIP-841"
                 "Only the controller writes the ISR: when a leader proposes another, and when a broker is fenced, shuts down or restarts."
                 - IsrMembersAreActive, IsrMembersAreCurrent, NewIncarnationLeavesIsr;
         }
@@ -406,10 +406,10 @@ events! {
         moment ElrChanged("elr-changed", 6, "ELR changed") in partition;
         trace Always format!("{} {}: elr {} → {}", committer(cluster), partition.label(cluster), ids(from), ids(to));
         page "elr-changed";
-        rule &ELR_ON_RECORD;
+        rule &CONTROLLER_WRITES_ELR;
         where {
-            ELR_ON_RECORD "elr-on-record" "PartitionChangeBuilder.maybePopulateTargetElr; KIP-966"
-                "Who leaves an ISR that has fallen below min.insync.replicas goes into the ELR: nothing is committed without it, so it may still lead. A full ISR empties the ELR, and an unclean shutdown takes a broker out of it."
+            CONTROLLER_WRITES_ELR "elr-on-record" "PartitionChangeBuilder.maybePopulateTargetElr; KIP-966"
+                "A replica that leaves the ISR enters the ELR if the ISR is then below min.insync.replicas. Nothing can be committed in that state, so it may still be elected. The ELR is emptied when the ISR is large enough again, and an unclean shutdown removes a broker from it."
                 - UncleanShutdownLeavesElr, FullIsrEmptiesElr;
         }
     }
@@ -438,13 +438,13 @@ events! {
         rule if to.is_none() { &NOBODY_ELIGIBLE } else if *unclean { &UNCLEAN_ELECTION } else { &FIRST_IN_ASSIGNMENT };
         where {
             NOBODY_ELIGIBLE "nobody-eligible" "PartitionChangeBuilder.electLeader; KIP-966"
-                "When no member of the ISR or the ELR is active, nobody leads: the partition is offline until one of them comes back, or the topic allows an unclean election."
+                "When no member of the ISR or the ELR is active, the partition has no leader. It stays offline until one of them returns, or the topic allows an unclean election."
                 - UncleanElectionNeedsConsent, LastKnownLeaderIsActive;
             UNCLEAN_ELECTION "unclean-election" "PartitionChangeBuilder.electAnyLeader; KIP-106, KIP-966"
-                "An unclean election takes a replica that may lack committed records, because it is the last known leader or the topic allows it. What it lacks is gone."
+                "An unclean election chooses a replica that may lack committed records, because it is the last known leader or the topic allows it. The records that it lacks are lost."
                 - UncleanElectionNeedsConsent, LastKnownLeaderIsActive;
             FIRST_IN_ASSIGNMENT "first-in-assignment" "PartitionChangeBuilder.electLeader; KIP-966"
-                "The controller elects the first active ISR member in the order of the assignment; with an empty ISR the first of the ELR. Who has the longer log is not asked. Each election begins a new leader epoch."
+                "The controller elects the first active ISR member in assignment order, or the first active ELR member if the ISR is empty. It does not compare the lengths of logs. Each election starts a new leader epoch."
                 - UncleanElectionNeedsConsent;
         }
     }
@@ -456,7 +456,7 @@ events! {
         rule &ADDS_THEN_REMOVES;
         where {
             ADDS_THEN_REMOVES "adds-then-removes" "ReplicationControlManager.alterPartitionReassignment, PartitionReassignmentReplicas.maybeCompleteReassignment; KIP-455"
-                "A reassignment first lists the new replicas beside the old ones. The old ones go once every added one is in the ISR; when a replica was dropped, the leader epoch rises.";
+                "A reassignment first adds the new replicas to the old ones. The old ones are removed once every added replica is in the ISR, and that raises the leader epoch.";
         }
     }
 
@@ -479,7 +479,7 @@ events! {
         rule &FENCED;
         where {
             FENCED "fenced" "ReplicationControlManager.maybeFenceStaleBroker; KIP-631"
-                "The controller fences a broker of which it heard no heartbeat for broker.session.timeout.ms. A fenced broker leads nothing and leaves its ISRs; with ELR off, the last member of an ISR stays.";
+                "The controller fences a broker after broker.session.timeout.ms without a heartbeat. A fenced broker leads nothing and leaves its ISRs; with ELR off, the last member of an ISR stays.";
         }
     }
 
@@ -498,10 +498,10 @@ events! {
         moment BrokerUnregistered("broker-unregistered", 8, "broker unregistered");
         trace Always format!("{} forgets {broker}", committer(cluster));
         page "broker-unregistered";
-        rule &FORGOTTEN;
+        rule &UNREGISTERED;
         where {
-            FORGOTTEN "forgotten" "ReplicationControlManager.handleBrokerUnregistered"
-                "A controller that is told to forget a broker takes it out of its ISRs (with ELR off, a last member stays) and gives its leaderships to others. It asks nobody whether the broker still runs; one that does is refused until it is started again.";
+            UNREGISTERED "forgotten" "ReplicationControlManager.handleBrokerUnregistered"
+                "When a broker is unregistered, the controller removes it from its ISRs (with ELR off, a last member stays) and elects other leaders. It does not check whether the broker still runs; a running broker is rejected until it restarts.";
         }
     }
 
@@ -512,11 +512,11 @@ events! {
         rule &SHUTS_DOWN;
         where {
             SHUTS_DOWN "shuts-down" "BrokerHeartbeatManager.calculateNextBrokerState; KIP-631, KIP-841"
-                "A broker that wants to stop first gives up its leaderships and ISR memberships, and exits when every active broker has heard of it.";
+                "A stopping broker first gives up its leaderships and ISR memberships. It exits when every active broker has applied those changes.";
         }
     }
 
-    /// A topic that was there got more partitions, from this one on.
+    /// Partitions were added to a topic, numbered from `first` on.
     PartitionsAdded { topic: TopicId, first: i32, count: u32 } => {
         moment PartitionsAdded("partitions-added", 6, "partitions added");
         trace Always format!("{} adds {count} partitions to {}, from {first} on", committer(cluster), topic.label(cluster));
@@ -550,10 +550,10 @@ events! {
         moment ConfigChanged("config-changed", 4, "config changed");
         trace Always format!("{} sets {name}={}", committer(cluster), value.as_deref().unwrap_or_default());
         page "config-changed";
-        rule &CONFIG_ON_RECORD;
+        rule &CONFIG_IS_METADATA;
         where {
-            CONFIG_ON_RECORD "config-on-record" "ConfigurationControlManager.incrementalAlterConfigs"
-                "A setting is a record of the metadata. Brokers apply it when they have fetched it, so that two of them may disagree for a while.";
+            CONFIG_IS_METADATA "config-on-record" "ConfigurationControlManager.incrementalAlterConfigs"
+                "A dynamic setting is a record in the metadata log. Each broker applies it after fetching it, so two brokers may disagree for a while.";
         }
     }
 
@@ -581,7 +581,7 @@ events! {
         rule &VOTES;
         where {
             VOTES "votes" "KafkaRaftClient.handleVoteRequest; KIP-595, KIP-996"
-                "A controller has one vote in an epoch, for a candidate whose log is at least as up to date as its own. A pre-vote binds nobody, and is refused by whoever still fetches from a leader."
+                "A controller has one vote per epoch, for a candidate whose log is at least as up to date as its own. A pre-vote is not binding, and is refused by any voter that still fetches from a leader."
                 - OneVotePerEpoch, VoteNeedsCurrentLog;
         }
     }
@@ -651,7 +651,7 @@ events! {
         rule &FINDS_CONTROLLER;
         where {
             FINDS_CONTROLLER "finds-controller" "RaftControllerNodeProvider, NodeToControllerRequestThread"
-                "A broker learns who leads the quorum from its own fetches of the metadata log. After NOT_CONTROLLER or a lost connection it sends the same request again, to whoever leads by then.";
+                "A broker learns who leads the quorum from its own fetches of the metadata log. After NOT_CONTROLLER or a lost connection, it sends the request again to the current leader.";
         }
     }
 
@@ -676,7 +676,7 @@ events! {
     }
 
     // Clients.
-    /// A producer numbers its batches anew in a later epoch; `None`: under an id that it has yet to be given.
+    /// A producer restarted its sequence numbers in a new epoch. `None` means that it needs a new producer id first.
     ProducerEpochBumped { client: ClientId, producer: Option<ProducerIdAndEpoch> } => {
         moment ProducerEpochBumped("producer-epoch-bumped", 6, "producer's epoch raised");
         trace Always {
@@ -690,12 +690,12 @@ events! {
         rule &NEW_PRODUCER_EPOCH;
         where {
             NEW_PRODUCER_EPOCH "new-producer-epoch" "TransactionManager.bumpIdempotentProducerEpoch; KIP-360"
-                "A producer that cannot know what became of some of its numbers raises its epoch, and numbers from 0 whatever it has not been answered. With the epochs used up it asks for a new id.";
+                "A producer that does not know the fate of some sequence numbers raises its epoch, and renumbers its unacknowledged batches from 0. When the epochs are exhausted, it requests a new producer id.";
         }
     }
 
-    /// A client told its application something.
-    Told { client: ClientId, completion: Completion } => {
+    /// A client returned a result to its application.
+    Completed { client: ClientId, completion: Completion } => {
         trace Always format!("{} {}", client.label(cluster), completion_text(cluster, completion));
         page custom;
         rule rules::of_completion(cluster, *client, completion);
@@ -721,7 +721,7 @@ events! {
         rule &RESETS_POSITION;
         where {
             RESETS_POSITION "resets-position" "FetchCollector.handleInitializeErrors, OffsetFetcher.resetPositionsIfNeeded"
-                "A consumer whose position lies outside the leader's log goes on where auto.offset.reset says. Its application gets no error.";
+                "A consumer whose position is outside the leader's log continues where auto.offset.reset says. Its application gets no error.";
         }
     }
 
@@ -733,7 +733,7 @@ events! {
         rule &SAVES_POSITION;
         where {
             SAVES_POSITION "saves-position" "ConsumerCoordinator.commitOffsetsAsync"
-                "A consumer saves the next offset that it would read after a restart. That is no property of the record, and nothing to do with the high watermark.";
+                "A consumer saves the offset at which it would continue after a restart. This does not change the records, and is unrelated to the high watermark.";
         }
     }
 
@@ -832,11 +832,11 @@ events! {
         rule &POLL_THROWS;
         where {
             POLL_THROWS "poll-throws" "KafkaConsumer.poll"
-                "What a consumer cannot mend by retrying or rejoining is thrown to its application.";
+                "poll() throws any error that the consumer cannot fix by retrying or rejoining.";
         }
     }
 
-    // The world.
+    // Processes and links.
     ProcessStarted { node: NodeId } => {
         moment Process;
         trace Always format!("{} starts", node.label(cluster));
@@ -844,7 +844,7 @@ events! {
         rule &READS_ITS_DISK;
         where {
             READS_ITS_DISK "reads-its-disk" "LogManager.loadLogs, ReplicaManager.becomeLeaderOrFollower"
-                "A process that starts knows what its disk holds and nothing else. A broker does not ask for the role it had: metadata tells it what it leads and follows.";
+                "A starting process knows only what is on its disk. A broker does not resume its old roles by itself: the metadata tells it what to lead and follow.";
         }
     }
 
@@ -860,12 +860,12 @@ events! {
             format!("{} {how}", node.label(cluster))
         };
         page custom;
-        rule if *end == End::Stopped { &ENDS_IN_ORDER } else { &ENDS_AT_ONCE };
+        rule if *end == End::Stopped { &CLEAN_SHUTDOWN } else { &UNCLEAN_SHUTDOWN };
         where {
-            ENDS_IN_ORDER "ends-in-order" "LogManager.shutdown"
-                "A clean stop flushes every log and notes that it was clean, so that the next start need not doubt them.";
-            ENDS_AT_ONCE "ends-at-once" "LogManager.loadLogs, UnifiedLog.flush"
-                "A process that crashes tells nobody. What it wrote is in files that the operating system still holds; only a loss of power takes what was not flushed.";
+            CLEAN_SHUTDOWN "ends-in-order" "LogManager.shutdown"
+                "A clean stop flushes every log and leaves a marker, so that the next start can skip log recovery.";
+            UNCLEAN_SHUTDOWN "ends-at-once" "LogManager.loadLogs, UnifiedLog.flush"
+                "A crash notifies nobody. What the process wrote is still in the operating system's page cache; only a power loss removes unflushed records.";
         }
     }
 
@@ -873,10 +873,10 @@ events! {
         moment Process;
         trace Always format!("{} is paused", node.label(cluster));
         page "process-paused";
-        rule &STANDS_STILL;
+        rule &PAUSE_IS_UNNOTICED;
         where {
-            STANDS_STILL "stands-still" "BrokerHeartbeatManager, Partition.maybeShrinkIsr"
-                "Nobody tells a process that it stood still, nor the others that it does. They go by time: its session at the controller, its lag at its leaders.";
+            PAUSE_IS_UNNOTICED "stands-still" "BrokerHeartbeatManager, Partition.maybeShrinkIsr"
+                "Neither a paused process nor its peers are notified of the pause. The peers notice only through timeouts: its session at the controller, and its lag at its leaders.";
         }
     }
 
@@ -884,7 +884,7 @@ events! {
         moment Process;
         trace Always format!("{} goes on", node.label(cluster));
         page "process-resumed";
-        rule &STANDS_STILL;
+        rule &PAUSE_IS_UNNOTICED;
     }
 
     DiskSlowed { broker: BrokerId, per_append: Micros } => {
@@ -898,7 +898,7 @@ events! {
         rule &CONNECTION;
         where {
             CONNECTION "connection" "NetworkClient, Selector"
-                "A live connection loses, doubles and reorders nothing. When it breaks, what was on its way is gone, and who waits for an answer learns nothing about what became of the request.";
+                "An open connection never loses, duplicates or reorders messages. When it breaks, the messages in flight are lost, and the sender of a request cannot tell whether it was processed.";
         }
     }
 
@@ -923,7 +923,7 @@ events! {
         rule &TRANSACTION_LOG;
         where {
             TRANSACTION_LOG "transaction-log" "TransactionCoordinator, TransactionStateManager; KIP-98, KIP-890"
-                "A transaction's state is a record in __transaction_state, and counts once it is replicated. Whoever leads that partition writes the markers of what is decided there.";
+                "A transaction's state is a record in __transaction_state, and takes effect once it is replicated. The leader of that partition sends the markers of every transaction that is decided there.";
         }
     }
 
@@ -954,7 +954,7 @@ events! {
     }
 }
 
-/// Members of one list that are not in the other.
+/// The brokers that were removed from a list, and those that were added.
 pub fn difference(from: &[BrokerId], to: &[BrokerId]) -> (Vec<BrokerId>, Vec<BrokerId>) {
     let set = |list: &[BrokerId]| list.iter().copied().collect::<Set<_>>();
     let (before, after) = (set(from), set(to));

@@ -1,7 +1,8 @@
-//! The outcome of a run: what a person would call its result, in names and numbers only.
+//! The outcome digest: a hash of a run's result as a user sees it.
 //!
-//! Leaders, epochs, ISR, high watermarks, logs, what clients were told. Times, timers, connections and the inside of processes
-//! are left out, so that the digest of an outcome stays the same while the engine changes, as long as the run comes out alike.
+//! It covers leaders, epochs, ISRs, high watermarks, logs and the results of sends. Times, timers, connections and the
+//! internal state of processes are left out, so that the digest survives changes of the engine that do not change the
+//! result.
 
 use std::hash::Hash;
 
@@ -11,7 +12,7 @@ use replication::base::sort::sort;
 use replication::message::application::SendError;
 
 use crate::digest::Digest;
-use crate::ghost::{BatchGhost, Outcome};
+use crate::ground_truth::{BatchTruth, Outcome};
 use crate::world::World;
 
 /// A partition by its topic's name.
@@ -48,19 +49,18 @@ struct BatchOutcome {
 }
 
 #[derive(Hash)]
-struct ToldOutcome {
+struct SendResult {
     client: String,
     first: u32,
     records: u32,
     partition: Option<Named>,
     acks: Option<i16>,
-    told: Option<(String, Option<i64>)>,
+    result: Option<(String, Option<i64>)>,
 }
 
 impl World {
-    /// The digest of what came of the run.
     pub fn outcome_digest(&self) -> u64 {
-        Digest::of(&(self.partition_outcomes(), self.replica_outcomes(), self.told_outcomes()))
+        Digest::of(&(self.partition_outcomes(), self.replica_outcomes(), self.send_results()))
     }
 
     fn named(&self, partition: TopicPartition) -> Named {
@@ -127,11 +127,11 @@ impl World {
         name.map_or_else(String::new, ToString::to_string)
     }
 
-    fn told_outcomes(&self) -> Vec<ToldOutcome> {
+    fn send_results(&self) -> Vec<SendResult> {
         let mut outcomes = Vec::new();
-        for (client, sender) in &self.ghosts.senders {
+        for (client, sender) in &self.truth.senders {
             for batch in sender.batches.iter() {
-                outcomes.push(ToldOutcome {
+                outcomes.push(SendResult {
                     client: self.client_name(client.0),
                     first: batch.first.n,
                     records: batch.records,
@@ -142,7 +142,7 @@ impl World {
                         Acks::All => -1,
                         Acks::Invalid(n) => n,
                     }),
-                    told: told(&batch),
+                    result: result(&batch),
                 });
             }
         }
@@ -150,9 +150,9 @@ impl World {
     }
 }
 
-fn told(batch: &BatchGhost) -> Option<(String, Option<i64>)> {
-    let told = batch.told?;
-    Some(match told.outcome {
+fn result(batch: &BatchTruth) -> Option<(String, Option<i64>)> {
+    let result = batch.result?;
+    Some(match result.outcome {
         Outcome::Acknowledged { base_offset } => ("acknowledged".into(), base_offset.map(|offset| offset.0)),
         Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => (error.name().into(), None),
         Outcome::Failed(SendError::Timeout { .. }) => ("timeout".into(), None),

@@ -1,7 +1,7 @@
-//! Read-only access to the state of processes, for ghost state, invariants and the view.
+//! Read-only access to the state of processes, for the ground truth, the invariants and the view.
 //!
-//! It returns what a broker believes and what the controller has recorded, and derives nothing. Decisions and their
-//! reasons are in the replication crate.
+//! These functions return what a broker believes or what the controller has recorded, and decide nothing. Decisions and
+//! their reasons are in the replication crate.
 
 use replication::base::config::ProcessConfig;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
@@ -24,20 +24,20 @@ use replication::quorum::image::MetadataImage;
 
 use crate::cluster::{Cluster, Slot};
 
-/// What a replica believes it is.
+/// The role of a replica according to its own broker.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Role {
     Leader,
     Follower,
-    /// Neither: no leader is known, or the process hosts no replica yet.
+    /// The broker knows of no leader.
     Offline,
 }
 
-/// A replica as its own process holds it.
+/// The state of a replica in its broker's memory.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Replica {
     pub role: Role,
-    /// Whom it follows, or itself.
+    /// The broker that it follows, or itself as leader.
     pub leader: Option<BrokerId>,
     pub leader_epoch: LeaderEpoch,
     pub partition_epoch: PartitionEpoch,
@@ -46,14 +46,14 @@ pub struct Replica {
     pub log_end_offset: Offset,
 }
 
-/// What a leader knows besides.
+/// The state that only a leader has.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Leading {
-    /// As the controller confirmed it.
+pub struct LeaderState {
+    /// The ISR that the controller last confirmed.
     pub isr: Set<BrokerId>,
-    /// The larger of the committed and the proposed.
+    /// The union of the confirmed and the proposed ISR.
     pub maximal_isr: Set<BrokerId>,
-    /// The ISR that was asked for, while the controller has not answered.
+    /// The ISR in an AlterPartition request that is still pending.
     pub proposed_isr: Option<Set<BrokerId>>,
     /// Members that the proposal names without a broker epoch.
     pub proposed_without_epoch: Set<BrokerId>,
@@ -68,49 +68,47 @@ pub struct FollowerState {
     pub broker: BrokerId,
     /// -1 before its first fetch in this epoch.
     pub log_end_offset: Offset,
-    /// Of the process that fetched last; `None` before.
+    /// The broker epoch in its last fetch, if that had one.
     pub broker_epoch: Option<BrokerEpoch>,
 }
 
-/// A replica in a process, if the process knows it.
+/// `None` unless the node is a broker that hosts the replica.
 pub fn replica_of(node: &Node, disk: &Disk, partition: TopicPartition) -> Option<Replica> {
     let Node::Broker(broker) = node else { return None };
     Some(replica_in(broker.partitions.get(&partition)?, disk.log(partition)?))
 }
 
-/// A replica and its log.
-pub(crate) fn replica_in(held: &Partition, log: &Log) -> Replica {
+pub(crate) fn replica_in(hosted: &Partition, log: &Log) -> Replica {
     Replica {
-        role: match &held.role {
+        role: match &hosted.role {
             partition::Role::Leader(_) => Role::Leader,
             partition::Role::Follower(follower) if follower.leader.is_some() => Role::Follower,
             partition::Role::Follower(_) => Role::Offline,
         },
-        leader: held.leader(),
-        leader_epoch: held.leader_epoch,
-        partition_epoch: held.partition_epoch,
+        leader: hosted.leader(),
+        leader_epoch: hosted.leader_epoch,
+        partition_epoch: hosted.partition_epoch,
         log_start_offset: log.log_start_offset(),
-        high_watermark: held.high_watermark,
+        high_watermark: hosted.high_watermark,
         log_end_offset: log.log_end_offset(),
     }
 }
 
-/// What the process knows as leader of a partition.
-pub fn leading_of(node: &Node, partition: TopicPartition) -> Option<Leading> {
+/// `None` unless the node leads the partition.
+pub fn leading_of(node: &Node, partition: TopicPartition) -> Option<LeaderState> {
     let Node::Broker(broker) = node else { return None };
     leading_in(broker.partitions.get(&partition)?)
 }
 
-/// What a replica knows as leader.
-pub(crate) fn leading_in(held: &Partition) -> Option<Leading> {
-    let leader = held.as_leader()?;
+pub(crate) fn leading_in(hosted: &Partition) -> Option<LeaderState> {
+    let leader = hosted.as_leader()?;
     let follower = |replica: &partition::replica::Replica| FollowerState {
         broker: replica.broker,
         log_end_offset: replica.log_end_offset,
         broker_epoch: replica.broker_epoch.filter(|epoch| *epoch != BrokerEpoch::UNKNOWN),
     };
     let proposed = leader.isr_state.sent().into_iter().flat_map(|sent| &sent.new_isr);
-    Some(Leading {
+    Some(LeaderState {
         isr: leader.isr_state.isr().clone(),
         maximal_isr: leader.isr_state.maximal_isr(),
         proposed_isr: leader.isr_state.sent().map(|sent| sent.new_isr.iter().map(|(broker, _)| *broker).collect()),
@@ -118,20 +116,20 @@ pub(crate) fn leading_in(held: &Partition) -> Option<Leading> {
             .filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN)
             .map(|(broker, _)| *broker)
             .collect(),
-        under_min_isr: held.is_under_min_isr(leader),
+        under_min_isr: hosted.is_under_min_isr(leader),
         epoch_start_offset: leader.epoch_start_offset,
         followers: leader.remote_replicas.iter().map(follower).collect(),
     })
 }
 
-/// Whether the process leads the partition and waits to hear of a proposal.
+/// Whether the node leads the partition and has a pending ISR proposal.
 pub fn proposes(node: &Node, partition: TopicPartition) -> bool {
     let Node::Broker(broker) = node else { return false };
-    let leader = broker.partitions.get(&partition).and_then(|held| held.as_leader());
+    let leader = broker.partitions.get(&partition).and_then(|hosted| hosted.as_leader());
     leader.is_some_and(|leader| leader.isr_state.sent().is_some())
 }
 
-/// The brokers that this one pulls the partition from.
+/// The brokers from which this node fetches the partition.
 pub fn fetches_from(node: &Node, partition: TopicPartition) -> Vec<BrokerId> {
     let Node::Broker(broker) = node else { return Vec::new() };
     let pulls = |fetcher: &Fetcher| fetcher.state(partition).is_some();
@@ -178,7 +176,7 @@ impl Cluster {
         self.slots.get(&id).map(AsRef::as_ref)
     }
 
-    /// The process of this name, if it is up.
+    /// The process, if it is up.
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.slots.get(&id)?.node()
     }
@@ -199,19 +197,19 @@ impl Cluster {
         })
     }
 
-    /// A broker's replica as its running process holds it.
+    /// `None` while the broker is down.
     pub fn replica(&self, broker: BrokerId, partition: TopicPartition) -> Option<Replica> {
         let slot = self.slots.get(&NodeId::Broker(broker))?;
         replica_of(slot.node()?, &slot.disk, partition)
     }
 
-    pub fn leading(&self, broker: BrokerId, partition: TopicPartition) -> Option<Leading> {
+    pub fn leading(&self, broker: BrokerId, partition: TopicPartition) -> Option<LeaderState> {
         leading_of(self.node(NodeId::Broker(broker))?, partition)
     }
 
     /// Whether the fetch session counts the high watermark and log start as sent although the follower discarded that
     /// response. They are sent again only when they change or records arrive.
-    pub fn is_told_no_more(&self, leader: BrokerId, follower: BrokerId, partition: TopicPartition) -> bool {
+    pub fn session_omits_watermarks(&self, leader: BrokerId, follower: BrokerId, partition: TopicPartition) -> bool {
         let connection =
             Connection { from: NodeId::Broker(follower), to: NodeId::Broker(leader), purpose: Purpose::Fetch };
         let (Some(Node::Broker(process)), Some(replica)) = (self.node(connection.to), self.replica(leader, partition))
@@ -219,13 +217,13 @@ impl Cluster {
             return false;
         };
         let session = self.fetch_session(connection).and_then(|handler| process.fetch_sessions.get(handler.id()?));
-        let told = session.and_then(|session| session.partitions.get(&partition)?.told);
+        let told = session.and_then(|session| session.partitions.get(&partition)?.last_sent);
         let is_on_its_way =
-            self.network.find(connection).is_some_and(|link| !self.network.link(link).responses.parcels.is_empty());
+            self.network.find(connection).is_some_and(|link| !self.network.link(link).responses.packets.is_empty());
         told == Some((replica.high_watermark, replica.log_start_offset)) && !is_on_its_way
     }
 
-    /// The fetch session on a connection, as the follower or consumer has it.
+    /// The fetch session of the follower or consumer on this connection.
     pub fn fetch_session(&self, connection: Connection) -> Option<&FetchSessionHandler> {
         let source = connection.to.broker()?;
         match self.node(connection.from)? {
@@ -235,25 +233,25 @@ impl Cluster {
         }
     }
 
-    /// Everything that a Fetch in flight asks for, including what its session lets it leave unnamed.
-    pub fn asked_by(&self, connection: Connection, fetch: &FetchRequest) -> Vec<FetchPartition> {
+    /// All partitions that a Fetch in flight reads, including those that an incremental request omits.
+    pub fn fetched_partitions(&self, connection: Connection, fetch: &FetchRequest) -> Vec<FetchPartition> {
         match self.fetch_session(connection) {
             Some(session) if session.id() == Some(fetch.session.id) => session.partitions().values().copied().collect(),
             _ => fetch.partitions.clone(),
         }
     }
 
-    /// A replica's log as it lies on the disk, whether or not its process is up.
+    /// A replica's log on disk, whether or not its broker is up.
     pub fn log(&self, broker: BrokerId, partition: TopicPartition) -> Option<&Log> {
         self.slots.get(&NodeId::Broker(broker))?.disk.log(partition)
     }
 
-    /// What the metadata log says, whether or not the controller is up. `None` before there was a controller.
+    /// The latest committed metadata, even while the controller is down. `None` before a controller was added.
     pub fn metadata(&self) -> Option<&MetadataImage> {
         self.running_controllers_image().or(self.last_metadata.as_deref())
     }
 
-    /// The single controller is up, paused or not; or a majority of the quorum can talk.
+    /// Whether the single controller is up (paused or not), or a majority of the quorum can communicate.
     pub fn controller_is_up(&self) -> bool {
         if self.quorum.is_some() { self.has_majority() } else { self.running_controllers_image().is_some() }
     }
@@ -289,7 +287,7 @@ impl Cluster {
         self.metadata()?.partitions.get(&partition).map(AsRef::as_ref)
     }
 
-    /// The partitions that the controller has on record.
+    /// All partitions in the metadata.
     pub fn partitions(&self) -> Vec<TopicPartition> {
         self.metadata().map_or(Vec::new(), |image| image.partitions.keys().copied().collect())
     }
@@ -309,7 +307,7 @@ impl Cluster {
         logs
     }
 
-    /// The broker that acts as leader in the epoch that the controller has on record.
+    /// The leader in the metadata, if it has taken up that epoch and accepts requests.
     pub fn acting_leader(&self, partition: TopicPartition) -> Option<(BrokerId, Replica)> {
         let registration = self.registration(partition)?;
         let broker = registration.leader?;
@@ -325,7 +323,6 @@ impl Cluster {
         )
     }
 
-    /// The partition of this name and number.
     pub fn partition_named(&self, topic: &str, partition: i32) -> Option<TopicPartition> {
         let id = self.metadata()?.topic_ids.get(topic)?;
         Some(TopicPartition::new(*id, partition))

@@ -82,9 +82,10 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
         // All replicas get the first records.
         vec![Operation::WriteMetadata(created), Operation::AddClient { name: WRITER.into(), kind: ClientKind::Admin }],
         produce(&partitions, &["a", "b"], &mut next, now),
-        // The late ones drop out and miss the last record. It is committed, because min.insync.replicas is not set yet.
+        // Lagging replicas leave the ISR and miss the last record. It is still committed, because min.insync.replicas
+        // is not set yet.
         hold(&partitions, true, &|given, id| !given.complete_replicas().contains(&id)),
-        change(&partitions, &GivenPartition::without_late_replicas),
+        change(&partitions, &GivenPartition::without_lagging_replicas),
         produce(&partitions, &["c"], &mut next, now),
         vec![Operation::WriteMetadata(min_isr)],
         hold(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
@@ -136,7 +137,7 @@ impl GivenPartition {
 
     /// Naming the leader again starts a new epoch. Without one the leader would go on waiting for the dropped replicas until
     /// `replica.lag.time.max.ms` is over.
-    fn without_late_replicas(&self) -> Option<PartitionChange> {
+    fn without_lagging_replicas(&self) -> Option<PartitionChange> {
         let (isr, leader) = (self.complete_replicas(), Some(Some(self.writing_leader())));
         (isr != self.replicas).then(|| PartitionChange { isr: Some(isr), leader, ..PartitionChange::default() })
     }
@@ -164,11 +165,11 @@ fn change(partitions: &Partitions<'_>, of: &dyn Fn(&GivenPartition) -> Option<Pa
 fn hold(
     partitions: &Partitions<'_>,
     held: bool,
-    is_meant: &dyn Fn(&GivenPartition, BrokerId) -> bool,
+    is_selected: &dyn Fn(&GivenPartition, BrokerId) -> bool,
 ) -> Vec<Operation> {
     let mut by_broker: Map<BrokerId, Vec<TopicPartition>> = Map::new();
     for (partition, given) in partitions {
-        for broker in given.replicas.iter().filter(|id| is_meant(given, **id)) {
+        for broker in given.replicas.iter().filter(|id| is_selected(given, **id)) {
             by_broker.entry(*broker).or_default().push(*partition);
         }
     }

@@ -6,12 +6,12 @@ use replication::base::time::SimTime;
 
 use crate::event::Event;
 
-/// When an entry is due, and which of the entries of that microsecond it is.
+/// The time of an event, and a sequence number that orders events of the same microsecond.
 pub type Due = (SimTime, u64);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Schedule {
-    /// Latest first; no two are due alike.
+    /// Latest first. The keys are unique.
     entries: Vec<(Due, Event)>,
 }
 
@@ -30,20 +30,20 @@ impl Schedule {
     }
 
     pub(crate) fn enter(&mut self, due: Due, event: Event) {
-        let place = self.place_of(due);
-        self.entries.insert(place, (due, event));
+        let index = self.index_of(due);
+        self.entries.insert(index, (due, event));
     }
 
     pub(crate) fn remove(&mut self, due: Due) {
-        let place = self.place_of(due);
-        if self.entries.get(place).is_some_and(|(other, _)| *other == due) {
-            self.entries.remove(place);
+        let index = self.index_of(due);
+        if self.entries.get(index).is_some_and(|(other, _)| *other == due) {
+            self.entries.remove(index);
         }
     }
 
     /// How many entries are due later. Messages arrive within milliseconds, so the last few are tried first.
     #[inline]
-    fn place_of(&self, due: Due) -> usize {
+    fn index_of(&self, due: Due) -> usize {
         let is_later = |(other, _): &(Due, Event)| *other > due;
         let mut far = self.entries.as_slice();
         for _ in 0..4 {
@@ -59,7 +59,7 @@ impl Schedule {
         self.entries.pop().map(|((at, _), event)| (at, event))
     }
 
-    /// Everything that is due, the next first.
+    /// All events, earliest first.
     pub fn iter(&self) -> impl Iterator<Item = (SimTime, &Event)> {
         self.entries.iter().rev().map(|((at, _), event)| (*at, event))
     }

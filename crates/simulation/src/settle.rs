@@ -15,24 +15,24 @@ use crate::queries::{Role, image_of};
 use crate::txn;
 use crate::world::World;
 
-/// Something that is still under way.
+/// A reason why the cluster has not settled.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum NotSettled {
     /// A producer has this many records without a result.
-    RecordsUntold {
+    RecordsPending {
         client: ClientId,
         records: u32,
     },
-    /// Its application goes on sending.
+    /// A feed still has records to send.
     RecordsToSend {
         client: ClientId,
         records: u64,
     },
     /// A raw request waits for its answer, or a producer's request has not arrived.
     RequestOpen(ClientId),
-    /// A consumer and its group's coordinator have not come to agree, or a commit is under way.
+    /// A consumer's state differs from its coordinator's, or it is committing.
     MemberBusy(ClientId),
-    /// The same, while its group's partition of `__consumer_offsets` does not exist.
+    /// Like `MemberBusy`, while the group's partition of `__consumer_offsets` does not exist.
     NoOffsetsPartition(ClientId),
     /// A consumer has not read to the high watermark.
     ConsumerBehind {
@@ -42,7 +42,7 @@ pub enum NotSettled {
         high_watermark: Offset,
     },
     TimerRuns(NodeId, Timer),
-    /// The controller still counts on a broker that is down.
+    /// A broker is down or paused, and its session has not expired yet.
     SessionRuns(BrokerId),
     /// A broker is up but still fenced.
     NotUnfenced(BrokerId),
@@ -66,7 +66,7 @@ pub enum NotSettled {
         log_end_offset: Offset,
         high_watermark: Offset,
     },
-    /// A live replica has all its leader has and is not in the ISR.
+    /// A running replica has caught up but is not in the ISR yet.
     NotInIsr {
         broker: BrokerId,
         partition: TopicPartition,
@@ -79,7 +79,7 @@ pub enum NotSettled {
 }
 
 impl NotSettled {
-    /// While the controller is down no session ends and no ISR or leader changes: nobody waits for that.
+    /// Whether it is worth waiting for. While the controller is down, no session expires and no ISR or leader changes.
     fn can_end(&self, world: &World) -> bool {
         use NotSettled::*;
         world.cluster.controller_is_up()
@@ -97,80 +97,80 @@ impl NotSettled {
     }
 }
 
-/// `Ok` if the world is at rest, else everything that is not.
+/// `Ok` if the cluster has settled, or else all reasons why it has not.
 pub fn settled(world: &World) -> Result<(), Vec<NotSettled>> {
-    let mut open = Vec::new();
-    clients(world, &mut open);
-    timers(world, &mut open);
-    brokers(world, &mut open);
+    let mut pending = Vec::new();
+    clients(world, &mut pending);
+    timers(world, &mut pending);
+    brokers(world, &mut pending);
     for partition in world.cluster.partitions() {
-        partition_settled(world, partition, &mut open);
+        partition_settled(world, partition, &mut pending);
     }
-    open.retain(|what| what.can_end(world));
-    if open.is_empty() { Ok(()) } else { Err(open) }
+    pending.retain(|reason| reason.can_end(world));
+    if pending.is_empty() { Ok(()) } else { Err(pending) }
 }
 
 /// Like `settled`, but stops at the first thing that is under way: cheap enough to ask after every step.
 pub fn is_settled(world: &World) -> bool {
-    let mut open = Vec::new();
+    let mut pending = Vec::new();
     let mut passes = |check: &dyn Fn(&World, &mut Vec<NotSettled>)| {
-        check(world, &mut open);
-        open.retain(|what| what.can_end(world));
-        open.is_empty()
+        check(world, &mut pending);
+        pending.retain(|reason| reason.can_end(world));
+        pending.is_empty()
     };
     // The newest topic is the most likely to be busy.
     let mut partitions = world.cluster.metadata().into_iter().flat_map(|image| image.partitions.keys().rev());
     passes(&brokers)
         && passes(&clients)
         && passes(&timers)
-        && partitions.all(|partition| passes(&|world, open| partition_settled(world, *partition, open)))
+        && partitions.all(|partition| passes(&|world, pending| partition_settled(world, *partition, pending)))
 }
 
-fn clients(world: &World, open: &mut Vec<NotSettled>) {
+fn clients(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.has_groups() {
-        crate::group::settle::unsettled(&world.cluster, open);
+        crate::group::settle::unsettled(&world.cluster, pending);
     }
     if world.cluster.uses_transactions() {
-        txn::settle::under_way(&world.cluster, open);
+        txn::settle::unsettled(&world.cluster, pending);
     }
-    for (client, sender) in &world.ghosts.senders {
-        let records = (sender.records.len() as u32).saturating_sub(sender.told);
+    for (client, sender) in &world.truth.senders {
+        let records = (sender.records.len() as u32).saturating_sub(sender.completed);
         if records > 0 && world.cluster.node(NodeId::Client(*client)).is_some() {
             let client = *client;
-            open.push(NotSettled::RecordsUntold { client, records });
+            pending.push(NotSettled::RecordsPending { client, records });
         }
     }
-    for feeding in world.cluster.feeds.values().filter(|feeding| feeding.feed.every.is_some()) {
-        open.push(NotSettled::RecordsToSend { client: feeding.client, records: feeding.feed.left });
+    for active in world.cluster.feeds.values().filter(|active| active.feed.every.is_some()) {
+        pending.push(NotSettled::RecordsToSend { client: active.client, records: active.feed.left });
     }
     for link in world.cluster.network.links() {
         if let Some(client) = link.connection.from.client()
-            && (asks(link) || sends(world, client, link))
+            && (has_open_raw_request(link) || has_produce_in_flight(world, client, link))
         {
-            open.push(NotSettled::RequestOpen(client));
+            pending.push(NotSettled::RequestOpen(client));
         }
     }
 }
 
-/// A raw request has no answer yet.
-fn asks(link: &Link) -> bool {
+/// Whether a raw request on this link has no response yet.
+fn has_open_raw_request(link: &Link) -> bool {
     !link.one_at_a_time && !link.unanswered.is_empty()
 }
 
 /// Whether a Produce is in flight. With acks=0 its records already count as sent, and no response will come.
-fn sends(world: &World, client: ClientId, link: &Link) -> bool {
-    world.ghosts.senders.contains_key(&client) && !link.requests.parcels.is_empty()
+fn has_produce_in_flight(world: &World, client: ClientId, link: &Link) -> bool {
+    world.truth.senders.contains_key(&client) && !link.requests.packets.is_empty()
 }
 
-fn timers(world: &World, open: &mut Vec<NotSettled>) {
+fn timers(world: &World, pending: &mut Vec<NotSettled>) {
     for (node, slot) in &world.cluster.slots {
         let is_endless = |timer: Timer| timer == Timer::MetadataRefresh && asks_for_missing_topic(world, slot.node());
-        let consequential = slot.timers.keys().filter(|timer| is_consequential(**timer) && !is_endless(**timer));
-        open.extend(consequential.map(|timer| NotSettled::TimerRuns(*node, *timer)));
+        let pending_timers = slot.timers.keys().filter(|timer| means_pending_work(**timer) && !is_endless(**timer));
+        pending.extend(pending_timers.map(|timer| NotSettled::TimerRuns(*node, *timer)));
     }
 }
 
-/// A consumer asks for metadata again and again while it is subscribed to a topic that does not exist.
+/// Whether a consumer is subscribed to a topic that does not exist. It then refreshes its metadata for ever.
 fn asks_for_missing_topic(world: &World, node: Option<&Node>) -> bool {
     let Some(Node::Consumer(consumer)) = node else { return false };
     let is_missing = |topic: &str| {
@@ -180,7 +180,7 @@ fn asks_for_missing_topic(world: &World, node: Option<&Node>) -> bool {
 }
 
 /// Whether a running timer means pending work. The others are periodic, or guard something that is checked separately.
-fn is_consequential(timer: Timer) -> bool {
+fn means_pending_work(timer: Timer) -> bool {
     matches!(
         timer,
         Timer::ControlledShutdown
@@ -197,50 +197,50 @@ fn is_consequential(timer: Timer) -> bool {
     )
 }
 
-fn brokers(world: &World, open: &mut Vec<NotSettled>) {
+fn brokers(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.quorum.is_some() {
-        crate::raft::settle::unsettled(&world.cluster, open);
+        crate::raft::settle::unsettled(&world.cluster, pending);
     }
     let Some(image) = world.cluster.metadata() else { return };
     for (broker, slot) in world.cluster.brokers() {
         let registration = image.brokers.get(&broker);
         let unfenced = registration.is_some_and(|registration| !registration.fenced);
         match slot.node() {
-            None if unfenced => open.push(NotSettled::SessionRuns(broker)),
-            Some(_) if slot.paused && unfenced => open.push(NotSettled::SessionRuns(broker)),
+            None if unfenced => pending.push(NotSettled::SessionRuns(broker)),
+            Some(_) if slot.paused && unfenced => pending.push(NotSettled::SessionRuns(broker)),
             None => {}
             Some(_) if slot.paused => {}
             Some(node) => {
                 if !unfenced {
-                    open.push(NotSettled::NotUnfenced(broker));
+                    pending.push(NotSettled::NotUnfenced(broker));
                 }
                 let applied = image_of(node).map_or(0, |image| image.end_offset);
                 if applied < world.cluster.metadata_changed_at() {
                     let end = image.end_offset;
-                    open.push(NotSettled::MetadataBehind { broker, applied, end });
+                    pending.push(NotSettled::MetadataBehind { broker, applied, end });
                 }
             }
         }
     }
 }
 
-fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<NotSettled>) {
+fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec<NotSettled>) {
     let Some(image) = world.cluster.metadata() else { return };
     let Some(record) = image.partitions.get(&partition) else {
         return;
     };
     let Some(named) = record.leader else { return };
     let Some((_, leader)) = world.cluster.acting_leader(partition) else {
-        open.push(NotSettled::LeaderNotActing(partition));
+        pending.push(NotSettled::LeaderNotActing(partition));
         return;
     };
     let leading = world.cluster.leading(named, partition);
     if leading.as_ref().is_some_and(|leading| leading.proposed_isr.is_some()) {
-        open.push(NotSettled::ProposalPending(partition));
+        pending.push(NotSettled::ProposalPending(partition));
     }
     let may_move = leading.is_some_and(|leading| !leading.under_min_isr);
     if may_move && leader.high_watermark < leader.log_end_offset {
-        open.push(NotSettled::HighWatermarkBehind {
+        pending.push(NotSettled::HighWatermarkBehind {
             partition,
             high_watermark: leader.high_watermark,
             log_end_offset: leader.log_end_offset,
@@ -257,33 +257,33 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
             replica.role == Role::Follower
                 && replica.log_end_offset == leader.log_end_offset
                 && (replica.high_watermark == leader.high_watermark
-                    || world.cluster.is_told_no_more(named, broker, partition))
+                    || world.cluster.session_omits_watermarks(named, broker, partition))
         });
         if !caught_up {
-            open.push(NotSettled::ReplicaBehind {
+            pending.push(NotSettled::ReplicaBehind {
                 broker,
                 partition,
                 log_end_offset: replica.map_or(Offset::ZERO, |replica| replica.log_end_offset),
                 high_watermark: replica.map_or(Offset::ZERO, |replica| replica.high_watermark),
             });
         } else if image.is_active(broker) && !record.isr.contains(&broker) {
-            open.push(NotSettled::NotInIsr { broker, partition });
+            pending.push(NotSettled::NotInIsr { broker, partition });
         }
     }
-    for ((client, of), reads) in &world.ghosts.reads {
+    for ((client, of), reads) in &world.truth.reads {
         let next = reads.last().map_or(Offset::ZERO, |read| read.next);
         let node = world
             .cluster
             .node(NodeId::Client(*client))
             .filter(|node| matches!(node, Node::Consumer(consumer) if consumer.group().is_none()));
-        // It may have been sent on beyond what was deleted.
+        // Its position may have been reset past deleted records.
         let next = next.max(node.and_then(|node| position(node, image, partition)).unwrap_or(next));
         let is_held_by_transaction = || {
             world.cluster.log(named, partition).is_some_and(|log| log.producers.has_transactions())
                 && txn::settle::is_at_last_stable_offset(&world.cluster, *client, named, partition, next)
         };
         if *of == partition && node.is_some() && next < leader.high_watermark && !is_held_by_transaction() {
-            open.push(NotSettled::ConsumerBehind {
+            pending.push(NotSettled::ConsumerBehind {
                 client: *client,
                 partition,
                 next,
@@ -293,7 +293,7 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
     }
 }
 
-/// Where a consumer will read on.
+/// The next offset that a consumer will read.
 fn position(node: &Node, image: &MetadataImage, partition: TopicPartition) -> Option<Offset> {
     let Node::Consumer(consumer) = node else { return None };
     let named = NamedPartition { topic: image.topics.get(&partition.topic)?.clone(), partition: partition.partition };

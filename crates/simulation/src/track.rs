@@ -1,8 +1,8 @@
-//! The trace of a run for the time line and for pacing: its moments, and how each partition fared.
+//! The index of a run for the time line and for playback: its moments, and each partition's leaders and offsets.
 //!
-//! Recorded once, when the run is first played; a seek reads it. A moment is a notable step; its kind has a weight. Lanes
-//! keep every change of leader and ISR, and of the high watermark and log end as many points as fit: when they are
-//! full, every second one goes.
+//! It is recorded when a step is first run, and only read after that. A moment is a notable step, whose kind has a
+//! weight. A partition's lane keeps every change of leader and ISR, and a sample of its high watermark and log end
+//! offset.
 
 use std::ops::Range;
 
@@ -16,9 +16,9 @@ use replication::message::application::{Answer, Completion, SendOutcome};
 
 use crate::act::Act;
 use crate::client_trace::ClientTrace;
-use crate::event::{Happening, Step};
-use crate::history::{Observed, Position};
-use crate::invariant::Finding;
+use crate::event::{Step, StepKind};
+use crate::history::{ObservedStep, Position};
+use crate::invariant::Violation;
 use crate::observe::Change;
 pub use crate::observe::MomentKind;
 use crate::packed::{PackedList, Row};
@@ -31,17 +31,17 @@ pub struct Moment {
     pub at: SimTime,
     pub kind: MomentKind,
     pub partition: Option<TopicPartition>,
-    /// Its place among the track's partitions.
+    /// The partition's index in `Track::partitions`.
     pub place: Option<u16>,
 }
 
-/// How one partition fared.
+/// The history of one partition.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lane {
-    /// Each holds until the next one.
+    /// Each entry is valid until the next one.
     pub leaders: Vec<LeaderPoint>,
     pub offsets: Vec<OffsetPoint>,
-    /// Only every `stride`-th change of the offsets is kept.
+    /// After each kept change of the offsets, this many are skipped.
     stride: u32,
     skipped: u32,
 }
@@ -55,7 +55,7 @@ pub struct LeaderPoint {
     pub isr: Vec<BrokerId>,
 }
 
-/// Of the leader.
+/// The leader's offsets after a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OffsetPoint {
     pub position: Position,
@@ -64,7 +64,7 @@ pub struct OffsetPoint {
     pub log_end_offset: Offset,
 }
 
-/// Points of offsets that a lane holds at most.
+/// When a lane has more offset samples than this, every second one is dropped.
 const POINTS: usize = 1024;
 /// Beyond this many moments, the older ones are kept only if their weight is at least `KEEP`.
 const MOMENTS: usize = 60_000;
@@ -77,17 +77,17 @@ pub struct Track {
     thinned: usize,
     lanes: Map<TopicPartition, Lane>,
     partitions: Vec<TopicPartition>,
-    places: Map<TopicPartition, u16>,
-    /// By the position after the step that showed it.
-    findings: Vec<(Position, Finding)>,
+    indexes: Map<TopicPartition, u16>,
+    /// Each with the position after the step that caused it.
+    violations: Vec<(Position, Violation)>,
     clients: ClientTrace,
-    answers: Vec<Answered>,
+    answers: Vec<RawResult>,
 }
 
-/// How a raw request ended.
+/// The result of a raw request.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Answered {
-    /// After the step that brought it.
+pub struct RawResult {
+    /// The position after the step that delivered it.
     pub position: Position,
     pub tag: u32,
     pub answer: Answer,
@@ -118,24 +118,24 @@ impl Row for PackedMoment {
 
 impl Track {
     /// Keeps the answers to raw requests.
-    pub(crate) fn keep_answers(&mut self, step: &Step) {
+    pub(crate) fn record_raw_results(&mut self, step: &Step) {
         for completion in &step.completed {
             if let Completion::Answered { tag, answer } = completion {
-                self.answers.push(Answered { position: step.number, tag: *tag, answer: answer.clone() });
+                self.answers.push(RawResult { position: step.number, tag: *tag, answer: answer.clone() });
             }
         }
     }
 
-    /// How the request with this tag had ended by a position; none while it is open.
+    /// The result of the raw request with this tag; `None` if it had none by that position.
     pub fn answer(&self, tag: u32, by: Position) -> Option<&Answer> {
         let known = self.answers.iter().rev().find(|answered| answered.tag == tag);
         known.filter(|answered| answered.position <= by).map(|answered| &answered.answer)
     }
 
-    /// Enters a step that was played for the first time.
-    pub(crate) fn record(&mut self, observed: &Observed) {
-        let Observed { step, changes, .. } = observed;
-        self.keep_answers(step);
+    /// Records a new step.
+    pub(crate) fn record(&mut self, observed: &ObservedStep) {
+        let ObservedStep { step, changes, .. } = observed;
+        self.record_raw_results(step);
         self.clients.record(step, changes);
         moments_of(observed).for_each(|(kind, partition)| self.add(step, kind, partition));
         for change in changes {
@@ -154,7 +154,7 @@ impl Track {
     }
 
     fn add(&mut self, step: &Step, kind: MomentKind, partition: Option<TopicPartition>) {
-        let partition = partition.map_or(u16::MAX, |partition| self.place_of(partition));
+        let partition = partition.map_or(u16::MAX, |partition| self.index_of(partition));
         self.moments.push(PackedMoment { at: step.at, position: step.number as u32, partition, kind });
         if self.moments.len() > MOMENTS.max(self.thinned + MOMENTS / 2) {
             self.thin();
@@ -172,7 +172,7 @@ impl Track {
         all.range(middle..all.len()).for_each(|moment| self.moments.push(*moment));
     }
 
-    /// Nobody leads the partitions of a deleted topic.
+    /// Marks the partitions of a deleted topic as leaderless.
     fn end_lanes(&mut self, step: &Step, topic: TopicId) {
         for (partition, lane) in &mut self.lanes {
             if let Some(last) = lane.leaders.last().filter(|_| partition.topic == topic) {
@@ -187,14 +187,14 @@ impl Track {
         }
     }
 
-    fn place_of(&mut self, partition: TopicPartition) -> u16 {
-        *self.places.entry(partition).or_insert_with(|| {
+    fn index_of(&mut self, partition: TopicPartition) -> u16 {
+        *self.indexes.entry(partition).or_insert_with(|| {
             self.partitions.push(partition);
             self.partitions.len() as u16 - 1
         })
     }
 
-    /// Notes what the controller has on record of a partition.
+    /// Records a change of a partition's leader or ISR.
     pub(crate) fn leader(&mut self, partition: TopicPartition, point: LeaderPoint) {
         self.lanes.entry(partition).or_default().leaders.push(point);
     }
@@ -210,14 +210,14 @@ impl Track {
         self.moments_from(0)
     }
 
-    /// Those from a position on.
+    /// The moments at or after a position.
     pub fn moments_from(&self, position: Position) -> impl DoubleEndedIterator<Item = Moment> + ExactSizeIterator {
-        self.unpacked(self.place_in_moments(position)..self.moments.len())
+        self.unpacked(self.first_moment_from(position)..self.moments.len())
     }
 
-    /// Those up to a position, that one included.
+    /// The moments at or before a position.
     pub fn moments_up_to(&self, position: Position) -> impl DoubleEndedIterator<Item = Moment> + ExactSizeIterator {
-        self.unpacked(0..self.place_in_moments(position.saturating_add(1)))
+        self.unpacked(0..self.first_moment_from(position.saturating_add(1)))
     }
 
     /// The position of the last moment whose time is not after `at`, or 0.
@@ -226,7 +226,7 @@ impl Track {
         self.unpacked(0..count).next_back().map_or(0, |moment| moment.position)
     }
 
-    fn place_in_moments(&self, position: Position) -> usize {
+    fn first_moment_from(&self, position: Position) -> usize {
         self.moments.partition_point(|moment| Position::from(moment.position) < position)
     }
 
@@ -253,28 +253,29 @@ impl Track {
         &self.lanes
     }
 
-    /// Records findings, each only once per invariant and partition.
-    pub(crate) fn findings_of(&mut self, step: &Step, findings: Vec<Finding>) {
-        for finding in findings {
-            let same = |known: &Finding| known.invariant == finding.invariant && known.partition == finding.partition;
-            if !self.findings.iter().any(|(_, known)| same(known)) {
-                self.add(step, MomentKind::Finding, Some(finding.partition).filter(|of| *of != METADATA_PARTITION));
-                self.findings.push((step.number, finding));
+    /// Records violations, at most one for each invariant and partition.
+    pub(crate) fn record_violations(&mut self, step: &Step, violations: Vec<Violation>) {
+        for violation in violations {
+            let same =
+                |known: &Violation| known.invariant == violation.invariant && known.partition == violation.partition;
+            if !self.violations.iter().any(|(_, known)| same(known)) {
+                self.add(step, MomentKind::Violation, Some(violation.partition).filter(|of| *of != METADATA_PARTITION));
+                self.violations.push((step.number, violation));
             }
         }
     }
 
-    /// The first finding of each invariant and partition, with the position after its step. To save time, invariants
-    /// are checked during play only while a rule is switched off.
-    pub fn findings(&self) -> &[(Position, Finding)] {
-        &self.findings
+    /// The first violation of each invariant and partition, with the position after its step. To save time, an
+    /// interactive run checks invariants only while a rule is switched off.
+    pub fn violations(&self) -> &[(Position, Violation)] {
+        &self.violations
     }
 
     /// Forgets everything after a position.
     pub(crate) fn truncate(&mut self, position: Position) {
-        self.moments.truncate(self.place_in_moments(position + 1));
+        self.moments.truncate(self.first_moment_from(position + 1));
         self.thinned = self.thinned.min(self.moments.len());
-        self.findings.retain(|(at, _)| *at <= position);
+        self.violations.retain(|(at, _)| *at <= position);
         self.clients.truncate(position);
         self.answers.retain(|answered| answered.position <= position);
         for lane in self.lanes.values_mut() {
@@ -284,15 +285,15 @@ impl Track {
     }
 }
 
-/// The kinds of moment that a step is, each with the partition it concerns.
-pub(crate) fn moments_of(observed: &Observed) -> impl Iterator<Item = (MomentKind, Option<TopicPartition>)> {
-    let own = match (&observed.act, &observed.step.happening) {
-        (_, Happening::Ineffective(_)) => None,
+/// The moments of a step, each with the partition it concerns.
+pub(crate) fn moments_of(observed: &ObservedStep) -> impl Iterator<Item = (MomentKind, Option<TopicPartition>)> {
+    let own = match (&observed.act, &observed.step.kind) {
+        (_, StepKind::Rejected(_)) => None,
         (Act::Operate(_), _) => Some((MomentKind::Acted, None)),
-        (_, Happening::Lost { .. }) => Some((MomentKind::ConnectionLost, None)),
+        (_, StepKind::Lost { .. }) => Some((MomentKind::ConnectionLost, None)),
         _ => None,
     };
-    let told = observed.step.completed.iter().map(|completion| match completion {
+    let completions = observed.step.completed.iter().map(|completion| match completion {
         Completion::Sent { partition, outcome: SendOutcome::Acknowledged { .. }, .. } => {
             (MomentKind::Acknowledged, *partition)
         }
@@ -301,7 +302,7 @@ pub(crate) fn moments_of(observed: &Observed) -> impl Iterator<Item = (MomentKin
         Completion::ReadFailed { partition, .. } => (MomentKind::Refused, Some(*partition)),
         Completion::Answered { .. } => (MomentKind::Acknowledged, None),
     });
-    own.into_iter().chain(told).chain(observed.changes.iter().filter_map(Change::moment))
+    own.into_iter().chain(completions).chain(observed.changes.iter().filter_map(Change::moment))
 }
 
 impl Lane {

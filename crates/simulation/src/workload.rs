@@ -1,7 +1,6 @@
-//! Ready-made runs to measure and to test with: a cluster that has come up, a topic, steady produce.
+//! Standard runs for benchmarks and tests: a started cluster with one topic, and a steady producer.
 //!
-//! *Steady produce* is the load of the budgets: 100 records a second of 100 bytes in batches of 10, acks=all and idempotent,
-//! spread over the partitions in turn.
+//! The producer sends 100 records of 100 bytes a second in batches of 10, to each partition in turn.
 
 use std::sync::Arc;
 
@@ -18,7 +17,7 @@ use crate::act::{Act, ClientKind, Operation};
 use crate::chooser::by_seed;
 use crate::cluster::Cluster;
 use crate::history::History;
-use crate::watch::Notes;
+use crate::recorder::StepNotes;
 use crate::world::World;
 
 /// The one topic of these runs.
@@ -26,24 +25,23 @@ pub const TOPIC: &str = "orders.placed";
 
 const CONTROLLER: ControllerId = ControllerId(100);
 
-/// What to build.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Shape {
+pub struct WorkloadConfig {
     pub seed: u64,
     pub brokers: i32,
     pub partitions: i32,
     pub replication_factor: i32,
     pub min_insync_replicas: i32,
     pub acks: Acks,
-    /// Whether a consumer reads every partition along.
+    /// Whether a consumer reads all partitions.
     pub consumer: bool,
-    /// A rule that is taken away from the beginning.
+    /// A safety rule that is switched off from the start.
     pub without: Option<Rule>,
 }
 
-impl Default for Shape {
+impl Default for WorkloadConfig {
     fn default() -> Self {
-        Shape {
+        WorkloadConfig {
             seed: 1,
             brokers: 3,
             partitions: 3,
@@ -60,7 +58,7 @@ impl Default for Shape {
 #[derive(Clone, Debug)]
 pub struct Workload {
     pub history: History,
-    pub shape: Shape,
+    pub config: WorkloadConfig,
     pub producer: ClientId,
     pub load: SteadyProduce,
 }
@@ -124,57 +122,56 @@ impl SteadyProduce {
     }
 }
 
-/// What a measured stretch of a run consisted of.
+/// What happened during `fast_forward`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Figures {
+pub struct StepCounts {
     /// Delivered messages and fired timers.
     pub steps: u64,
-    /// Those of them in which nothing was appended, committed or told.
+    /// The steps in which no replica changed and no client returned a result.
     pub idle_steps: u64,
     pub acknowledged: u64,
 }
 
-/// Steady produce at the speed of a seek: no history, no comparison.
-pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros) -> Figures {
+/// Produces for this long without recording a history or computing changes, which is how a seek replays.
+pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros) -> StepCounts {
     let end = world.cluster.now + length;
-    let mut decide = by_seed(world.cluster.seed);
-    let mut notes = Notes::default();
-    let mut figures = Figures::default();
+    let mut chooser = by_seed(world.cluster.seed);
+    let mut notes = StepNotes::default();
+    let mut counts = StepCounts::default();
     while let Some(act) = load.next(&world.cluster, end) {
-        let step = world.apply(&act, &mut decide, &mut notes);
+        let step = world.apply(&act, &mut chooser, &mut notes);
         if matches!(act, Act::Due) {
-            figures.steps += 1;
-            figures.idle_steps += u64::from(notes.work == 0 && step.completed.is_empty());
+            counts.steps += 1;
+            counts.idle_steps += u64::from(notes.work == 0 && step.completed.is_empty());
         }
         for completion in &step.completed {
             if let Completion::Sent { records, outcome: SendOutcome::Acknowledged { .. }, .. } = completion {
-                figures.acknowledged += records.len() as u64;
+                counts.acknowledged += records.len() as u64;
             }
         }
     }
-    figures
+    counts
 }
 
 impl Workload {
-    /// Starts everything and waits until the brokers are in and the topic is led.
-    pub fn start(shape: Shape) -> Self {
-        let mut history = History::new(shape.seed);
+    /// Starts the cluster, and runs until all brokers are unfenced and every partition has a leader.
+    pub fn start(config: WorkloadConfig) -> Self {
+        let mut history = History::new(config.seed);
         let operate = |history: &mut History, operation| history.advance(&Act::Operate(operation));
-        if let Some(rule) = shape.without {
+        if let Some(rule) = config.without {
             operate(&mut history, Operation::SwitchRule { rule, on: false });
         }
         operate(&mut history, Operation::AddController { id: CONTROLLER, config: ControllerConfig::default() });
-        for n in 1..=shape.brokers {
-            let config = BrokerConfig::default();
-            operate(&mut history, Operation::AddBroker { id: BrokerId(n), config });
+        for n in 1..=config.brokers {
+            operate(&mut history, Operation::AddBroker { id: BrokerId(n), config: BrokerConfig::default() });
         }
         let producer = ProducerConfig {
-            acks: shape.acks,
-            enable_idempotence: shape.acks == Acks::All,
+            acks: config.acks,
+            enable_idempotence: config.acks == Acks::All,
             ..ProducerConfig::default()
         };
         let mut kinds = vec![("admin", ClientKind::Admin), ("producer", ClientKind::Producer(producer))];
-        if shape.consumer {
+        if config.consumer {
             kinds.push(("consumer", ClientKind::Consumer(ConsumerConfig::default())));
         }
         for (name, kind) in kinds {
@@ -182,14 +179,14 @@ impl Workload {
             operate(&mut history, Operation::AddClient { name, kind });
         }
         let unfenced = |image: &replication::quorum::image::MetadataImage| {
-            image.brokers.len() as i32 == shape.brokers && image.brokers.values().all(|broker| broker.is_active())
+            image.brokers.len() as i32 == config.brokers && image.brokers.values().all(|broker| broker.is_active())
         };
         history.run_until(|world| world.cluster.metadata().is_some_and(unfenced));
         let mut workload = Workload {
             history,
-            shape,
+            config,
             producer: ClientId(1),
-            load: SteadyProduce::new(ClientId(1), shape.partitions, SimTime::ZERO),
+            load: SteadyProduce::new(ClientId(1), config.partitions, SimTime::ZERO),
         };
         workload.create_topic();
         workload.load.next_send = workload.now();
@@ -200,10 +197,10 @@ impl Workload {
         let topic = CreatableTopic {
             name: TOPIC.into(),
             placement: Placement::Automatic {
-                partitions: self.shape.partitions,
-                replication_factor: self.shape.replication_factor,
+                partitions: self.config.partitions,
+                replication_factor: self.config.replication_factor,
             },
-            configs: vec![("min.insync.replicas".into(), self.shape.min_insync_replicas.to_string().into())],
+            configs: vec![("min.insync.replicas".into(), self.config.min_insync_replicas.to_string().into())],
         };
         let request = Request::CreateTopics(CreateTopicsRequest { topics: vec![topic] });
         self.command(
@@ -214,8 +211,8 @@ impl Workload {
             let partitions = world.cluster.partitions();
             !partitions.is_empty() && partitions.iter().all(|p| world.cluster.acting_leader(*p).is_some())
         });
-        if self.shape.consumer {
-            for partition in 0..self.shape.partitions {
+        if self.config.consumer {
+            for partition in 0..self.config.partitions {
                 let topic = TOPIC.into();
                 let from = StartPosition::Earliest;
                 self.command(ClientId(2), Command::Assign { topic, partition, from });
@@ -250,7 +247,7 @@ impl Workload {
         self.history.advance(&Act::Wait(end));
     }
 
-    /// Steady produce for this long.
+    /// Produces at the steady rate for this long.
     pub fn produce_for(&mut self, length: Micros) {
         let end = self.now() + length;
         while let Some(act) = self.load.next(&self.history.world().cluster, end) {
@@ -258,8 +255,8 @@ impl Workload {
         }
     }
 
-    /// Records acknowledged so far, for a figure beside the steps.
+    /// The number of records acknowledged so far.
     pub fn acknowledged(&self) -> u64 {
-        self.history.world().ghosts.senders.values().map(|sender| u64::from(sender.acknowledged)).sum()
+        self.history.world().truth.senders.values().map(|sender| u64::from(sender.acknowledged)).sum()
     }
 }

@@ -1,4 +1,4 @@
-//! A cluster and its ghosts: what a checkpoint holds.
+//! A cluster together with its ground truth. This is what a checkpoint holds.
 
 use crate::act::Act;
 use crate::chooser::{Chooser, by_seed};
@@ -6,37 +6,37 @@ use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::event::Step;
 use crate::exemption::end_if_recovered;
-use crate::ghost::Ghosts;
-use crate::watch::Notes;
+use crate::ground_truth::GroundTruth;
+use crate::recorder::StepNotes;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct World {
     pub cluster: Cluster,
-    pub ghosts: Ghosts,
+    pub truth: GroundTruth,
 }
 
 impl World {
     pub fn new(seed: u64) -> Self {
-        World { cluster: Cluster::new(seed), ghosts: Ghosts::default() }
+        World { cluster: Cluster::new(seed), truth: GroundTruth::default() }
     }
 
-    /// Applies an act with the default answers.
+    /// Applies an act with the seed's random numbers.
     pub fn act(&mut self, act: &Act) -> Step {
-        let mut decide = by_seed(self.cluster.seed);
-        self.apply(act, &mut decide, &mut Notes::default())
+        let mut chooser = by_seed(self.cluster.seed);
+        self.apply(act, &mut chooser, &mut StepNotes::default())
     }
 
-    /// Applies an act. What the ghosts notice on the way is added to the notes.
-    pub fn apply(&mut self, act: &Act, decide: &mut Chooser<'_>, notes: &mut Notes) -> Step {
-        let mut watching = self.ghosts.watching(notes);
-        let step = self.cluster.apply_watched(act, decide, &mut watching);
+    /// Applies an act and updates the ground truth. `notes` receives the step's by-products.
+    pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>, notes: &mut StepNotes) -> Step {
+        let mut recorder = self.truth.recorder(notes);
+        let step = self.cluster.apply_observed(act, chooser, &mut recorder);
         while let Some(partition) = notes.may_have_recovered.pop() {
             end_if_recovered(self, partition);
         }
         step
     }
 
-    /// The digest of all state, ghosts included. The same build gives the same digest on every target.
+    /// The digest of all state, including the ground truth. The same build gives the same digest on every target.
     pub fn state_digest(&self) -> u64 {
         Digest::of(self)
     }

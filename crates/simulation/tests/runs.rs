@@ -1,4 +1,4 @@
-//! Whole runs: what a cluster does by itself, and that a run can be gone through in both directions.
+//! Tests of whole runs: determinism, rewinding, the detection of changes, and the invariants.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -19,19 +19,19 @@ use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::chooser::by_seed;
 use simulation::diff::diff;
 use simulation::history::History;
-use simulation::invariant::{Checker, Finding, Seen, check_all, check_touched};
+use simulation::invariant::{Checker, ReachedSituations, Violation, check_all, check_touched};
 use simulation::observe::Change;
+use simulation::recorder::StepNotes;
 use simulation::settle::settled;
 use simulation::track::MomentKind;
-use simulation::watch::Notes;
-use simulation::workload::{Shape, TOPIC, Workload};
+use simulation::workload::{TOPIC, Workload, WorkloadConfig};
 use simulation::world::World;
 
 const SECOND: Micros = Micros(1_000_000);
 
 #[test]
 fn steady_produce_is_replicated_acknowledged_and_read() {
-    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     run.run_for(SECOND);
     assert_eq!(run.acknowledged(), 100);
@@ -44,19 +44,19 @@ fn steady_produce_is_replicated_acknowledged_and_read() {
         }
     }
     let read: i64 =
-        world.ghosts.reads.values().flat_map(|reads| reads.iter()).map(|read| read.next.0 - read.from.0).sum();
+        world.truth.reads.values().flat_map(|reads| reads.iter()).map(|read| read.next.0 - read.from.0).sum();
     assert_eq!(read, 100);
     assert_eq!(check_all(world), []);
     assert_eq!(settled(world), Ok(()));
 }
 
-fn seed_of(seed: u64) -> Shape {
-    Shape { seed, ..Shape::default() }
+fn with_seed(seed: u64) -> WorkloadConfig {
+    WorkloadConfig { seed, ..WorkloadConfig::default() }
 }
 
 /// Every kind of fault in turn, with records in between.
-fn rough_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape { consumer: true, ..shape });
+fn run_with_every_fault(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..config });
     run.produce_for(SECOND);
     run.operate(Operation::Crash(NodeId::Broker(BrokerId(1))));
     run.produce_for(Micros(12_000_000));
@@ -79,15 +79,15 @@ fn rough_run(shape: Shape) -> Workload {
 
 #[test]
 fn the_same_acts_lead_to_the_same_state_and_another_seed_to_another() {
-    let digest = |seed| rough_run(seed_of(seed)).history.world().state_digest();
+    let digest = |seed| run_with_every_fault(with_seed(seed)).history.world().state_digest();
     let first = digest(1);
     assert_eq!(first, digest(1));
     assert_ne!(first, digest(2));
 }
 
 #[test]
-fn a_run_can_be_gone_through_in_both_directions() {
-    let mut run = rough_run(seed_of(1));
+fn seeking_forwards_and_backwards_gives_the_same_states() {
+    let mut run = run_with_every_fault(with_seed(1));
     let history = &mut run.history;
     let end = history.end();
     let digests = |history: &mut History, positions: &[u64]| -> Vec<u64> {
@@ -109,7 +109,7 @@ fn a_run_can_be_gone_through_in_both_directions() {
 
 #[test]
 fn a_time_is_found_at_the_last_step_that_is_not_after_it() {
-    let mut run = rough_run(seed_of(1));
+    let mut run = run_with_every_fault(with_seed(1));
     let history = &mut run.history;
     let end = history.end();
     let times: Vec<SimTime> = (0..=end)
@@ -130,12 +130,12 @@ fn a_time_is_found_at_the_last_step_that_is_not_after_it() {
 
 #[test]
 fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
-    let mut run = Workload::start(Shape::default());
+    let mut run = Workload::start(WorkloadConfig::default());
     run.produce_for(SECOND);
     let (end, digest) = (run.history.end(), run.history.world().state_digest());
     let mut kept = run.history.clone();
     run.history.seek(end - 20);
-    // What happened there anyway drops nothing.
+    // Repeating the recorded act discards nothing.
     run.history.advance(&run.history.act_at(end - 20));
     assert_eq!(run.history.end(), end);
     run.operate(Operation::Crash(NodeId::Broker(BrokerId(1))));
@@ -149,8 +149,8 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 
 #[test]
 fn comparing_what_an_input_can_reach_finds_every_change() {
-    for run in [rough_run, divergent_run, lossy_run, refused_run, numbered_run, transactional_run] {
-        let mut history = run(seed_of(3)).history;
+    for run in [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run, transactional_run] {
+        let mut history = run(with_seed(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
         let mut replay = history.replay_from(0);
         let mut seen = 0;
@@ -163,10 +163,10 @@ fn comparing_what_an_input_can_reach_finds_every_change() {
     }
 }
 
-/// A leader that is cut off from everybody but its producer goes on with acks=1, below min ISR in the end, while another one
-/// is elected; then it returns with records that nobody else has.
-fn divergent_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape { partitions: 1, acks: Acks::Leader, ..shape });
+/// A leader is cut off from everything except its producer and keeps accepting acks=1 writes while another leader is
+/// elected. It then returns with records that no other replica has.
+fn divergent_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { partitions: 1, acks: Acks::Leader, ..config });
     run.produce_for(SECOND);
     let cluster = &run.history.world().cluster;
     let partition = cluster.partitions()[0];
@@ -184,7 +184,7 @@ fn divergent_run(shape: Shape) -> Workload {
     run.produce_for(Micros(5_000_000));
     all(&mut run, &links, Operation::Cut);
     run.produce_for(Micros(15_000_000));
-    // The producer is made to look elsewhere.
+    // Forces the producer to find the new leader.
     let to_leader = [Links::both(NodeId::Client(run.producer), leader)];
     all(&mut run, &to_leader, Operation::Reset);
     run.run_for(Micros(5_000));
@@ -197,11 +197,11 @@ fn divergent_run(shape: Shape) -> Workload {
 }
 
 /// Disks lose what was not flushed, or everything, one broker at a time.
-fn lossy_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape { consumer: true, ..shape });
+fn lossy_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..config });
     run.produce_for(SECOND);
-    for (n, harm) in [(1, Operation::PowerLoss(BrokerId(1))), (2, Operation::LoseDisk(BrokerId(2)))] {
-        run.operate(harm);
+    for (n, fault) in [(1, Operation::PowerLoss(BrokerId(1))), (2, Operation::LoseDisk(BrokerId(2)))] {
+        run.operate(fault);
         run.produce_for(Micros(12_000_000));
         run.operate(Operation::Start(NodeId::Broker(BrokerId(n))));
         run.produce_for(Micros(15_000_000));
@@ -210,7 +210,7 @@ fn lossy_run(shape: Shape) -> Workload {
     run
 }
 
-/// One record of an application that writes its own requests.
+/// A batch of one record, for a raw request.
 fn raw_batch(value: &str) -> RecordBatch {
     RecordBatch::of(Arc::new([Record::new(
         RecordId { producer: ClientId(0), n: 0 },
@@ -233,7 +233,7 @@ fn produce(partition: TopicPartition, batch: RecordBatch) -> Request {
     })
 }
 
-fn leader_of_the_first(run: &Workload) -> (TopicPartition, NodeId) {
+fn first_partition_and_leader(run: &Workload) -> (TopicPartition, NodeId) {
     let cluster = &run.history.world().cluster;
     let partition = cluster.partitions()[0];
     let leader = cluster.registration(partition).unwrap().leader.unwrap();
@@ -241,8 +241,8 @@ fn leader_of_the_first(run: &Workload) -> (TopicPartition, NodeId) {
 }
 
 /// With one broker left of three, and min ISR 2, a raw produce with acks=all is refused.
-fn refused_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(shape);
+fn refused_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(config);
     run.produce_for(SECOND);
     for n in [2, 3] {
         run.operate(Operation::Crash(NodeId::Broker(BrokerId(n))));
@@ -259,11 +259,11 @@ fn refused_run(shape: Shape) -> Workload {
     run
 }
 
-/// Between the records of a transaction and its marker, answers to a producer are lost, and then the leader.
-fn numbered_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape { partitions: 1, consumer: true, ..shape });
+/// While a transaction is open, responses to the idempotent producer are lost and then the leader crashes.
+fn numbered_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { partitions: 1, consumer: true, ..config });
     run.produce_for(SECOND);
-    let (partition, leader) = leader_of_the_first(&run);
+    let (partition, leader) = first_partition_and_leader(&run);
     let producer = ProducerIdAndEpoch { id: 4_000, epoch: 0 };
     let batch = RecordBatch {
         producer: Some(producer),
@@ -280,7 +280,7 @@ fn numbered_run(shape: Shape) -> Workload {
     }
     run.operate(Operation::Crash(leader));
     run.produce_for(Micros(15_000_000));
-    let (_, new_leader) = leader_of_the_first(&run);
+    let (_, new_leader) = first_partition_and_leader(&run);
     let marker = EndTransactionMarker { result: TransactionResult::Abort, coordinator_epoch: 0 };
     let markers = vec![WritableTxnMarker { producer, marker, transaction_version: 0, partitions: vec![partition] }];
     let write = Request::WriteTxnMarkers(WriteTxnMarkersRequest { markers });
@@ -292,45 +292,39 @@ fn numbered_run(shape: Shape) -> Workload {
 }
 
 /// A transactional producer commits while its partition's leader crashes.
-fn transactional_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape { partitions: 1, ..shape });
+fn transactional_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { partitions: 1, ..config });
     let producer = ClientId(run.history.world().cluster.clients.len() as u16);
     for n in 1..=3 {
         let (node, name) = (NodeId::Broker(BrokerId(n)), "transaction.state.log.num.partitions".into());
         run.operate(Operation::Configure { node, name, value: "1".into() });
     }
-    let config = ProducerConfig { transactional_id: Some("pay".into()), ..ProducerConfig::default() };
-    run.operate(Operation::AddClient { name: "pay".into(), kind: ClientKind::Producer(config) });
+    let settings = ProducerConfig { transactional_id: Some("pay".into()), ..ProducerConfig::default() };
+    run.operate(Operation::AddClient { name: "pay".into(), kind: ClientKind::Producer(settings) });
     let record = RecordToSend { id: RecordId { producer, n: 0 }, payload: Payload::default().into(), partition: None };
     run.command(producer, Command::Txn(TxnCall::Begin));
     run.command(producer, Command::Send { topic: TOPIC.into(), records: vec![record] });
     run.run_for(SECOND);
-    run.operate(Operation::Crash(leader_of_the_first(&run).1));
+    run.operate(Operation::Crash(first_partition_and_leader(&run).1));
     run.command(producer, Command::Txn(TxnCall::Commit));
     run.run_for(Micros(15_000_000));
     run
 }
 
 #[test]
-fn invariants_hold_through_harm_and_their_twins_are_seen() {
-    let mut seen = Seen::default();
-    let kinds = [rough_run, divergent_run, lossy_run, refused_run, numbered_run];
-    for run in kinds.iter().flat_map(|kind| (1..4).map(|seed| kind(seed_of(seed)))) {
-        let seed = run.shape.seed;
+fn invariants_hold_under_faults_and_their_situations_are_reached() {
+    let mut seen = ReachedSituations::default();
+    let kinds = [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run];
+    for run in kinds.iter().flat_map(|kind| (1..4).map(|seed| kind(with_seed(seed)))) {
+        let seed = run.config.seed;
         let mut world = World::new(seed);
         while world.cluster.steps < run.history.end() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
-            let step = world.apply(&act, &mut by_seed(seed), &mut Notes::default());
-            assert_eq!(
-                check_touched(&before, &world, false),
-                [],
-                "seed {seed}, step {} {:?}",
-                step.number,
-                step.happening
-            );
+            let step = world.apply(&act, &mut by_seed(seed), &mut StepNotes::default());
+            assert_eq!(check_touched(&before, &world, false), [], "seed {seed}, step {} {:?}", step.number, step.kind);
             if step.number.is_multiple_of(7) {
-                seen.look(&world);
+                seen.record(&world);
             }
         }
         assert_eq!(check_all(&world), []);
@@ -339,30 +333,30 @@ fn invariants_hold_through_harm_and_their_twins_are_seen() {
     // From I-40 on they need groups, transactions or a quorum. The shipped stories are tested for those.
     let missing = seen.missing();
     for invariant in simulation::invariant::INVARIANTS.iter().filter(|invariant| invariant.code < "I-40") {
-        assert!(!missing.contains(&invariant.sometimes), "{}", invariant.sometimes);
+        assert!(!missing.contains(&invariant.situation), "{}", invariant.situation);
     }
 }
 
-/// Everything that is found in runs without one of Kafka's rules.
-fn findings(kind: fn(Shape) -> Workload, without: Rule) -> BTreeSet<&'static str> {
+/// The invariants that are violated in runs with one of Kafka's rules switched off.
+fn violations(kind: fn(WorkloadConfig) -> Workload, without: Rule) -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
     for seed in 1..4 {
-        let run = kind(Shape { without: Some(without), ..seed_of(seed) });
+        let run = kind(WorkloadConfig { without: Some(without), ..with_seed(seed) });
         let mut world = World::new(seed);
-        let (mut checker, mut notes) = (Checker::default(), Notes::default());
+        let (mut checker, mut notes) = (Checker::default(), StepNotes::default());
         let (mut by_comparison, mut by_checker) = (BTreeSet::new(), BTreeSet::new());
         while world.cluster.steps < run.history.end() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
             let step = world.apply(&act, &mut by_seed(seed), &mut notes);
-            let violation = |finding: Finding| (finding.invariant, finding.partition, finding.brokers);
-            by_comparison.extend(check_touched(&before, &world, false).into_iter().map(violation));
-            by_checker.extend(checker.check(&act, &step, &notes, &world).into_iter().map(violation));
+            let key = |violation: Violation| (violation.invariant, violation.partition, violation.brokers);
+            by_comparison.extend(check_touched(&before, &world, false).into_iter().map(key));
+            by_checker.extend(checker.check(&act, &step, &notes, &world).into_iter().map(key));
             // The checker reads only what is new, and still finds each violation in the same step.
             assert_eq!(by_checker, by_comparison, "{step:?}");
         }
         found.extend(by_checker.iter().map(|(invariant, ..)| *invariant));
-        found.extend(check_all(&world).iter().map(|finding| finding.invariant));
+        found.extend(check_all(&world).iter().map(|violation| violation.invariant));
     }
     found
 }
@@ -370,13 +364,13 @@ fn findings(kind: fn(Shape) -> Workload, without: Rule) -> BTreeSet<&'static str
 #[test]
 fn a_rule_taken_away_is_noticed() {
     let check = |rule, kind, expected: &[&str]| {
-        let found = findings(kind, rule);
+        let found = violations(kind, rule);
         assert!(expected.iter().all(|code| found.contains(code)), "{rule:?}: {found:?}");
     };
-    check(Rule::FullIsrEmptiesElr, rough_run, &["I-03", "I-14"]);
-    check(Rule::TruncationByEpoch, rough_run, &["I-09", "I-10", "I-11", "I-13"]);
-    check(Rule::JoinsFromHighWatermark, rough_run, &["I-17", "I-13"]);
-    check(Rule::UnknownFollowerHoldsHighWatermark, rough_run, &["I-09", "I-10", "I-11", "I-13"]);
+    check(Rule::FullIsrEmptiesElr, run_with_every_fault, &["I-03", "I-14"]);
+    check(Rule::TruncationByEpoch, run_with_every_fault, &["I-09", "I-10", "I-11", "I-13"]);
+    check(Rule::JoinsFromHighWatermark, run_with_every_fault, &["I-17", "I-13"]);
+    check(Rule::UnknownFollowerHoldsHighWatermark, run_with_every_fault, &["I-09", "I-10", "I-11", "I-13"]);
     check(Rule::MinIsrHoldsHighWatermark, divergent_run, &["I-15", "I-11", "I-13"]);
     check(Rule::DuplicatesAreRecognised, numbered_run, &["I-23"]);
 }
@@ -394,7 +388,7 @@ fn checkpoints_stay_few_however_long_the_run() {
 
 #[test]
 fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
-    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     let count = |history: &History, kind| history.track().moments().filter(|moment| moment.kind == kind).count();
     assert_eq!(count(&run.history, MomentKind::Appended), 10);
@@ -411,7 +405,7 @@ fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
 
 #[test]
 fn a_consumer_that_saves_its_position_is_seen_to_do_so() {
-    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     let (topic, partition, offset) = (TOPIC.into(), 0, Some(Offset(7)));
     let command = Command::Save { topic, partition, offset };
@@ -423,7 +417,7 @@ fn a_consumer_that_saves_its_position_is_seen_to_do_so() {
 
 #[test]
 fn a_long_run_drops_old_routine_moments_and_keeps_every_move_of_the_high_watermark() {
-    let mut run = Workload::start(Shape::default());
+    let mut run = Workload::start(WorkloadConfig::default());
     run.produce_for(Micros(600 * SECOND.0));
     let count = |kind| run.history.track().moments().filter(|moment| moment.kind == kind).count();
     assert_eq!(count(MomentKind::HighWatermarkMoved), 6_000);

@@ -29,7 +29,7 @@ pub const FIELDS: [&str; 13] = [
     "Removing Replicas",
 ];
 
-/// The id of a kind of line, how it begins, and what it contains. The first that fits counts.
+/// For each kind of line: its id, its prefix, and a text that it contains. The first match wins.
 const LINES: [(&str, &str, &str); 25] = [
     ("offset-skipped", "Skip getting offsets", ""),
     ("elected", "Successfully completed leader election", ""),

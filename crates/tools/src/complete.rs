@@ -53,7 +53,7 @@ impl Candidates {
     }
 }
 
-/// Whole commands to begin with, for an empty prompt.
+/// Example commands to offer at an empty prompt.
 pub fn starters(cluster: &Cluster) -> Completion {
     let topic = cluster.metadata().and_then(|image| image.topic_ids.keys().next()).map_or("orders", |name| name);
     let mut all = Candidates::default();
@@ -76,8 +76,8 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
 
     let mut all = Candidates::default();
     match words.iter().rev().find_map(|word| kafka::find(&paste::program_name(word))) {
-        Some(tool) => within_tool(tool, &words, typed, shell, host.cluster(), &mut all),
-        None => outside_tool(&words, shell, host, &mut all),
+        Some(tool) => add_tool_arguments(tool, &words, typed, shell, host.cluster(), &mut all),
+        None => add_commands(&words, shell, host, &mut all),
     }
     let (mut candidates, mut seen) = (all.0, Set::new());
     let any_begins = candidates.iter().any(|candidate| candidate.text.starts_with(typed));
@@ -87,7 +87,7 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
     Completion { typed: typed.into(), candidates }
 }
 
-fn outside_tool(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut Candidates) {
+fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut Candidates) {
     let commands = host.story_commands();
     let split = |name: &'static str| split_while(name, |c| c != ' ');
     let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
@@ -112,10 +112,17 @@ fn outside_tool(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut
     }
 }
 
-fn within_tool(tool: &KafkaTool, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
+fn add_tool_arguments(
+    tool: &KafkaTool,
+    words: &[&str],
+    typed: &str,
+    shell: &Shell,
+    cluster: &Cluster,
+    all: &mut Candidates,
+) {
     let last = words.last().filter(|word| word.starts_with('-')).map(|word| word.trim_start_matches('-'));
     if let Some(flag) = last.and_then(|name| tool.flag(name)).filter(|flag| !flag.value.is_empty()) {
-        return values(tool.flag(flag.replaced_by).unwrap_or(flag), words, typed, shell, cluster, all);
+        return add_flag_values(tool.flag(flag.replaced_by).unwrap_or(flag), words, typed, shell, cluster, all);
     }
     let subcommands = tool.subcommands.iter().map(|(name, _)| *name);
     if !tool.subcommands.is_empty() && !subcommands.clone().any(|name| words.contains(&name)) {
@@ -128,7 +135,7 @@ fn within_tool(tool: &KafkaTool, words: &[&str], typed: &str, shell: &Shell, clu
     }
 }
 
-fn values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
+fn add_flag_values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
     for setting in flag.settings {

@@ -1,4 +1,4 @@
-//! What a running command is given, and what it produces.
+//! The context of a running command: the cluster, files and input that it can use, and the output that it produces.
 
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
@@ -21,7 +21,7 @@ pub type Files = Map<String, String>;
 pub enum Stream {
     Stdout,
     Stderr,
-    /// Our own remark, as opposed to Kafka's output.
+    /// A note from Highwater, as opposed to Kafka's output.
     Note,
     /// The echo of what was typed into a producer.
     Input,
@@ -99,7 +99,7 @@ pub enum Effect {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Mode {
     Console,
-    /// Alone, as a story line does: nobody types input or writes a missing file.
+    /// As a story line: there is no keyboard input, and no editor for a missing file.
     Standalone,
     /// Like `Standalone`, but it stops as soon as its effect is known, before it looks at the cluster.
     Check,
@@ -175,7 +175,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// A tool calls this when it has checked its arguments, and before it looks at the cluster.
+    /// A tool calls this after it has checked its arguments and before it reads the cluster. In `Mode::Check` it records
+    /// the effect and returns an empty failure, which ends the tool.
     pub fn announce(&mut self, effect: Effect) -> Outcome {
         if self.mode != Mode::Check {
             return Ok(());
@@ -199,7 +200,7 @@ impl<'a> Context<'a> {
         self.require_broker()
     }
 
-    /// Runs a read-only tool that a story command has too.
+    /// Runs a read-only tool that also exists as a story command.
     pub fn query(&mut self, tool: Tool) -> Outcome {
         self.announce(Effect::Query(Some(tool.clone())))?;
         self.print(&tool)
@@ -235,8 +236,8 @@ impl<'a> Context<'a> {
         self.finish(text)
     }
 
-    /// Returns whether the condition came true within `limit` µs. The strides grow, so that a quick answer skips little of
-    /// what there is to watch.
+    /// Lets model time pass until `holds` is true, and returns false if that takes more than `limit` µs. The polling
+    /// interval grows, so a quick answer skips little of the animation.
     pub fn wait_until(&mut self, limit: u64, holds: &mut dyn FnMut(&mut dyn Host) -> bool) -> Outcome<bool> {
         let (start, mut waited) = (self.cluster().now.0, 0);
         while !holds(self.host) {

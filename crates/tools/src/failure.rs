@@ -16,7 +16,7 @@ pub struct Details {
     pub message: String,
     /// The `Caused by:` lines.
     pub causes: String,
-    /// Our own remark, shown apart from Kafka's output.
+    /// A note from Highwater, shown apart from Kafka's output.
     pub note: String,
     /// Kafka can do what was asked, and the model cannot.
     pub is_not_modelled: bool,
@@ -35,7 +35,7 @@ impl Failure {
         Failure::from(format!("{message}\n"))
     }
 
-    /// Our own refusal, without any output of Kafka's.
+    /// A refusal by Highwater: a note, without any output from the tool.
     pub fn refusal(note: impl Into<String>) -> Self {
         Failure::default().with_note(note.into())
     }

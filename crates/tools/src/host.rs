@@ -81,7 +81,7 @@ pub enum FirstArgument {
 }
 
 /// A real tool takes about a second to start, and scripts rely on the brokers knowing of the previous change by then.
-pub(crate) fn let_last_action_spread(host: &mut dyn Host) -> Result<(), String> {
+pub(crate) fn wait_for_last_change(host: &mut dyn Host) -> Result<(), String> {
     match host.last_action() {
         Some(action) if action.time + SECOND > host.cluster().now.0 => host.run_to(action.time + SECOND),
         _ => Ok(()),

@@ -1,4 +1,4 @@
-//! Reads JSON, with Kafka's complaints about a value of the wrong shape. A JSON library would add more to the WebAssembly
+//! Reads JSON, with Kafka's error messages for a value of the wrong shape. A JSON library would add more to the WebAssembly
 //! module than all the tools that read JSON.
 //!
 //! Source: Json, JsonValue, DecodeJson; RFC 8259.
@@ -155,7 +155,7 @@ impl Parser<'_> {
         }
     }
 
-    /// After its opening quote.
+    /// Parses the rest of a string whose opening quote has been read.
     fn string(&mut self) -> Parsed<String> {
         let (mut text, mut chars) = (String::new(), self.rest.chars());
         loop {

@@ -22,4 +22,4 @@ mod text;
 pub use context::{Chunk, Effect, Output, Stream};
 pub use host::{Action, ConsoleHost, FirstArgument, Host, SECOND, StoryCommand};
 pub use properties::choices;
-pub use standalone::{CommandLine, Mistake, Names};
+pub use standalone::{CommandError, CommandLine, Names};

@@ -289,8 +289,8 @@ impl<'a> Options<'a> {
         }
     }
 
-    pub fn check(&self, is_mistake: bool, message: &str) -> Outcome {
-        if is_mistake { Err(self.usage_error(message)) } else { Ok(()) }
+    pub fn check(&self, is_error: bool, message: &str) -> Outcome {
+        if is_error { Err(self.usage_error(message)) } else { Ok(()) }
     }
 
     /// Kafka prints its whole table of flags after the message; here that would push the message out of sight.

@@ -1,4 +1,4 @@
-//! One command of Kafka's outside the shell, as a story line or a step of the planner's advice has it.
+//! Parses, checks and runs one Kafka command without the shell, for story lines and for the planner's advice.
 
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
@@ -32,29 +32,32 @@ pub trait Names {
 
 /// Why a command line cannot run on any cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Mistake {
+pub struct CommandError {
     pub message: String,
     /// Kafka accepts it.
     pub is_not_modelled: bool,
 }
 
-impl From<Failure> for Mistake {
+impl From<Failure> for CommandError {
     /// The first line of the tool's complaint, and our note.
     fn from(Failure(details): Failure) -> Self {
         let complaint = details.message.lines().next().unwrap_or_default().trim_end_matches('.');
         let separator = if complaint.is_empty() || details.note.is_empty() { "" } else { ". " };
-        Mistake { message: [complaint, separator, &details.note].concat(), is_not_modelled: details.is_not_modelled }
+        CommandError {
+            message: [complaint, separator, &details.note].concat(),
+            is_not_modelled: details.is_not_modelled,
+        }
     }
 }
 
 impl CommandLine {
     /// Reads a line with the shell's quoting. A prompt, a path and a wrapper such as `docker exec` may precede the tool. Returns
     /// `None` if the line does not call one of Kafka's tools, and otherwise also its text without prompt and comment.
-    pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), Mistake>> {
+    pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
         let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
         let words = Vec::from_iter(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));
         CommandLine::from_words(&words)?;
-        Some(CommandLine::parse_strictly(text).map_err(Mistake::from))
+        Some(CommandLine::parse_strictly(text).map_err(CommandError::from))
     }
 
     fn parse_strictly(text: &str) -> Outcome<(CommandLine, &str)> {
@@ -86,14 +89,14 @@ impl CommandLine {
     }
 
     /// Checks the arguments without a cluster.
-    pub fn check(&self, names: &dyn Names) -> Result<Effect, Mistake> {
+    pub fn check(&self, names: &dyn Names) -> Result<Effect, CommandError> {
         let (mut host, mut files) = (NoCluster { cluster: Cluster::new(0), names }, Files::new());
         let mut context = Context::new(&mut host, &mut files, Mode::Check);
         let outcome = kafka::execute(&self.program, &self.args, &mut context);
         match context.effect {
             Some(effect) => Ok(effect),
             // `--help` and `--version` end without an effect.
-            None => outcome.map(|()| Effect::Query(None)).map_err(Mistake::from),
+            None => outcome.map(|()| Effect::Query(None)).map_err(CommandError::from),
         }
     }
 

@@ -1,6 +1,7 @@
-//! What a story line does and to whom, so that nobody has to parse its text.
+//! Describes a story line for the page: its command's name, the processes that it names, and a short label.
 
 use replication::message;
+use scenario::facts;
 use scenario::language::command::{Command, Line};
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
@@ -8,18 +9,17 @@ use scenario::language::registry;
 use scenario::language::token::tokens;
 use scenario::language::txn::TxnCommand;
 use scenario::language::value::{LinksName, NodeName};
-use scenario::reading;
-use scenario::runner::Done;
+use scenario::runner::ExecutedLine;
 use simulation::history::History;
 
 use crate::name;
 
-/// The keys that tell one act from another in a list.
+/// The `key=value` arguments that a label keeps.
 const LABEL_KEYS: [&str; 6] = ["key", "acks", "partition", "by", "to", "replicas"];
 const LABEL_CHARACTERS: usize = 48;
 
-/// The name of the line's command in the registry: `crash`, `config topic`. Of a call of one of Kafka's tools it is the
-/// tool's name, unless the call creates a topic.
+/// The name of the line's command in the registry, such as `crash` or `config topic`. A call of one of Kafka's tools
+/// gives the tool's name, except that any line that creates a topic gives `topic`.
 pub fn command_name(line: &Line) -> &str {
     if new_topic(&line.command).is_some() {
         return "topic";
@@ -30,11 +30,11 @@ pub fn command_name(line: &Line) -> &str {
 }
 
 /// The processes that an act names. A role such as `active` stands for the controller that had it then.
-pub fn processes(act: &Done, history: &History) -> Vec<String> {
+pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
     let resolve = |process: &NodeName| match process {
         NodeName::Role(_) => {
             let cluster = history.clone().world_at(act.from.position).cluster;
-            reading::node(&cluster, process).map_or_else(|| process.to_string(), |id| name::node(&cluster, id))
+            facts::node(&cluster, process).map_or_else(|| process.to_string(), |id| name::node(&cluster, id))
         }
         _ => process.to_string(),
     };
@@ -108,13 +108,13 @@ pub fn new_topic(command: &Command) -> Option<String> {
     request.topics.first().map(|topic| topic.name.to_string())
 }
 
-/// The line without its less telling arguments, short enough for a button.
+/// The line with only its most important arguments, short enough for a button.
 pub fn label(line: &Line) -> String {
     let words = tokens(1, &line.text).unwrap_or_default();
-    let telling = words.iter().filter(|word| word.key.as_deref().is_none_or(|key| LABEL_KEYS.contains(&key)));
+    let kept = words.iter().filter(|word| word.key.as_deref().is_none_or(|key| LABEL_KEYS.contains(&key)));
     let label = match line.tool {
         Some(_) => line.text.clone(),
-        None => Vec::from_iter(telling.map(|word| word.written())).join(" "),
+        None => Vec::from_iter(kept.map(|word| word.written())).join(" "),
     };
     if label.chars().count() <= LABEL_CHARACTERS {
         return label;

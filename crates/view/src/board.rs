@@ -1,4 +1,7 @@
-//! The board at one position of a run: processes, partitions, replicas, messages on their way.
+//! The board: a snapshot of the cluster at one position of a run, from which the page draws its stage.
+//!
+//! These are plain data types that are serialised to JSON; `read_board` fills them in. Times are in µs since the
+//! story's `begin`.
 
 mod group;
 mod raft;
@@ -18,24 +21,24 @@ pub use txn::*;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Board {
-    /// Steps applied since the run began; a position of the time line.
+    /// The number of steps since the run began.
     pub position: u64,
     pub time: i64,
     pub controllers: Vec<ControllerView>,
     pub brokers: Vec<BrokerView>,
-    /// Of a small board all; of a larger one those in sight and those that are open.
+    /// All partitions of a small cluster. In a larger one, only the visible rows and the open partitions.
     pub partitions: Vec<PartitionView>,
     pub partition_count: u32,
-    /// Topic summaries, present only when not all partitions are included.
+    /// Topic summaries. Empty unless the partitions are paginated.
     pub topics: Vec<TopicView>,
     pub producers: Vec<ProducerView>,
     pub consumers: Vec<ConsumerView>,
     pub messages: Vec<MessageView>,
     pub parked: Vec<ParkedView>,
     pub links: Vec<LinkView>,
-    /// Rules of Kafka that are switched off, as a story writes them.
+    /// The names of Kafka's safety rules that are switched off in this run.
     pub rules_off: Vec<String>,
-    /// Absent with the lone controller.
+    /// Absent if the cluster has a single controller.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub quorum: Option<QuorumView>,
@@ -55,7 +58,7 @@ pub struct ControllerView {
     pub node: String,
     pub state: ProcessState,
     pub active: bool,
-    /// Where its metadata log ends.
+    /// The end offset of its metadata log.
     pub metadata_offset: i64,
 }
 
@@ -63,10 +66,10 @@ pub struct ControllerView {
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ProcessState {
-    /// Up, and not (yet) unfenced: it serves nothing.
+    /// The process is up but has not been unfenced yet, so it serves nothing.
     Starting,
     Running,
-    /// Running, and the controller has fenced it. It may not know.
+    /// The process is running, but the controller has fenced it. It may not know that.
     Fenced,
     /// In controlled shutdown.
     Stopping,
@@ -82,35 +85,36 @@ pub struct BrokerView {
     pub id: i32,
     pub rack: Option<String>,
     pub state: ProcessState,
-    /// As the controller has it.
+    /// Whether it is fenced in the controller's metadata.
     pub fenced: bool,
     pub broker_epoch: i64,
-    /// Metadata records it has applied; fewer than the controller's log holds means it is behind.
+    /// The offset up to which it has applied the metadata log.
     pub metadata_offset: i64,
+    /// The number of metadata records that it has not applied yet.
     pub metadata_behind: i64,
     /// How many partitions the controller says it leads.
     pub leads: u32,
     /// Extra time its disk takes per append, in µs.
     pub slow_disk: i64,
-    /// Of its last heartbeat that the controller has got; none while it has no session.
+    /// When the controller received its last heartbeat. None if it has no session.
     pub last_heartbeat: Option<i64>,
-    /// When its session ends if no other heartbeat arrives; none while it has none.
+    /// When its session expires unless another heartbeat arrives. None if it has no session.
     pub session_ends: Option<i64>,
 }
 
-/// A topic of a large board.
+/// The summary of a topic in a paginated board.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TopicView {
     pub name: String,
-    /// Partitions that match the filter; all without one.
+    /// The number of partitions that match the viewport's filters.
     pub matching: u32,
     pub no_leader: u32,
     pub under_min_isr: u32,
-    /// Not counting those that are under min ISR.
+    /// Excludes partitions that are under min ISR or have no leader.
     pub under_replicated: u32,
-    /// A letter for each partition: `w` well, `u` under-replicated, `m` under min ISR, `n` no leader.
+    /// One letter per partition: `w` healthy, `u` under-replicated, `m` under min ISR, `n` no leader.
     pub health: String,
 }
 
@@ -120,11 +124,11 @@ pub struct TopicView {
 pub struct PartitionView {
     /// `orders.placed-0`
     pub name: String,
-    /// Which row it is, from 0, of those that are not folded away; none when it has no row and is only open.
+    /// Its row among the partitions of expanded topics, from 0. None if it is included only because it is open.
     pub row: Option<u32>,
     pub topic: String,
     pub partition: i32,
-    /// The controller's record.
+    /// This and the following fields come from the controller's metadata.
     pub leader: Option<i32>,
     pub leader_epoch: i32,
     pub partition_epoch: i32,
@@ -133,17 +137,17 @@ pub struct PartitionView {
     pub isr: Vec<i32>,
     pub elr: Vec<i32>,
     pub last_known_elr: Vec<i32>,
-    /// As it is set.
+    /// The configured value.
     pub min_insync_replicas: i32,
     /// min.insync.replicas, capped at the number of replicas.
     pub effective_min_insync_replicas: i32,
-    /// acks=all is refused, and the high watermark stands.
+    /// acks=all is refused, and the high watermark cannot advance.
     pub under_min_isr: bool,
     /// A replica is outside the ISR, not counting those that a reassignment is adding.
     pub under_replicated: bool,
     /// In the order of the assignment.
     pub replicas: Vec<ReplicaView>,
-    /// Of an open partition: the last few records that it has lost, by offset.
+    /// The last few lost records, by offset. Present only if the partition is open.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub lost: Option<Vec<LostRecordView>>,
@@ -158,23 +162,23 @@ pub struct PartitionView {
 pub enum ReplicaRole {
     Leader,
     Follower,
-    /// Its process is down, or it hosts no replica yet. The log is what lies on its disk.
+    /// The broker is down or has not created the replica yet. The log shown is the one on its disk.
     Offline,
 }
 
-/// What a replica believes itself, next to what the controller has on record.
+/// How a replica's own role compares with the controller's metadata.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Standing {
-    /// It acts as leader in the epoch on record.
+pub enum RoleStatus {
+    /// It acts as leader in the current leader epoch.
     Leads,
-    /// It acts as leader, and the record names another one or another epoch.
+    /// It acts as leader, but the controller has another leader or a newer epoch.
     BelievesToLead,
-    /// The record names it leader; it does not act as one yet.
+    /// The controller has elected it, but it does not act as leader yet.
     Unaware,
     Follows,
-    /// It follows in another epoch than that on record.
+    /// It is a follower in an outdated leader epoch.
     FollowsInOtherEpoch,
     Offline,
 }
@@ -196,10 +200,10 @@ pub enum IsrMembership {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReplicaView {
     pub broker: i32,
-    /// What this replica itself believes it is.
+    /// The role according to the broker's own metadata.
     pub role: ReplicaRole,
-    pub standing: Standing,
-    /// The controller's record names it the leader, whatever it believes or whether it is up.
+    pub standing: RoleStatus,
+    /// It is the leader in the controller's metadata, even if it is down or does not know yet.
     pub named: bool,
     /// The leader epoch it acts in.
     pub leader_epoch: i32,
@@ -215,32 +219,32 @@ pub struct ReplicaView {
     /// As this replica knows it; none when its process is down.
     pub high_watermark: Option<i64>,
     pub last_stable_offset: Option<i64>,
-    /// Records by which its log is shorter than that of the leader on record, or without one than the longest.
+    /// How many records it is behind the leader's log, or behind the longest log if there is no leader.
     pub behind: i64,
-    /// Everything below is flushed to disk.
+    /// The recovery point: everything below this offset is flushed to disk.
     pub flushed: i64,
-    /// There is nothing above that.
+    /// The whole log is flushed.
     pub all_flushed: bool,
-    /// From here on its log is not that of the leader on record: it will be truncated when it follows that leader.
+    /// The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
     pub diverges_at: Option<i64>,
-    /// Of an open partition the newest records, oldest first; at most as many as were asked for.
+    /// The newest records, oldest first. Empty unless the partition is open.
     pub records: Vec<RecordView>,
     pub epochs: Vec<EpochView>,
-    /// Of a follower: its log end offset as the leader knows it from its last fetch; -1 before the first in this epoch.
+    /// A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
     pub leader_knows: Option<i64>,
-    /// Of a follower: the leader's high watermark waits for it.
+    /// The leader's high watermark waits for this follower.
     pub counts: bool,
-    /// Of a follower: when the leader last found it caught up.
+    /// When the leader last found this follower caught up.
     pub caught_up_at: Option<i64>,
-    /// The same, only while the leader considers it behind.
+    /// Equal to `caught_up_at` while the leader considers the follower behind, and otherwise none.
     pub behind_since: Option<i64>,
     /// For a lagging ISR member: the time after which the leader's next check removes it.
     pub lag_ends: Option<i64>,
-    /// Of a leader: who holds back its last stable offset.
+    /// On a leader: the open transaction that holds back its last stable offset.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub holder: Option<HolderView>,
-    /// Of an open partition, while the log ends where it was last cut: the first few records that went.
+    /// The first few records that the last truncation removed. Present until the next append, if the partition is open.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub cut: Option<Vec<LostRecordView>>,
@@ -262,27 +266,28 @@ pub struct RecordView {
     pub epoch: i32,
     pub key: Option<String>,
     pub value: Option<String>,
-    /// Of an idempotent producer's record.
+    /// The sequence number, if the producer is idempotent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub sequence: Option<i32>,
     pub headers: Vec<HeaderView>,
-    /// ms since the story's begin.
+    /// In ms since the story's `begin`.
     pub timestamp: i64,
-    /// Who sent it, and which of its records it was. Empty for markers and coordinators' records.
+    /// The producer's name. Empty for transaction markers and coordinators' records.
     pub producer: String,
+    /// The record's number among those of its producer, from 0.
     pub n: u32,
     /// It is below the high watermark that this replica knows; none when its process is down.
     pub committed: Option<bool>,
     /// The record is flushed to this replica's disk.
     pub flushed: bool,
-    /// The log of the leader on record does not have it: it goes when this replica follows that leader.
+    /// The leader's log does not have it, so this replica will truncate it.
     pub diverges: bool,
-    /// Absent for a plain record.
+    /// Absent if the record is not part of a transaction.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub nature: Option<RecordNature>,
-    /// Of a coordinator's record: the offset or the state that it stores, in one word.
+    /// For a coordinator's record: a short summary of the offset or state that it stores.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub gist: Option<String>,
@@ -298,7 +303,7 @@ pub struct RecordView {
     pub(crate) id: RecordId,
 }
 
-/// What a record has to do with a transaction, as far as this replica's log tells.
+/// A record's part in a transaction, according to this replica's log.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -333,17 +338,17 @@ pub struct ProducerView {
     pub waiting: u32,
     /// In requests without an answer yet.
     pub in_flight: u32,
-    /// Absent while it runs.
+    /// Absent while the process is running.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub state: Option<ProcessState>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub transaction: Option<TransactionView>,
-    /// Its newest records and older ones that are marked, oldest first.
+    /// The results of its newest records, and of older ones that are marked. Oldest first.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
-    pub told: Option<Vec<ToldView>>,
+    pub told: Option<Vec<SentRecordView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -357,7 +362,7 @@ pub struct ConsumerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub read: Option<Vec<ReadView>>,
-    /// Absent while it runs.
+    /// Absent while the process is running.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub state: Option<ProcessState>,
@@ -370,12 +375,11 @@ pub struct ConsumerPositionView {
     pub partition: String,
     /// The next offset it will read; none until it is known.
     pub position: Option<i64>,
-    /// Its group's committed offset, or without a group what is in its own store.
+    /// Its group's committed offset, or without a group the offset that its application has saved.
     pub saved: Option<i64>,
-    /// High watermark of the last answer minus position.
+    /// The high watermark in the last response minus the position.
     pub lag: Option<i64>,
-    /// Whom it asks: the leader, or the follower that the leader has sent it to (KIP-392). Before it knows of one, the leader on
-    /// record.
+    /// The broker that it fetches from: the leader, or the follower that the leader redirected it to (KIP-392).
     pub reads_from: Option<i32>,
 }
 
@@ -396,13 +400,13 @@ pub enum MessageKind {
     HeartbeatAnswer,
     Registration,
     RegistrationAnswer,
-    /// A broker pulls the metadata log.
+    /// A broker's fetch of the metadata log.
     MetadataFetch,
     MetadataFetchAnswer,
-    /// A client asks who leads what.
+    /// A client's request for metadata.
     Metadata,
     MetadataAnswer,
-    /// Everything else, by its API's name.
+    /// Any other API; `MessageView::api` names it.
     Other,
     OtherAnswer,
 }
@@ -411,7 +415,7 @@ pub enum MessageKind {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageView {
-    /// Stays the same while the message is on its way.
+    /// Identifies the message for as long as it is in flight.
     pub key: String,
     pub kind: MessageKind,
     /// Kafka's name of the API.
@@ -419,12 +423,12 @@ pub struct MessageView {
     pub from: String,
     pub to: String,
     pub sent_at: i64,
-    /// None while it is held on its way.
+    /// The time of arrival. None while the connection is cut or held.
     pub deliver_at: Option<i64>,
     pub held: bool,
-    /// What it carries, per partition.
+    /// Its content per partition.
     pub parts: Vec<MessagePartView>,
-    /// Decoded fields, in Kafka's order and names: of a message that is not opened only the first few.
+    /// Decoded fields with Kafka's names and order. Only the selected message has all of them.
     pub fields: Vec<FieldView>,
     /// Routine traffic: an empty fetch or a heartbeat.
     pub idle: bool,
@@ -435,17 +439,17 @@ pub struct MessageView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessagePartView {
     pub partition: String,
-    /// The offset asked for, of a Fetch.
+    /// In a Fetch request: the fetch offset.
     pub fetch_offset: Option<i64>,
-    /// Offset of the first record it carries, or was given.
+    /// The offset of the first record in a Fetch response, or the one assigned in a Produce response.
     pub base_offset: Option<i64>,
     pub records: u32,
     pub leader_epoch: Option<i32>,
-    /// The high watermark an answer carries.
+    /// The high watermark in a Fetch response.
     pub high_watermark: Option<i64>,
-    /// Of an answer with an error: Kafka's name of it.
+    /// Kafka's name of the error in a response.
     pub error: Option<String>,
-    /// Of the first three records. A marker has an empty name.
+    /// The names of the first three records. A transaction marker has an empty name.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub names: Option<Vec<String>>,
@@ -471,7 +475,7 @@ pub enum ParkedKind {
     ConsumerFetch,
 }
 
-/// A request that waits at its broker.
+/// A request that waits in a broker's purgatory.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -494,16 +498,17 @@ pub struct ParkedPartView {
     pub offset: i64,
 }
 
+/// A network fault in one direction between two processes.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LinkView {
     pub from: String,
     pub to: String,
-    /// `fetch`, `client`, …; all purposes when none.
+    /// The kind of traffic that is affected, such as `fetch` or `client`. None means all traffic.
     pub purpose: Option<String>,
     pub state: LinkState,
-    /// Of a slowed connection: the µs that it adds to each message.
+    /// The latency (µs) that a slowed connection adds to each message.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub delay: Option<i64>,

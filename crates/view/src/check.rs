@@ -1,27 +1,27 @@
 //! Checks a story for a documentation build: its expectations, its questions or challenge, and every invariant after every step.
 
-use scenario::checking::{finding_text, lesson, unexpected};
-use scenario::language::error::{Code, StoryError as Mistake};
+use scenario::checking::{lesson, unexpected, violation_at_step};
+use scenario::language::error::{Code, StoryError as LanguageError};
 use scenario::recording::recording;
 use scenario::runner::run;
 use scenario::story::Story;
 
-use crate::session_view::told;
+use crate::session_view::story_error;
 use crate::story::StoryError;
 
 /// Runs a story and returns the output to record below its `---` line, or the first thing that fails.
 pub fn check_story(text: &str) -> Result<String, StoryError> {
-    output_of(text).map_err(|mistake| told(&mistake))
+    output_of(text).map_err(|error| story_error(&error))
 }
 
-fn output_of(text: &str) -> Result<String, Mistake> {
+fn output_of(text: &str) -> Result<String, LanguageError> {
     let story = Story::parse(text)?;
     let mut runner = run(&story)?;
     if let Some((position, finding)) = unexpected(&story, &mut runner.history).first() {
         // A broken invariant belongs to the run, not to one line.
-        let found = format!("at {}", finding_text(runner.history.world(), *position, finding));
+        let found = format!("at {}", violation_at_step(runner.history.world(), *position, finding));
         let expected = format!("if the story means to show that, add: expect finding {}", finding.invariant);
-        return Err(Mistake::new(Code::ExpectationFailed, (1, 1), found, expected));
+        return Err(LanguageError::new(Code::ExpectationFailed, (1, 1), found, expected));
     }
     lesson::check(&story)?;
     Ok(recording(&mut runner, story.traces_all()))

@@ -1,10 +1,11 @@
-//! The commands of the story language, read off its registry: what each belongs to, its arguments, its settings. A new command
-//! appears in the page's menus, and in what its editor proposes, by its line in that registry alone.
+//! Lists the commands of the story language, with their arguments and settings, for the page's menus, forms and editor.
+//!
+//! Everything comes from the language's registry, so a new command needs no change here.
 
 use replication::base::config::Setting;
 use scenario::language::command::Group;
 use scenario::language::registry::COMMANDS;
-use scenario::language::spec::{Arg, Need, Spec};
+use scenario::language::spec::{Arg, Presence, Spec};
 use scenario::language::value::{Kind, PURPOSES};
 use serde::Serialize;
 
@@ -12,20 +13,20 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct CommandListing {
-    /// How a line begins: `crash`, `config topic`.
+    /// The command's first words, such as `crash` or `config topic`.
     pub name: String,
-    /// Chapter of the language: `Processes and disks`.
+    /// The chapter of the story reference, such as `Processes and disks`.
     pub chapter: String,
-    /// Empty where no menu offers it.
+    /// The menus that offer it, if any.
     pub menus: Vec<MenuListing>,
     pub help: String,
     /// The first sentence of the help.
     pub summary: String,
     /// `crash PROCESS`
     pub usage: String,
-    /// In their order, after the name.
+    /// The positional arguments, in order.
     pub words: Vec<ArgListing>,
-    /// `key=value`s in any order.
+    /// The `key=value` arguments.
     pub keys: Vec<ArgListing>,
     /// Kafka settings it takes as `key=value`s.
     pub settings: Vec<SettingListing>,
@@ -47,18 +48,19 @@ pub struct MenuListing {
 pub struct ArgListing {
     pub name: String,
     pub kind: ArgKind,
+    /// It is required.
     pub must: bool,
-    /// One or more, to the end of the words.
+    /// It accepts one or more values.
     pub many: bool,
-    /// What belongs there, in words.
+    /// A description of the expected value.
     pub describe: String,
-    /// More about it; may be empty.
+    /// Further help; may be empty.
     pub help: String,
-    /// All there is to choose from, where that is a fixed set.
+    /// The allowed values, if they are a fixed set.
     pub choices: Vec<String>,
 }
 
-/// What an argument is.
+/// The type of an argument, which decides the control that a form shows.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -87,7 +89,7 @@ pub struct SettingListing {
     /// Kafka's default; may be empty.
     pub default: String,
     pub meaning: String,
-    /// All there is to choose from, where that is a fixed set.
+    /// The allowed values, if they are a fixed set.
     pub choices: Vec<String>,
 }
 
@@ -96,7 +98,7 @@ pub fn commands() -> Vec<CommandListing> {
     COMMANDS.iter().map(listing).collect()
 }
 
-/// What a connection may be narrowed to: `fetch`, `heartbeat`, …
+/// The kinds of traffic that a network fault can be limited to: `fetch`, `heartbeat`, …
 pub fn purposes() -> Vec<String> {
     PURPOSES.iter().map(|(name, _)| (*name).to_string()).collect()
 }
@@ -122,8 +124,8 @@ fn argument(arg: &Arg) -> ArgListing {
     ArgListing {
         name: arg.name.to_string(),
         kind: arg_kind(arg.kind),
-        must: arg.need != Need::May,
-        many: arg.need == Need::Many,
+        must: arg.presence != Presence::Optional,
+        many: arg.presence == Presence::Repeated,
         describe: arg.kind.describe(),
         help: arg.help.to_string(),
         choices: arg.kind.choices().iter().map(ToString::to_string).collect(),
@@ -146,7 +148,7 @@ fn arg_kind(kind: Kind) -> ArgKind {
         | Kind::NewClient
         | Kind::Name
         | Kind::NewLabel
-        | Kind::Thing
+        | Kind::Entity
         | Kind::Focus
         | Kind::Text
         | Kind::Headers
@@ -187,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn what_belongs_into_a_story_alone_is_in_no_menu() {
+    fn story_only_commands_are_in_no_menu() {
         let commands = commands();
         let menus = |name: &str| commands.iter().find(|command| command.name == name).unwrap().menus.len();
         assert_eq!((menus("expect"), menus("say"), menus("cluster")), (0, 0, 0));

@@ -1,5 +1,6 @@
-//! Every setting of the model by Kafka's name, read off the registries of `base/config`, and what the processes and topics of a
-//! run have set at a position.
+//! Lists Kafka's settings for the page's settings dialog, and the values that topics and processes have at a position.
+//!
+//! The list comes from the registries in `replication::base::config`.
 
 use replication::base::config::{
     BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, Kind, ProcessConfig, ProducerConfig, Setting,
@@ -11,7 +12,7 @@ use tools::choices;
 
 use crate::name;
 
-/// What a setting belongs to.
+/// The kind of resource that a setting applies to.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -23,7 +24,7 @@ pub enum ConfigScope {
     Consumer,
 }
 
-/// How a value is written.
+/// The type of a setting's value.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -45,18 +46,18 @@ pub struct ConfigListing {
     pub kind: ConfigKind,
     /// `ms`, `s`, `bytes`; empty for a bare number.
     pub unit: &'static str,
-    /// Bounds of a number; empty where Kafka has none but those of its type.
+    /// The minimum of a number. `most` is its maximum, which is empty if only the number's type limits it.
     pub least: String,
     pub most: String,
     pub choices: Vec<&'static str>,
     /// Kafka's default; may be empty.
     pub default: &'static str,
     pub meaning: &'static str,
-    /// Kafka 4.3 changes it while everything runs. Otherwise a process reads it when it starts.
+    /// It can be changed at run time. Otherwise a process reads it only when it starts.
     pub dynamic: bool,
 }
 
-/// What one process or topic has set, at one position.
+/// The settings of one process or topic at one position.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -64,7 +65,7 @@ pub struct ConfigView {
     pub scope: ConfigScope,
     /// `b1`, `orders.placed`, `order-service`; empty for the cluster-wide default of topic settings.
     pub of: String,
-    /// What is not Kafka's default, and of topics what is set on them.
+    /// A topic's explicit settings, or a process's settings that differ from Kafka's defaults.
     pub values: Vec<ConfigValueView>,
 }
 
@@ -110,7 +111,7 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
     }
 }
 
-/// A bound that is only the largest number of its type says nothing.
+/// The minimum and maximum as text. A maximum that is only the limit of the type is left empty.
 fn bounds(kind: Kind) -> (String, String) {
     let (Kind::Millis { least, most } | Kind::Int { least, most }) = kind else {
         return (String::new(), String::new());
@@ -130,8 +131,8 @@ fn unit(setting: &Setting) -> &'static str {
     }
 }
 
-/// What everything has set, topics first.
-pub fn set_in(cluster: &Cluster) -> Vec<ConfigView> {
+/// The settings of all topics and processes, topics first.
+pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
     let mut all = Vec::new();
     if let Some(image) = cluster.metadata() {
         let of = |resource: &ConfigResource| ConfigView {
@@ -160,7 +161,7 @@ pub fn set_in(cluster: &Cluster) -> Vec<ConfigView> {
     all
 }
 
-/// What a process has that is not Kafka's default.
+/// A process's settings that differ from Kafka's defaults.
 fn process(slot: &Slot) -> Option<(ConfigScope, Vec<ConfigValueView>)> {
     let differs = |settings: &[Setting], get: &dyn Fn(&str) -> Option<String>| {
         let values = settings.iter().filter_map(|setting| {
@@ -235,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_set_is_told_of_each_at_a_position() {
+    fn configured_values_are_those_at_the_position() {
         let mut session = Session::open(
             "cluster brokers=2 racks=a,b replica.lag.time.max.ms=5000\ntopic t assignment=1,2\nproducer app acks=1\nbegin\n\
              config topic t min.insync.replicas=2\nrun 1s\n",
@@ -244,7 +245,7 @@ mod tests {
         let (begin, end) = (session.begin().position, session.end().position);
         let mut of = |position: u64, name: &str| {
             session.history_mut().seek(position);
-            let all = set_in(&session.history().world().cluster);
+            let all = configured_values(&session.history().world().cluster);
             let one = all.into_iter().find(|view| view.of == name).unwrap_or_else(|| panic!("no {name}"));
             let values = one.values.into_iter();
             values.map(|value| format!("{}={}", value.name, value.value)).collect::<Vec<_>>()

@@ -1,6 +1,7 @@
-//! What followed an act: elections, ISR changes, refusals and truncations, each with its reason, and the records lost.
+//! Finds the consequences of an act for the narration: elections, ISR changes, refusals and truncations, each with its
+//! reason, and the records that were lost.
 //!
-//! The track says in which steps these happened. Only those steps are replayed, and each only once.
+//! The history's track says in which steps these happened. Only those steps are replayed, and the results are cached.
 
 use std::sync::Arc;
 
@@ -10,8 +11,8 @@ use replication::base::set::Set;
 use replication::base::why::Why;
 use replication::broker::lifecycle::BrokerState;
 use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
-use simulation::ghost::{BatchGhost, Election, LossCause};
-use simulation::history::{History, Observed, Position};
+use simulation::ground_truth::{BatchTruth, Election, LossCause};
+use simulation::history::{History, ObservedStep, Position};
 use simulation::ledger::{Fate, Ledger};
 use simulation::names::send_error;
 use simulation::observe::{Change, MomentKind};
@@ -20,28 +21,29 @@ use simulation::world::World;
 use crate::internal;
 use crate::read_board::as_broker;
 
-/// Limits that keep the cost of one position independent of the length of the run. Of each sort of step (elections, ISR
-/// changes, the rest) only the first and the newest are read. The rest is searched for among so many moments at either end.
+/// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
+/// ISR changes, refusals), only the first and the newest are read. Refusals are searched for among `MOMENTS` moments at
+/// either end of the interval.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
 const MOMENTS: usize = 5000;
-/// Of each producer, the batches that are checked for losses.
+/// The number of batches per producer that are checked for losses.
 const NEWEST_BATCHES: usize = 512;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Consequence {
-    /// After the step.
+    /// The position after the step in which it happened.
     pub position: Position,
     pub kind: Kind,
     pub partition: Option<TopicPartition>,
-    /// Whom it happened to.
+    /// The affected process.
     pub process: Option<NodeId>,
     /// The previous leader, or the broker that refused.
     pub other: Option<BrokerId>,
     pub reason: Reason,
 }
 
-/// The most important first.
+/// Ordered from the most to the least important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
     Leaderless,
@@ -60,7 +62,8 @@ pub enum Kind {
     CallFailed,
     ProposalRefused,
     LeftIsr,
-    /// Only by an unclean restart. An ELR that is emptied because the ISR is large enough again is no news.
+    /// A broker left the ELR after an unclean restart. An ELR that is cleared because the ISR has recovered is not
+    /// reported.
     LeftElr,
     JoinedIsr,
     Created,
@@ -68,7 +71,7 @@ pub enum Kind {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
-    /// The kind says it all.
+    /// There is no reason to give.
     None,
     SessionEnded,
     ShutsDown,
@@ -84,7 +87,7 @@ pub enum Reason {
     Available,
     LastKnownLeader,
     Unclean,
-    /// The offsets `first..first + count` went from a log.
+    /// The offsets `first..first + count` were removed from a log.
     Removed {
         cause: LossCause,
         first: i64,
@@ -98,12 +101,12 @@ pub enum Reason {
 #[derive(Clone, Debug, Default)]
 pub struct Losses {
     /// Oldest first for each producer, each with whether it was lost since the act.
-    pub batches: Vec<(BatchGhost, bool)>,
+    pub batches: Vec<(BatchTruth, bool)>,
     /// No producer has more batches than were checked.
     pub is_complete: bool,
 }
 
-/// Caches what was read. It has to be replaced when the run changes.
+/// Reads consequences and caches them. It must be replaced when the run changes.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     steps: Map<Position, Vec<Consequence>>,
@@ -122,7 +125,7 @@ impl Reader {
         });
         let world = history.world();
         let mut all = Vec::from_iter(self.steps.values().flatten().cloned());
-        for loss in world.ghosts.losses.iter().rev().take_while(|loss| loss.step > after) {
+        for loss in world.truth.losses.iter().rev().take_while(|loss| loss.step > after) {
             // Offsets below the start of the log were deleted before.
             let Some(first) = loss.batches.first().map(|batch| batch.base_offset.max(loss.to).0) else { continue };
             all.push(Consequence {
@@ -141,7 +144,7 @@ impl Reader {
         all
     }
 
-    /// What is lost at the current position.
+    /// The records that are lost at the current position.
     pub fn losses(&mut self, history: &mut History, after: Position) -> Losses {
         let mut losses = lost_in(history.world(), history);
         if losses.batches.is_empty() {
@@ -161,7 +164,7 @@ impl Reader {
 fn lost_in(world: &World, history: &History) -> Losses {
     let ledger = Ledger::new(world, history.track());
     let mut losses = Losses { batches: Vec::new(), is_complete: true };
-    for sender in world.ghosts.senders.values() {
+    for sender in world.truth.senders.values() {
         let count = sender.batches.len();
         losses.is_complete &= count <= NEWEST_BATCHES;
         for batch in sender.batches.range(count.saturating_sub(NEWEST_BATCHES)..count) {
@@ -207,8 +210,8 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         .collect()
 }
 
-fn of_step(observed: &Observed, world: &World) -> Vec<Consequence> {
-    let step = StepReading::new(observed, world);
+fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
+    let step = StepSummary::new(observed, world);
     let mut all = Vec::new();
     let mut add = |kind, partition: Option<&TopicPartition>, process, other, reason| {
         all.push(Consequence {
@@ -279,7 +282,7 @@ fn of_step(observed: &Observed, world: &World) -> Vec<Consequence> {
             | Change::TxnCallEnded { producer: client, exception: Some(exception), .. } => {
                 add(Kind::CallFailed, None, Some(NodeId::Client(*client)), None, error(exception));
             }
-            Change::Told { client, completion } => {
+            Change::Completed { client, completion } => {
                 if let Some((kind, partition, name)) = failure(completion) {
                     add(kind, partition, Some(NodeId::Client(*client)), None, error(name));
                 }
@@ -311,21 +314,21 @@ fn failure(completion: &Completion) -> Option<(Kind, Option<&TopicPartition>, &'
 }
 
 /// A step and the world after it.
-struct StepReading<'a> {
-    observed: &'a Observed,
+struct StepSummary<'a> {
+    observed: &'a ObservedStep,
     world: &'a World,
     registered: Vec<BrokerId>,
     /// The first new partition of each topic that got some.
     created: Vec<TopicPartition>,
-    /// Before and after the step. It can change a partition several times, as when two sessions end at once; nobody
-    /// gets to see what lies between.
+    /// Each partition's leader before and after the step. One step can change a partition several times, as when two
+    /// sessions expire at once; the states in between are never visible.
     leaders: Map<TopicPartition, (Option<BrokerId>, Option<BrokerId>)>,
     isrs: Map<TopicPartition, (&'a [BrokerId], &'a [BrokerId])>,
 }
 
-impl<'a> StepReading<'a> {
-    fn new(observed: &'a Observed, world: &'a World) -> Self {
-        let mut step = StepReading {
+impl<'a> StepSummary<'a> {
+    fn new(observed: &'a ObservedStep, world: &'a World) -> Self {
+        let mut step = StepSummary {
             observed,
             world,
             registered: Vec::new(),
@@ -355,7 +358,7 @@ impl<'a> StepReading<'a> {
     }
 
     fn unclean_election(&self, partition: TopicPartition) -> Option<Reason> {
-        let term = self.world.ghosts.partitions.get(&partition)?.terms.last()?;
+        let term = self.world.truth.partitions.get(&partition)?.leaderships.last()?;
         match term.election {
             _ if term.step != self.observed.step.number => None,
             Election::Clean => None,

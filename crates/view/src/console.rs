@@ -1,4 +1,4 @@
-//! The console's shell for the page: what a command did, the running clients, and completion.
+//! The console's shell for the page: the result of a command, the running console clients, and tab completion.
 
 use scenario::session::console::{Move, SessionHost};
 use serde::Serialize;
@@ -8,14 +8,14 @@ use tools::{Host, Stream};
 
 use crate::session_view::SessionView;
 
-/// The result of a call to the shell. The run is unchanged until the page has repeated the `moves`.
+/// The result of a call to the shell. The call does not change the run: the page does that by applying the `moves`.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ConsoleReply {
     pub moves: Vec<ConsoleMove>,
     pub entries: Vec<ConsoleEntry>,
     pub editor: Option<ConsoleEditor>,
-    /// The page does this next, for the last entry, and then resumes with `rest`.
+    /// Work that the page does next, for the last entry, before it resumes the shell with `rest`.
     pub deferred: Option<ConsoleDeferred>,
     pub rest: String,
 }
@@ -24,7 +24,7 @@ pub struct ConsoleReply {
 #[serde(untagged)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ConsoleMove {
-    /// Play on to the time, and go to the position.
+    /// Run until `time`, and seek to `position`.
     Go {
         time: i64,
         position: u64,
@@ -102,7 +102,7 @@ pub struct Candidate {
     pub help: &'static str,
 }
 
-/// Where the user is: see `SessionHost::new`.
+/// The user's position in the run; see `SessionHost::new`.
 #[derive(Clone, Copy, Debug)]
 pub struct Cursor {
     pub position: u64,
@@ -146,7 +146,7 @@ impl SessionView {
         jobs.collect()
     }
 
-    /// Without a text, whole commands to begin with.
+    /// Completes the text before the cursor. Without a text, it suggests whole commands to start with.
     pub fn complete(&mut self, shell: &Shell, position: u64, before_cursor: Option<&str>) -> Completion {
         let (host, _) = self.console_host(Cursor { position, wait_until: None });
         let found = match before_cursor {

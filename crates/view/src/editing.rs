@@ -5,7 +5,7 @@ pub use scenario::editing::is_imported;
 pub use scenario::editing::rename::{has_pasted_names, with_replaced_names};
 use serde::Serialize;
 
-use crate::session_view::told;
+use crate::session_view::story_error;
 use crate::story::StoryError;
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
@@ -26,7 +26,7 @@ pub fn complete(text: &str) -> StoryCompletion {
 
 /// The story with another number of controllers; `combined` runs them in the brokers' processes.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
-    scenario::rebuild::with_controllers(text, count, combined).map_err(|mistake| told(&mistake))
+    scenario::rebuild::with_controllers(text, count, combined).map_err(|error| story_error(&error))
 }
 
 /// The first sentence of a story's opening comment.

@@ -1,4 +1,4 @@
-//! What happened, one fact each, for the running log, the time line and the pacing.
+//! The events of a run, for the event log, the time line and the pacing of playback. `read_event` builds them.
 
 use std::sync::Arc;
 
@@ -7,41 +7,41 @@ use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 use simulation::observe::field::{Fields, Value};
 
-/// Something that happened at one step.
+/// An event with its position and time.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Happened {
+pub struct TimedEvent {
     /// The position after the step.
     pub position: u64,
     pub time: i64,
     pub event: Event,
     /// The name of the rule that it follows, an `EventRule`.
     pub rule: &'static str,
-    /// The names of the records that it is about: of up to three all, and otherwise the first and the last. Empty if one of
-    /// those has no name.
+    /// The names of its records: all of them if there are up to three, and otherwise the first and the last. Empty if
+    /// one of these has no name.
     #[serde(skip)]
     pub records: Vec<String>,
 }
 
-/// Brokers by number, partitions by name, offsets as numbers.
+/// Brokers are given by id, and partitions by name.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Event {
-    /// A person or the story did this; the line as one would write it.
+    /// The user or the story ran this story line.
     Acted {
         line: String,
         /// Present for a `produce` line.
         #[serde(skip)]
-        given: Option<Given>,
+        given: Option<ProduceInput>,
         #[serde(skip)]
         parsed: Arc<Line>,
         /// The processes that it names.
         #[serde(skip)]
         processes: Vec<String>,
     },
-    /// A producer handed records to its client, or the client sent them.
+    /// A producer sent records to a broker.
     ProduceSent {
         producer: String,
         to: i32,
@@ -49,7 +49,7 @@ pub enum Event {
         records: u32,
         acks: String,
     },
-    /// A leader wrote records of a producer. The high watermark it had then stands beside it.
+    /// A leader appended a producer's records. `high_watermark` is the leader's at that time.
     Appended {
         broker: i32,
         partition: String,
@@ -58,7 +58,7 @@ pub enum Event {
         high_watermark: i64,
         epoch: i32,
     },
-    /// A follower wrote records of its leader.
+    /// A follower appended records that it had fetched.
     Copied {
         broker: i32,
         partition: String,
@@ -66,14 +66,14 @@ pub enum Event {
         base_offset: i64,
         log_end_offset: i64,
     },
-    /// A leader took a follower's fetch; what it learned by it.
+    /// A leader received a follower's fetch. `knew` is the follower's log end offset as the leader knew it before.
     Fetched {
         broker: i32,
         leader: i32,
         partition: String,
         fetch_offset: i64,
         knew: i64,
-        learnt: Learnt,
+        learnt: FetchProgress,
     },
     /// A leader answered a follower with records.
     FetchAnswered {
@@ -90,10 +90,10 @@ pub enum Event {
         from: i64,
         to: i64,
         leader: bool,
-        /// Of a leader: records that it passed, which are committed now.
+        /// On a leader: the number of records that this move has committed.
         committed: u32,
     },
-    /// A producer was told.
+    /// A producer reported success to its application.
     Acknowledged {
         producer: String,
         partition: Option<String>,
@@ -109,7 +109,7 @@ pub enum Event {
         error: String,
         ever_sent: bool,
     },
-    /// A leader had these records already, and wrote nothing.
+    /// A leader recognised a batch as a duplicate, and appended nothing.
     DuplicateRecognised {
         broker: i32,
         partition: String,
@@ -119,7 +119,7 @@ pub enum Event {
         last_sequence: i32,
         base_offset: i64,
     },
-    /// A producer numbers its batches anew; no epoch while it waits for a new producer id.
+    /// A producer restarts its sequence numbers. `epoch` is none while it waits for a new producer id.
     ProducerEpochBumped {
         producer: String,
         epoch: Option<i32>,
@@ -137,7 +137,7 @@ pub enum Event {
         client: String,
         api: String,
         from: String,
-        /// None when it was not refused.
+        /// Kafka's name of the error, if any.
         error: Option<String>,
         fields: Vec<crate::board::FieldView>,
     },
@@ -166,7 +166,7 @@ pub enum Event {
         from: Vec<i32>,
         to: Vec<i32>,
         out_of_sync: Vec<OutOfSyncView>,
-        /// Who is to come in.
+        /// The brokers that the proposal adds.
         caught_up: Vec<i32>,
     },
     LeaderElected {
@@ -216,7 +216,7 @@ pub enum Event {
         to: String,
         latency: i64,
     },
-    /// A rule that must hold did not.
+    /// An invariant was violated.
     Finding {
         invariant: String,
         partition: Option<String>,
@@ -228,9 +228,9 @@ pub enum Event {
     Plain(PlainEvent),
 }
 
-/// The records that an act gives to a producer.
+/// The records that a `produce` line passes to a producer.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Given {
+pub struct ProduceInput {
     pub producer: String,
     pub topic: String,
     pub key: Option<String>,
@@ -267,14 +267,14 @@ impl Serialize for PlainEvent {
     }
 }
 
-/// What a follower's fetch told its leader of how far it is.
+/// How a fetch changed the leader's knowledge of the follower's log end offset.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Learnt {
-    /// The first thing in this epoch.
+pub enum FetchProgress {
+    /// It is the first fetch in this leader epoch.
     First,
-    /// It has more than was known.
+    /// The log end offset has advanced.
     More,
     /// Its log end offset went back, by truncation or data loss.
     Less,

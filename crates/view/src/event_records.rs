@@ -15,10 +15,11 @@ use crate::record_name::Names;
 /// Of more records than this, only the first and the last are named.
 const MOST_NAMED: i64 = 3;
 
-/// A record, with its key if that was at hand.
+/// A record's id, with its key if that is known.
 pub type Mention = (RecordId, Option<Arc<str>>);
 
-/// The records to name, read from the world right after the change. Empty if one of them is not there.
+/// The records that an event is about, read from the world right after the change. Empty if one of them cannot be
+/// found.
 pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
     let in_log = |broker: &BrokerId, partition: &TopicPartition, from: &Offset, to: Offset| {
         let log = after.cluster.log(*broker, *partition)?;
@@ -33,19 +34,19 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
             in_log(broker, partition, base_offset, Offset(base_offset.0 + i64::from(*records)))
         }
         Change::Truncated { broker, partition, from, to } => {
-            let loss = after.ghosts.losses.iter().rfind(|it| (it.broker, it.partition) == (*broker, *partition));
+            let loss = after.truth.losses.iter().rfind(|it| (it.broker, it.partition) == (*broker, *partition));
             loss.and_then(|loss| stored(*to, *from, &|offset| batch_at(&loss.batches, offset)))
         }
-        Change::Told { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
+        Change::Completed { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
             stored(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
         }
-        Change::Told { completion: Completion::Sent { records, .. }, .. } => {
+        Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
             pick(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
         }
         Change::ProduceSent { first, records, .. } => {
             // A batch has consecutive records only if the producer sends to one partition.
             let nth = |index| RecordId { n: first.n + index, ..*first };
-            let batch_of = |index| Some(after.ghosts.record(nth(index))?.1?.first);
+            let batch_of = |index| Some(after.truth.record(nth(index))?.1?.first);
             let is_consecutive = (1..*records).all(|index| batch_of(index).is_some_and(|it| Some(it) == batch_of(0)));
             pick(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
         }
@@ -54,7 +55,7 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
     found.unwrap_or_default()
 }
 
-/// Empty unless all have a name, which a transaction's marker has not.
+/// The records' names. Empty if one has no name, as with a transaction marker.
 pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
     let name = |(id, key): &Mention| match key {
         Some(key) => names.with_key(*id, Some(key)),
@@ -63,6 +64,7 @@ pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
     mentions.iter().map(name).collect::<Option<_>>().unwrap_or_default()
 }
 
+/// The mentions of `count` consecutive records: all of them, or only the first and the last.
 fn pick(count: i64, at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
     let stride = if count > MOST_NAMED { count - 1 } else { 1 };
     (0..count).step_by(stride as usize).map(at).collect()

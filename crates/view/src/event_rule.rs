@@ -8,12 +8,13 @@ use simulation::observe::{self, rules};
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventRule {
-    /// Stays the same in every language.
+    /// A stable id.
     pub name: &'static str,
+    /// The rule in one sentence.
     pub says: &'static str,
-    /// `Partition.maybeIncrementLeaderHW; KIP-497`. Empty where it is no rule of Kafka.
+    /// Where Kafka implements it, such as `Partition.maybeIncrementLeaderHW; KIP-497`. Empty for the model's own rules.
     pub source: &'static str,
-    /// Names of the rules that have a part in it and can be switched off.
+    /// The names of the related safety rules that a story can switch off.
     pub switches: &'static [&'static str],
 }
 
@@ -48,7 +49,7 @@ mod tests {
     fn an_acknowledgement_follows_the_rule_of_its_acks() {
         for (acks, rule) in [("0", "not-answered"), ("1", "after-write"), ("all", "after-commit")] {
             let story = format!("cluster brokers=1\ntopic t\nbegin\nproduce t k acks={acks}\nsettle");
-            let happened = SessionView::open(&story).unwrap().happened(u64::MAX, 100);
+            let happened = SessionView::open(&story).unwrap().latest_events(u64::MAX, 100);
             let acknowledged = happened.iter().find(|one| matches!(one.event, Event::Acknowledged { .. }));
             assert_eq!(acknowledged.unwrap().rule, rule);
         }

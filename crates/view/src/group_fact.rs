@@ -12,7 +12,7 @@ pub enum GroupFact {
         committed: Option<i64>,
         high_watermark: Option<i64>,
     },
-    /// All that lies between the committed offset and the high watermark.
+    /// Only transaction markers lie between the committed offset and the high watermark.
     OnlyMarkers,
     PendingInTransaction {
         offset: i64,
@@ -41,6 +41,7 @@ pub enum GroupFact {
         exception: String,
         error: String,
     },
+    /// The group's state at its coordinator.
     Is {
         group: String,
         state: Option<String>,
@@ -90,10 +91,12 @@ pub enum GroupFact {
     Spare {
         consumer: String,
     },
+    /// The partition of `__consumer_offsets` that stores the group.
     LivesIn {
         group: String,
         partition: String,
     },
+    /// `__consumer_offsets` has fewer than the expected number of partitions, and lacks the group's.
     PartitionMissing {
         partitions: i32,
     },

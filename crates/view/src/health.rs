@@ -8,10 +8,10 @@
 use replication::base::config::TopicConfig;
 use replication::log::metadata_record::PartitionRegistration;
 
-/// In the order of what is worse.
+/// Ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Debug)]
 pub enum Health {
-    Well,
+    Healthy,
     UnderReplicated,
     UnderMinIsr,
     NoLeader,
@@ -26,13 +26,13 @@ impl Health {
         } else if is_under_replicated(record) {
             Health::UnderReplicated
         } else {
-            Health::Well
+            Health::Healthy
         }
     }
 
     pub fn letter(self) -> char {
         match self {
-            Health::Well => 'w',
+            Health::Healthy => 'w',
             Health::UnderReplicated => 'u',
             Health::UnderMinIsr => 'm',
             Health::NoLeader => 'n',
@@ -79,7 +79,7 @@ mod tests {
 
     /// (replicas, of these being added, ISR, min.insync.replicas) → (under-replicated, under min ISR)
     #[test]
-    fn a_partition_misses_what_is_assigned_and_not_what_a_reassignment_adds() {
+    fn replicas_being_added_do_not_make_a_partition_under_replicated() {
         for (replicas, adding, isr, min, expected) in [
             (&[1, 2, 3][..], &[][..], &[1, 2, 3][..], 2, (false, false)),
             (&[1, 2, 3], &[], &[1, 2], 2, (true, false)),

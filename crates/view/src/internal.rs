@@ -1,4 +1,4 @@
-//! Kafka's internal topics have 50 partitions each, of which a small cluster uses one or two. The page is spared the others.
+//! Hides the unused partitions of Kafka's internal topics. Each has 50 by default, and a small cluster uses one or two.
 
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use replication::base::id::TopicPartition;
@@ -11,26 +11,27 @@ pub fn unused(cluster: &Cluster) -> Set<TopicPartition> {
     if has(OFFSETS_TOPIC) || has(TRANSACTION_STATE_TOPIC) { coordinator::unused(cluster) } else { Set::new() }
 }
 
-/// Translates between a partition's place in the run's track and in the page's time line, which lacks the unused ones.
+/// Maps between a partition's index in the history's track and its index in the page's time line, which omits the
+/// unused partitions.
 #[derive(Clone, Debug, Default)]
-pub struct Places {
-    /// Ascending places in the track.
-    left_out: Vec<u32>,
+pub struct LaneIndexes {
+    /// The track indexes of the omitted partitions, ascending.
+    omitted: Vec<u32>,
 }
 
-impl Places {
-    pub fn without(all: &[TopicPartition], unused: &Set<TopicPartition>) -> Places {
-        Places {
-            left_out: all.iter().zip(0..).filter(|(id, _)| unused.contains(*id)).map(|(_, place)| place).collect(),
+impl LaneIndexes {
+    pub fn without(all: &[TopicPartition], unused: &Set<TopicPartition>) -> LaneIndexes {
+        LaneIndexes {
+            omitted: all.iter().zip(0..).filter(|(id, _)| unused.contains(*id)).map(|(_, index)| index).collect(),
         }
     }
 
-    pub fn on_page(&self, place: u32) -> Option<u32> {
-        self.left_out.binary_search(&place).err().map(|before| place - before as u32)
+    pub fn on_page(&self, index: u32) -> Option<u32> {
+        self.omitted.binary_search(&index).err().map(|before| index - before as u32)
     }
 
-    pub fn in_track(&self, place: u32) -> u32 {
-        self.left_out.iter().fold(place, |place, gap| place.saturating_add(u32::from(*gap <= place)))
+    pub fn in_track(&self, index: u32) -> u32 {
+        self.omitted.iter().fold(index, |index, gap| index.saturating_add(u32::from(*gap <= index)))
     }
 }
 

@@ -11,7 +11,7 @@ pub struct Columns {
     /// Time and position of each column edge, ascending. Edges repeat where playback holds. With none, nothing is
     /// merged.
     pub edges: Vec<(i64, u64)>,
-    /// Marks of clients in so many columns become one with a count.
+    /// Client marks within this many columns are merged into one, with a count.
     pub per_mark: u32,
 }
 
@@ -20,20 +20,21 @@ pub struct Columns {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Lanes {
     pub lanes: Vec<Lane>,
-    /// Of those partitions that are asked for in full.
+    /// Only for the partitions that were requested in full.
     pub clients: Vec<ClientMark>,
 }
 
-/// How one partition fared.
+/// The history of one partition.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Lane {
-    /// Its place among the partitions of the time line.
+    /// Its index in `TimelinePart::partitions`.
     pub partition: u32,
-    /// Who led and who was in sync: each holds to the next one. Of several in one column the worst comes first.
+    /// The leader and the ISR over time. Each band lasts until the next. If several fall into one column, the worst is
+    /// shown there.
     pub bands: Vec<Band>,
-    /// The leader's offsets: each holds to the next one. None of a partition that is not asked for in full.
+    /// The leader's offsets over time. Empty unless the partition was requested in full.
     pub offsets: Vec<LaneOffsets>,
 }
 
@@ -59,18 +60,18 @@ pub struct LaneOffsets {
     pub log_end_offset: i64,
 }
 
-/// What clients did or were told.
+/// A mark for records that clients sent, read or got a result for.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ClientMark {
     /// `sent`, `refused`, `acknowledged`, `failed` or `read`.
     pub sign: String,
-    /// None for records that never got as far as a partition.
+    /// None for records that were never assigned to a partition.
     pub partition: Option<u32>,
     pub count: u32,
     pub records: u64,
-    /// Of the first one.
+    /// The position and time of the first of the merged marks.
     pub position: u64,
     pub time: i64,
 }

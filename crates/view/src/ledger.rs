@@ -1,4 +1,5 @@
-//! The durability ledger at one position of a run: one row per record that was handed to `send()`, and what it cost.
+//! The durability ledger at one position of a run: one row for each record that was passed to `send()`, and the costs
+//! in latency and bytes. `read_ledger` fills in these types.
 
 use serde::Serialize;
 
@@ -10,16 +11,16 @@ use crate::board::ProcessState;
 pub struct Ledger {
     pub position: u64,
     pub counts: LedgerCounts,
-    /// Newest first: the newest, then of the older ones those that are lost or there twice.
+    /// The newest records, followed by older ones that are lost or duplicated. Newest first.
     pub rows: Vec<LedgerRow>,
-    /// Records without a row.
+    /// The number of records that have no row.
     pub folded: u32,
-    /// Of these, lost or there twice.
+    /// How many of those are lost or duplicated.
     pub folded_harmed: u32,
     pub costs: Costs,
 }
 
-/// Of all records, those without a row among them.
+/// Totals over all records, including those without a row.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -43,35 +44,35 @@ pub struct LedgerCounts {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LedgerRow {
     pub producer: String,
-    /// Which of its records; counted from 0.
+    /// The record's number among those of its producer, from 0.
     pub n: u32,
     /// As on the stage: its key, or a letter.
     pub name: String,
     pub key: Option<String>,
     pub value: Option<String>,
-    /// None as long as it is not known.
+    /// None while it is not known.
     pub topic: Option<String>,
     pub partition: Option<String>,
     /// `0`, `1` or `all`.
     pub acks: String,
     pub sent_at: i64,
-    /// Produce requests that carried it.
+    /// The number of Produce requests that carried it.
     pub attempts: u32,
-    pub told: Told,
+    pub told: ProducerResult,
     pub fate: Fate,
     /// `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
     pub transaction: Option<String>,
-    /// Where it lies, or lay, in the log of a leader; several when it was appended again.
+    /// Each append of the record by a leader. There are several if a retry duplicated it.
     pub places: Vec<LedgerPlace>,
-    /// Of the replicas the partition has now, and of others that hold it.
+    /// One entry for each current replica, and for each other broker that still has the record.
     pub copies: Vec<LedgerCopy>,
     /// When a leader's high watermark first passed it.
     pub committed_at: Option<i64>,
-    /// A consumer that asks the leader for it gets it.
+    /// A consumer can fetch it from the leader.
     pub readable: bool,
     pub read_by: Vec<String>,
-    /// Logs it went from, oldest first.
-    pub removed: Vec<Removed>,
+    /// Its removals from logs, oldest first.
+    pub removed: Vec<LedgerRemoval>,
     pub loss: Option<LedgerLoss>,
     /// Settings that would have prevented the duplicate; none if there is no duplicate.
     pub once_with: Option<Vec<Vec<SettingValue>>>,
@@ -82,24 +83,25 @@ pub struct LedgerRow {
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Fate {
-    /// Its producer still has it, or it is on its way.
+    /// It is still in the producer, or in flight.
     Waiting,
     /// In the leader's log, at or above the high watermark.
     Uncommitted,
     /// In the leader's log, below the high watermark.
     Committed,
-    /// Nobody leads; it lies on some disk, and who leads next decides.
+    /// The partition has no leader. Some disk has the record, so its fate depends on who is elected.
     Undecided,
-    /// No log ever held it, and its producer was not told that one does.
+    /// It was never appended, and the producer did not report success.
     NotStored,
     Lost,
 }
 
-/// What a producer told its application. Times are when, and how long after `send()`.
+/// The result that a producer reported to its application. `at` is the time of the result, and `after` the time since
+/// `send()`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Told {
+pub enum ProducerResult {
     Nothing,
     Acknowledged {
         offset: i64,
@@ -111,25 +113,26 @@ pub enum Told {
         at: i64,
         after: i64,
     },
-    /// By Kafka's name.
+    /// `error` is Kafka's name of the error.
     Failed {
         error: String,
         at: i64,
         after: i64,
     },
-    /// `delivery.timeout.ms` or `max.block.ms` was over.
+    /// `delivery.timeout.ms` or `max.block.ms` expired.
     TimedOut {
         ever_sent: bool,
         at: i64,
         after: i64,
     },
-    /// The connection was lost; nobody tries again.
+    /// The connection was lost, and the request is not retried.
     Unknown {
         at: i64,
         after: i64,
     },
 }
 
+/// One append of a record by a leader.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -139,7 +142,7 @@ pub struct LedgerPlace {
     /// The leader that appended it, and when.
     pub broker: i32,
     pub at: i64,
-    /// The acting leader's log holds it there.
+    /// The current leader's log still has it at this offset.
     pub holds: bool,
 }
 
@@ -149,9 +152,9 @@ pub struct LedgerPlace {
 pub struct LedgerCopy {
     pub broker: i32,
     pub process: ProcessState,
-    /// The partition's acting leader.
+    /// This broker is the current leader.
     pub leads: bool,
-    /// Where its log holds the record; none when it does not.
+    /// The record's offset in this broker's log, if it is there.
     pub offset: Option<i64>,
     /// Forced to disk; if not, it is in the page cache only.
     pub flushed: bool,
@@ -160,8 +163,8 @@ pub struct LedgerCopy {
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum RemovedBy {
-    /// The replica cut its log to match its leader's.
+pub enum RemovalCause {
+    /// The replica truncated its log to match the leader's.
     Truncation,
     PowerLoss,
     DiskLoss,
@@ -170,10 +173,10 @@ pub enum RemovedBy {
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Removed {
+pub struct LedgerRemoval {
     pub broker: i32,
-    pub by: RemovedBy,
-    /// Of a truncation: the epoch that it was about to follow, as the controller had it.
+    pub by: RemovalCause,
+    /// For a truncation: the partition's leader epoch at that time.
     pub epoch: Option<i32>,
     pub at: i64,
 }
@@ -183,7 +186,7 @@ pub struct Removed {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LedgerLoss {
     pub cause: LossCause,
-    /// When that was settled; the last copy may go later.
+    /// When the loss became certain. The last copy may be removed later.
     pub at: i64,
     /// The producer reported success (with acks=0: sent).
     pub promised: bool,
@@ -195,7 +198,8 @@ pub struct LedgerLoss {
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum LossCause {
-    /// acks=0, and no leader appended it. `readBy` read it and wrote nothing; none: it reached nobody.
+    /// It was sent with acks=0, and no leader appended it. `readBy` is the broker that received and dropped it, if any,
+    /// and `led` says whether that broker was the leader.
     NeverAppended {
         sent_to: Option<i32>,
         read_by: Option<i32>,
@@ -208,13 +212,13 @@ pub enum LossCause {
         leader: i32,
         epoch: i32,
     },
-    /// A broker appended it that did not lead any more.
+    /// A broker appended it after another had been elected.
     DeposedLeader {
         appended_by: i32,
         leader: i32,
         epoch: i32,
     },
-    /// `asked`: by kafka-leader-election, and not because the topic allows it.
+    /// `asked` is true if an operator requested the election, and false if the topic's setting allowed it.
     UncleanElection {
         leader: i32,
         epoch: i32,
@@ -224,7 +228,7 @@ pub enum LossCause {
         leader: i32,
         epoch: i32,
     },
-    /// These lost power and had not flushed it. Then one of them led; none: nobody leads yet.
+    /// These brokers lost power before flushing it. `leader` was elected afterwards, if there has been an election.
     Unflushed {
         brokers: Vec<i32>,
         leader: Option<i32>,
@@ -241,6 +245,7 @@ pub enum LossCause {
         epoch: i32,
     },
     TopicDeleted,
+    /// The leader lacks it, and none of the other causes applies.
     LeaderWithout {
         leader: i32,
         epoch: i32,
@@ -257,7 +262,7 @@ pub enum ProcessEnd {
     DiskLost,
 }
 
-/// `acks` and `all`; of a rule of Kafka its name and nothing.
+/// A setting such as `acks` = `all`. For one of Kafka's safety rules, only the name is given.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -266,23 +271,23 @@ pub struct SettingValue {
     pub value: Option<String>,
 }
 
-/// Since the story's begin, except for what lies on disk. Bytes are those of record batches.
+/// Latencies and traffic since the story's `begin`, and the current use of disks. Only record batches count as bytes.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Costs {
-    pub waited: Vec<WaitedView>,
+    pub waited: Vec<LatencyView>,
     pub brokers: Vec<BrokerCost>,
     pub replicas: Vec<ReplicaCost>,
-    /// Replicas that hold records and are not listed.
+    /// The number of further replicas that hold records but are not listed.
     pub replicas_folded: u32,
 }
 
-/// From `send()` to the acknowledgement, in µs.
+/// The latency from `send()` to the acknowledgement for one value of `acks`, in µs.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct WaitedView {
+pub struct LatencyView {
     pub acks: String,
     pub records: u32,
     pub least: i64,

@@ -12,7 +12,7 @@ use crate::timeline::Mark;
 /// The line that plays a challenge's ending.
 const FINISH: &str = "finish";
 
-/// A request for a prediction.
+/// A question that asks the user to predict what happens next.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -21,7 +21,7 @@ pub struct Ask {
     pub at: Mark,
     pub question: String,
     pub answers: Vec<AskAnswer>,
-    /// Where the run has proved the right answer.
+    /// The point at which the run has shown the right answer.
     pub reveal: Mark,
 }
 
@@ -48,7 +48,7 @@ pub struct Challenge {
     /// A search finds no shorter solution. Otherwise it is only the best known.
     pub is_shortest: bool,
     pub hints: Vec<String>,
-    /// The lines to act at the start, the ending's included.
+    /// The story lines of a solution, including the one that plays the ending.
     pub solution: String,
     pub closing: String,
     /// The line that plays the ending, if the goal is judged after one.
@@ -64,14 +64,14 @@ pub struct ChallengeMove {
     pub limit: Option<u32>,
 }
 
-/// How a challenge stands at one position.
+/// The state of a challenge at one position.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Verdict {
     /// One for each goal.
     pub parts: Vec<GoalState>,
-    /// Made so far, or until it was solved.
+    /// The number of moves made so far, or until it was solved.
     pub moves: u32,
     /// For each move: whether it can be made now.
     pub available: Vec<bool>,
@@ -136,7 +136,7 @@ pub fn challenge(view: &SessionView) -> Option<Challenge> {
     })
 }
 
-/// At the position looked at last.
+/// The state of the challenge at the current position.
 pub fn verdict(view: &SessionView) -> Option<Verdict> {
     let verdict = view.session().attempt()?.verdict(&view.session().history().world().cluster);
     let parts = verdict.parts.iter().map(|state| match state {

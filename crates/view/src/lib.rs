@@ -1,8 +1,11 @@
-//! Plain data the outside may see: the board at one position, what happened, the time line, and why.
+//! Turns a run into plain data for the page and the command line: the board at one position, events, the time line, the
+//! ledger, and answers to "why?".
 //!
-//! Everything here is derived from a run; deleting it changes no run. It carries facts and names, never
-//! coordinates, and no sentences but those in which Kafka's rules state themselves. Times are µs since the story's `begin`. A partition is named `orders.placed-0`; a process `b1` (broker),
-//! `c1` (controller), or by its client's name.
+//! Nothing here changes a run. The data holds facts and names, but no coordinates and no wording (see `explain` for
+//! that). Times are µs since the story's `begin`. Partitions are named like `orders-0`, brokers like `b1`, controllers
+//! like `c1`, and clients by their own names.
+//!
+//! A module `x` defines types, and `read_x` builds them. `session_view` is the entry point.
 
 pub mod act;
 pub mod board;
@@ -23,9 +26,9 @@ pub mod ledger;
 pub mod lesson;
 pub mod txn_fact;
 
+pub mod message_trace;
 pub mod metric;
 pub mod name;
-pub mod printed;
 pub mod raft_fact;
 pub mod read_board;
 pub mod read_event;
@@ -38,13 +41,13 @@ pub mod read_why;
 pub mod record_name;
 mod record_status;
 pub mod rule;
-pub mod seen;
 pub mod session_view;
 pub mod story;
 pub mod subjects;
 pub mod time;
 pub mod timeline;
-pub mod travelled;
+pub mod tool_output;
+pub mod viewport;
 pub mod why;
 
 #[cfg(test)]

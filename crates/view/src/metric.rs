@@ -12,11 +12,11 @@ pub struct MetricView {
     /// `kafka.server:type=ReplicaManager`
     pub mbean: &'static str,
     pub name: &'static str,
-    /// A gauge as it stands; of a meter, how often it was marked since the process started.
+    /// A gauge's current value, or a meter's count since the process started.
     pub value: i64,
 }
 
-/// Of a process by its name; nothing while it is down.
+/// The metrics of the named process. Empty while it is down.
 pub fn metrics(cluster: &Cluster, process: &str) -> Vec<MetricView> {
     let named = cluster.slots.iter().find(|(id, _)| name::node(cluster, **id) == process);
     let reported = named.map(|(_, slot)| slot.metrics()).unwrap_or_default();

@@ -1,11 +1,11 @@
-//! How processes, partitions and ways are called outside the engine.
+//! The names of processes and partitions outside the engine.
 
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::raft::{METADATA_PARTITION, METADATA_TOPIC};
 use replication::quorum::image::MetadataImage;
 
+pub use scenario::facts::node_name as node;
 pub use scenario::language::value::purpose_name as purpose;
-pub use scenario::reading::node_name as node;
 
 /// `orders.placed-0`. A topic that is not in the metadata any more keeps its number.
 pub fn partition(image: Option<&MetadataImage>, id: TopicPartition) -> String {

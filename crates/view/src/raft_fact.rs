@@ -6,7 +6,7 @@ use serde::Serialize;
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum QuorumFact {
-    /// The active controller can talk to so many voters, itself included.
+    /// The active controller can reach `reached` voters, itself included.
     Active {
         node: String,
         epoch: i32,
@@ -14,13 +14,13 @@ pub enum QuorumFact {
         voters: u32,
         needed: u32,
     },
-    /// At most `reached` voters can talk to any one of them.
+    /// No voter can reach more than `reached` voters.
     NoMajority {
         reached: u32,
         voters: u32,
         needed: u32,
     },
-    /// A majority can talk, but has no active controller yet.
+    /// A majority is connected, but has not elected an active controller yet.
     Electing,
     Follows {
         node: String,
@@ -56,7 +56,7 @@ pub enum QuorumFact {
         node: String,
         records: u32,
     },
-    /// Its present role ends then, unless something arrives first.
+    /// It leaves its current role in `ends_in`, unless a message arrives first.
     TimesOut {
         node: String,
         role: String,

@@ -1,7 +1,7 @@
-//! The board at one moment, read off the cluster.
+//! Builds the `Board` from the cluster's current state.
 //!
-//! What a replica says of itself comes from its own process; leader, ISR and ELR of a partition from the controller's record;
-//! log contents from the disk, which is there also while the process is not.
+//! A partition's leader, ISR and ELR come from the controller's metadata. A replica's role and high watermark come from
+//! its broker's process, and its log from the broker's disk, which can be read while the process is down.
 
 mod closed;
 mod group;
@@ -30,7 +30,7 @@ use replication::partition::replica::Replica;
 use replication::partition::{Leader, Partition, Role};
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::{Cluster, Slot};
-use simulation::ghost::Ghosts;
+use simulation::ground_truth::GroundTruth;
 use simulation::network::{Condition, Path};
 
 pub use self::closed::remove_closed_clients;
@@ -39,28 +39,29 @@ use crate::health;
 use crate::internal;
 use crate::name::{self, numbers};
 use crate::read_message::messages;
-use crate::seen::{Seen, Shown, ShownPartition};
 use crate::time::Clock;
+use crate::viewport::{Viewport, VisiblePartition, VisiblePartitions};
 
-/// The board at the cluster's present step: as much of it as is asked for.
-pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> Board {
+/// The part of the board that the viewport asks for.
+pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Viewport) -> Board {
     let image = cluster.metadata();
-    let mut shown = image.map(|image| Shown::choose(image, seen, &internal::unused(cluster))).unwrap_or_default();
-    let topics = std::mem::take(&mut shown.topics);
-    let reading = Reading { cluster, image, clock, seen, shown };
+    let mut visible =
+        image.map(|image| VisiblePartitions::choose(image, viewport, &internal::unused(cluster))).unwrap_or_default();
+    let topics = std::mem::take(&mut visible.topics);
+    let reader = BoardReader { cluster, image, clock, viewport, visible };
     let mut board = Board {
         position: cluster.steps,
         time: clock.time(cluster.now),
-        controllers: reading.controllers(),
-        brokers: cluster.brokers().map(|(id, slot)| reading.broker(id, slot)).collect(),
-        partitions: reading.partitions(),
-        partition_count: reading.shown.partition_count,
+        controllers: reader.controllers(),
+        brokers: cluster.brokers().map(|(id, slot)| reader.broker(id, slot)).collect(),
+        partitions: reader.partitions(),
+        partition_count: reader.visible.partition_count,
         topics,
-        producers: reading.producers(ghosts),
-        consumers: reading.consumers(),
-        messages: messages(cluster, clock, seen, &reading.shown),
-        parked: reading.parked(),
-        links: reading.links(),
+        producers: reader.producers(truth),
+        consumers: reader.consumers(),
+        messages: messages(cluster, clock, viewport, &reader.visible),
+        parked: reader.parked(),
+        links: reader.links(),
         rules_off: cluster.rules.off().map(|rule| rule.name().to_string()).collect(),
         quorum: cluster.quorum.as_ref().map(|quorum| raft::quorum(cluster, quorum)),
         groups: None,
@@ -72,15 +73,15 @@ pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> B
     board
 }
 
-struct Reading<'a> {
+struct BoardReader<'a> {
     cluster: &'a Cluster,
     image: Option<&'a MetadataImage>,
     clock: Clock,
-    seen: &'a Seen,
-    shown: Shown<'a>,
+    viewport: &'a Viewport,
+    visible: VisiblePartitions<'a>,
 }
 
-impl Reading<'_> {
+impl BoardReader<'_> {
     fn controllers(&self) -> Vec<ControllerView> {
         let is_controller = |id: &NodeId| matches!(id, NodeId::Controller(_));
         self.cluster
@@ -139,7 +140,7 @@ impl Reading<'_> {
         }
     }
 
-    /// When the active controller last heard of a broker, and how long that holds.
+    /// When the active controller last heard from a broker, and the session timeout.
     fn session(&self, id: BrokerId) -> Option<(SimTime, Millis)> {
         let epoch = self.image?.brokers.get(&id)?.broker_epoch;
         let (_, slot) = self.cluster.slots.iter().find(|(node, _)| self.is_active_controller(**node))?;
@@ -152,7 +153,7 @@ impl Reading<'_> {
         let Some(image) = self.image else {
             return Vec::new();
         };
-        let view = |ShownPartition { id, record, row, open }: &ShownPartition<'_>| {
+        let view = |VisiblePartition { id, record, row, open }: &VisiblePartition<'_>| {
             let config = image.topic_config(id.topic);
             let ends = |broker: &BrokerId| self.cluster.log(*broker, *id).map(Log::log_end_offset);
             let end = match &record.leader {
@@ -186,13 +187,13 @@ impl Reading<'_> {
                             record,
                             *broker,
                             end.unwrap_or_default(),
-                            if *open { self.seen.records } else { 0 },
+                            if *open { self.viewport.records } else { 0 },
                         )
                     })
                     .collect(),
             }
         };
-        self.shown.partitions.iter().map(view).collect()
+        self.visible.partitions.iter().map(view).collect()
     }
 
     fn replica(
@@ -269,7 +270,7 @@ impl Reading<'_> {
         diverges_at(log, other).map(|offset| offset.0)
     }
 
-    /// Source: Partition.isFollowerOutOfSync.
+    /// When a lagging ISR member exceeds `replica.lag.time.max.ms`. Source: Partition.isFollowerOutOfSync.
     fn lag_ends(&self, id: TopicPartition, record: &PartitionRegistration, known: &Replica) -> Option<i64> {
         let leader = record.leader?;
         let end = self.cluster.log(leader, id)?.log_end_offset();
@@ -281,13 +282,13 @@ impl Reading<'_> {
         Some(self.clock.time(since + config.replica_lag_time_max))
     }
 
-    /// What the leader on record knows, if it has taken up the role.
+    /// The leader's state, if the broker that the controller elected already acts as leader.
     fn leading(&self, id: TopicPartition, record: &PartitionRegistration) -> Option<&Leader> {
         let slot = self.cluster.slots.get(&NodeId::Broker(record.leader?))?;
         as_broker(slot)?.partitions.get(&id)?.as_leader()
     }
 
-    /// Whether the high watermark of the leader on record waits for a follower.
+    /// Whether the leader's high watermark waits for a follower.
     fn counts(&self, id: TopicPartition, record: &PartitionRegistration, follower: BrokerId) -> bool {
         let slot = record.leader.and_then(|leader| self.cluster.slot(NodeId::Broker(leader)));
         let leads = slot.and_then(|slot| Some((as_broker(slot)?, slot)));
@@ -356,7 +357,7 @@ impl Reading<'_> {
         }
     }
 
-    fn producers(&self, ghosts: &Ghosts) -> Vec<ProducerView> {
+    fn producers(&self, truth: &GroundTruth) -> Vec<ProducerView> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
             let (Some(client), ProcessConfig::Producer(config)) = (id.client(), &slot.config.process) else { continue };
@@ -381,10 +382,10 @@ impl Reading<'_> {
                     .map(|batch| batch.records().len() as u32)
                     .sum(),
             };
-            if let Some(sender) = ghosts.senders.get(&client) {
+            if let Some(sender) = truth.senders.get(&client) {
                 view.sent = sender.records.len() as u32;
                 view.acknowledged = sender.acknowledged;
-                view.failed = sender.told - sender.acknowledged;
+                view.failed = sender.completed - sender.acknowledged;
             }
             view.waiting = view.sent.saturating_sub(view.acknowledged + view.failed + view.in_flight);
             views.push(view);
@@ -439,7 +440,7 @@ impl Reading<'_> {
             let Some(broker) = as_broker(slot) else { continue };
             for (key, produce) in broker.produces.iter() {
                 let waiting = produce.partitions.iter().filter(|waiting| waiting.pending);
-                let shown = waiting.filter(|waiting| self.shown.has(waiting.answer.partition));
+                let waiting = waiting.filter(|waiting| self.visible.has(waiting.answer.partition));
                 views.push(ParkedView {
                     key: format!("{id}:produce:{key}"),
                     kind: ParkedKind::Produce,
@@ -447,7 +448,7 @@ impl Reading<'_> {
                     from: self.requester(produce.requester),
                     since: self.clock.time(produce.since),
                     until: self.clock.time(produce.until),
-                    parts: shown
+                    parts: waiting
                         .map(|waiting| ParkedPartView {
                             partition: name::partition(self.image, waiting.answer.partition),
                             offset: waiting.required_offset.0,
@@ -467,7 +468,7 @@ impl Reading<'_> {
                     parts: broker
                         .awaited_by(fetch)
                         .iter()
-                        .filter(|asked| self.shown.has(asked.partition))
+                        .filter(|asked| self.visible.has(asked.partition))
                         .map(|asked| ParkedPartView {
                             partition: name::partition(self.image, asked.partition),
                             offset: asked.fetch_offset.0,
@@ -476,7 +477,7 @@ impl Reading<'_> {
                 });
             }
         }
-        views.retain(|parked| !parked.parts.is_empty() || self.seen.message.as_ref() == Some(&parked.key));
+        views.retain(|parked| !parked.parts.is_empty() || self.viewport.selected_message.as_ref() == Some(&parked.key));
         views
     }
 
@@ -504,7 +505,7 @@ impl Reading<'_> {
     }
 }
 
-/// The first offset from which on a log is not a part of the other one.
+/// The first offset at which `log` has a record that `other` does not have.
 fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     let (end, common_end) = (log.log_end_offset(), log.log_end_offset().min(other.log_end_offset()));
     let start = log.log_start_offset().max(other.log_start_offset());
@@ -532,8 +533,8 @@ pub fn as_broker(slot: &Slot) -> Option<&Broker> {
     }
 }
 
-/// A replica as its own process holds it.
-pub fn held(cluster: &Cluster, broker: BrokerId, id: TopicPartition) -> Option<&Partition> {
+/// A partition's state in a broker's process. `None` if the broker is down or does not host it.
+pub fn hosted_partition(cluster: &Cluster, broker: BrokerId, id: TopicPartition) -> Option<&Partition> {
     let slot = cluster.slots.get(&NodeId::Broker(broker))?;
     as_broker(slot)?.partitions.get(&id).map(AsRef::as_ref)
 }
@@ -550,16 +551,16 @@ fn client_state(slot: &Slot) -> Option<ProcessState> {
     Some(process_state(slot, ProcessState::Running)).filter(|state| *state != ProcessState::Running)
 }
 
-fn standing(record: &PartitionRegistration, held: Option<&Partition>, broker: BrokerId) -> Standing {
-    let Some(held) = held else { return Standing::Offline };
+fn standing(record: &PartitionRegistration, held: Option<&Partition>, broker: BrokerId) -> RoleStatus {
+    let Some(held) = held else { return RoleStatus::Offline };
     let named = record.leader == Some(broker);
     let in_epoch = held.leader_epoch == record.leader_epoch;
     match (&held.role, named, in_epoch) {
-        (Role::Leader(_), true, true) => Standing::Leads,
-        (Role::Leader(_), ..) => Standing::BelievesToLead,
-        (Role::Follower(_), true, _) => Standing::Unaware,
-        (Role::Follower(_), false, true) => Standing::Follows,
-        (Role::Follower(_), false, false) => Standing::FollowsInOtherEpoch,
+        (Role::Leader(_), true, true) => RoleStatus::Leads,
+        (Role::Leader(_), ..) => RoleStatus::BelievesToLead,
+        (Role::Follower(_), true, _) => RoleStatus::Unaware,
+        (Role::Follower(_), false, true) => RoleStatus::Follows,
+        (Role::Follower(_), false, false) => RoleStatus::FollowsInOtherEpoch,
     }
 }
 

@@ -1,4 +1,7 @@
-//! The page's events of a step. Those defined as `page custom` are built here, with what their sentences need from the world.
+//! Turns the changes of one step into the page's events.
+//!
+//! Most changes are passed on with their fields unchanged. Those that `simulation::observe` marks as `page custom` are
+//! built here, because their sentences need more facts from the world.
 
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
@@ -7,58 +10,56 @@ use replication::message::application::{Answer, Completion, SendOutcome};
 use replication::partition::Partition;
 use simulation::act::Direction;
 use simulation::cluster::{Cluster, End};
-use simulation::event::Happening;
-use simulation::ghost::Ghosts;
-use simulation::history::Observed;
-use simulation::invariant::Finding;
+use simulation::event::StepKind;
+use simulation::ground_truth::GroundTruth;
+use simulation::history::ObservedStep;
+use simulation::invariant::Violation;
 use simulation::network::{Condition, Path};
 use simulation::observe::Change;
 use simulation::queries::Role;
 use simulation::world::World;
 
-use crate::event::{Event, Learnt, OutOfSyncView, PlainEvent};
+use crate::event::{Event, FetchProgress, OutOfSyncView, PlainEvent};
 use crate::event_records::{Mention, mentioned};
 use crate::health;
 use crate::internal;
 use crate::name::{self, numbers};
-use crate::read_board::{acks, held};
+use crate::read_board::{acks, hosted_partition};
 use crate::read_message::{error_name, response_fields};
 
-/// The events of one step with the names of their rules and their records, given the world after it. A step that only keeps things going has none.
-pub fn events(observed: &Observed, after: &World) -> Vec<(Event, &'static str, Vec<Mention>)> {
-    let reading = Reading { observed, after: &after.cluster, ghosts: &after.ghosts };
+/// The events of one step, each with the name of its rule and the records that it is about. Routine steps have none.
+pub fn events(observed: &ObservedStep, after: &World) -> Vec<(Event, &'static str, Vec<Mention>)> {
+    let reader = EventReader { observed, after: &after.cluster, truth: &after.truth };
     let unused = internal::unused(&after.cluster);
     observed
         .changes
         .iter()
         .filter(|change| !matches!(change.moment(), Some((_, Some(partition))) if unused.contains(&partition)))
-        .filter_map(|change| {
-            Some((reading.event(change)?, change.rule(&after.cluster)?.name, mentioned(change, after)))
-        })
+        .filter_map(|change| Some((reader.event(change)?, change.rule(&after.cluster)?.name, mentioned(change, after))))
         .collect()
 }
 
-/// An invariant that no longer holds: what it says, whom it concerns, and the numbers that show it.
-pub fn finding_event(finding: &Finding, after: &World) -> Event {
+/// The event for a violated invariant: its statement, the brokers involved, and the evidence.
+pub fn finding_event(finding: &Violation, after: &World) -> Event {
     let brokers: Vec<String> =
         finding.brokers.iter().map(|broker| name::node(&after.cluster, NodeId::Broker(*broker))).collect();
     let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name} {value}")).collect();
-    let told = [finding.statement().to_string(), brokers.join(", "), facts.join(", ")];
-    let told: Vec<String> = told.into_iter().filter(|part| !part.is_empty()).collect();
+    let parts = [finding.statement().to_string(), brokers.join(", "), facts.join(", ")];
+    let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     Event::Finding {
         invariant: finding.invariant.to_string(),
         partition: Some(name::partition(after.cluster.metadata(), finding.partition)),
-        text: told.join("; "),
+        text: parts.join("; "),
     }
 }
 
-struct Reading<'a> {
-    observed: &'a Observed,
+struct EventReader<'a> {
+    observed: &'a ObservedStep,
     after: &'a Cluster,
-    ghosts: &'a Ghosts,
+    truth: &'a GroundTruth,
 }
 
-impl Reading<'_> {
+impl EventReader<'_> {
     fn partition(&self, id: TopicPartition) -> String {
         name::partition(self.after.metadata(), id)
     }
@@ -73,8 +74,8 @@ impl Reading<'_> {
 
     /// The broker whose answer is being handled in this step.
     fn answered_by(&self) -> Option<i32> {
-        match self.observed.step.happening {
-            Happening::Arrived { connection, direction: Direction::Response, .. } => {
+        match self.observed.step.kind {
+            StepKind::Arrived { connection, direction: Direction::Response, .. } => {
                 connection.to.broker().map(|broker| broker.0)
             }
             _ => None,
@@ -138,9 +139,9 @@ impl Reading<'_> {
                     fetch_offset: asked_for.0,
                     knew: knew.0,
                     learnt: match knew {
-                        _ if *knew < Offset::ZERO => Learnt::First,
-                        _ if knew < asked_for => Learnt::More,
-                        _ => Learnt::Less,
+                        _ if *knew < Offset::ZERO => FetchProgress::First,
+                        _ if knew < asked_for => FetchProgress::More,
+                        _ => FetchProgress::Less,
                     },
                 }
             }
@@ -227,7 +228,7 @@ impl Reading<'_> {
             Change::TopicCreated { name, partitions, .. } => {
                 Event::TopicCreated { topic: name.to_string(), partitions: *partitions }
             }
-            Change::Told { client, completion } => self.told(*client, completion)?,
+            Change::Completed { client, completion } => self.completion(*client, completion)?,
             Change::Saved { client, partition, offset } => Event::ConsumerSaved {
                 consumer: self.client(*client),
                 partition: self.partition(*partition),
@@ -242,7 +243,7 @@ impl Reading<'_> {
         })
     }
 
-    fn told(&self, client: ClientId, completion: &Completion) -> Option<Event> {
+    fn completion(&self, client: ClientId, completion: &Completion) -> Option<Event> {
         Some(match completion {
             Completion::Sent { records, partition, outcome, .. } => {
                 let producer = self.client(client);
@@ -279,7 +280,7 @@ impl Reading<'_> {
 
     /// µs since the application called `send()`.
     fn since_sent(&self, record: RecordId) -> i64 {
-        let sent = self.ghosts.record(record).map(|(ghost, _)| ghost.sent_at);
+        let sent = self.truth.record(record).map(|(ghost, _)| ghost.sent_at);
         sent.map_or(0, |sent| self.observed.step.at.since(sent).0 as i64)
     }
 
@@ -292,7 +293,7 @@ impl Reading<'_> {
     }
 
     fn answered(&self, client: ClientId, answer: &Answer) -> Option<Event> {
-        let Happening::Arrived { connection, api, .. } = self.observed.step.happening else {
+        let StepKind::Arrived { connection, api, .. } = self.observed.step.kind else {
             return None;
         };
         let (error, fields) = match answer {
@@ -312,7 +313,7 @@ impl Reading<'_> {
         })
     }
 
-    /// Who a proposal takes out, how far each is and how long it has been behind.
+    /// The followers that an ISR proposal removes, with their log end offsets and how long each has been behind.
     fn out_of_sync(
         &self,
         partition: TopicPartition,
@@ -320,7 +321,7 @@ impl Reading<'_> {
         from: &[BrokerId],
         to: &[BrokerId],
     ) -> Vec<OutOfSyncView> {
-        let Some(leading) = held(self.after, leader, partition).and_then(Partition::as_leader) else {
+        let Some(leading) = hosted_partition(self.after, leader, partition).and_then(Partition::as_leader) else {
             return Vec::new();
         };
         let leaves = |broker| from.contains(broker) && !to.contains(broker);

@@ -1,20 +1,21 @@
-//! Lanes, read off the trace of a run for the columns that somebody draws.
+//! Builds the lanes of the time line from the history's track, merging points that fall into the same pixel column.
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
-use simulation::track::{Lane as Trace, LeaderPoint, OffsetPoint, Track};
+use simulation::track::{Lane as TrackLane, LeaderPoint, OffsetPoint, Track};
 
 use crate::lane::{Band, ClientMark, Columns, Lane, LaneOffsets, Lanes};
 use crate::name::numbers;
 use crate::time::Clock;
 
-/// The lanes of some partitions, each by its place: of some in full, of others who led and who was in sync.
+/// The lanes of partitions, given by their indexes in the track. Those in `full` get offsets and client marks; `others`
+/// get only leader and ISR.
 pub fn lanes(track: &Track, columns: &Columns, full: &[u32], others: &[u32], clock: Clock) -> Lanes {
-    let traced = |place: u32| track.lanes().get(track.partitions().get(place as usize)?);
-    let lane = |place: u32, is_full: bool| {
-        let trace = traced(place)?;
+    let traced = |index: u32| track.lanes().get(track.partitions().get(index as usize)?);
+    let lane = |index: u32, is_full: bool| {
+        let trace = traced(index)?;
         Some(Lane {
-            partition: place,
+            partition: index,
             bands: bands(&trace.leaders, columns, clock),
             offsets: match is_full {
                 true => offsets(&with_empty(trace), columns, clock),
@@ -22,78 +23,78 @@ pub fn lanes(track: &Track, columns: &Columns, full: &[u32], others: &[u32], clo
             },
         })
     };
-    let in_full = full.iter().filter_map(|place| lane(*place, true));
+    let in_full = full.iter().filter_map(|index| lane(*index, true));
     Lanes {
-        lanes: in_full.chain(others.iter().filter_map(|place| lane(*place, false))).collect(),
+        lanes: in_full.chain(others.iter().filter_map(|index| lane(*index, false))).collect(),
         clients: clients(track, columns, full, clock),
     }
 }
 
-/// A place of the run and the column it lies in.
+/// A time and position, and the column that contains them.
 #[derive(Clone, Copy)]
-struct At {
+struct ColumnPoint {
     column: usize,
     time: i64,
     position: u64,
 }
 
 impl Columns {
-    /// Without columns every position is one of its own.
-    fn of(&self, time: i64, position: u64) -> At {
+    /// The column of a point. Without column edges, every position is its own column.
+    fn of(&self, time: i64, position: u64) -> ColumnPoint {
         let before = self.edges.partition_point(|edge| *edge < (time, position));
         let column = match self.edges.len() {
             0 => position as usize,
             _ => before.saturating_sub(1),
         };
-        At { column, time, position }
+        ColumnPoint { column, time, position }
     }
 
-    /// The place at which the next column begins, if there is one.
-    fn next(&self, at: At) -> Option<At> {
+    /// The start of the next column, if there is one.
+    fn next(&self, at: ColumnPoint) -> Option<ColumnPoint> {
         let column = at.column + 1;
         let (time, position) = *self.edges.get(column)?;
-        (column + 1 < self.edges.len()).then_some(At { column, time, position })
+        (column + 1 < self.edges.len()).then_some(ColumnPoint { column, time, position })
     }
 }
 
 fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
-    let mut shown: Vec<(At, &LeaderPoint)> = Vec::new();
+    let mut result: Vec<(ColumnPoint, &LeaderPoint)> = Vec::new();
     for point in since_begin(points, |point| clock.time(point.at)) {
         let at = columns.of(clock.time(point.at).max(0), point.position);
-        match shown.last_mut() {
+        match result.last_mut() {
             // The worse state keeps this column, and the later one moves to the next.
-            Some((last, worse)) if last.column == at.column && badness(point) < badness(worse) => {
+            Some((last, worse)) if last.column == at.column && severity(point) < severity(worse) => {
                 let next = columns.next(*last);
-                shown.extend(next.map(|next| (next, point)));
+                result.extend(next.map(|next| (next, point)));
             }
             Some((last, kept)) if last.column >= at.column => *kept = point,
-            _ => shown.push((at, point)),
+            _ => result.push((at, point)),
         }
     }
-    let said = |point: &LeaderPoint| (point.leader, point.leader_epoch, point.isr.clone());
-    shown.dedup_by(|(_, next), (_, point)| said(next) == said(point));
-    let band = |(at, point): (At, &LeaderPoint)| Band {
+    let content = |point: &LeaderPoint| (point.leader, point.leader_epoch, point.isr.clone());
+    result.dedup_by(|(_, next), (_, point)| content(next) == content(point));
+    let band = |(at, point): (ColumnPoint, &LeaderPoint)| Band {
         position: at.position,
         time: at.time,
         leader: point.leader.map(|leader| leader.0),
         leader_epoch: point.leader_epoch.0,
         isr: numbers(&point.isr),
     };
-    shown.into_iter().map(band).collect()
+    result.into_iter().map(band).collect()
 }
 
-/// What held as the story began, and all that came after it.
+/// The last point before the story's `begin`, and all later ones.
 fn since_begin<T>(points: &[T], time: impl Fn(&T) -> i64) -> &[T] {
     let begun = points.partition_point(|point| time(point) <= 0);
     &points[begun.saturating_sub(1)..]
 }
 
-fn badness(point: &LeaderPoint) -> (bool, i32) {
+fn severity(point: &LeaderPoint) -> (bool, i32) {
     (point.leader.is_none(), -(point.isr.len() as i32))
 }
 
-/// A log is empty from when the partition is there until something is written.
-fn with_empty(trace: &Trace) -> Vec<OffsetPoint> {
+/// The lane's offsets, preceded by a point for the empty log at the partition's creation.
+fn with_empty(trace: &TrackLane) -> Vec<OffsetPoint> {
     let empty = trace.leaders.first().map(|point| OffsetPoint {
         position: point.position,
         at: point.at,
@@ -104,8 +105,8 @@ fn with_empty(trace: &Trace) -> Vec<OffsetPoint> {
 }
 
 fn offsets(points: &[OffsetPoint], columns: &Columns, clock: Clock) -> Vec<LaneOffsets> {
-    let mut shown: Vec<(At, LaneOffsets)> = Vec::new();
-    let mut truth = None;
+    let mut result: Vec<(ColumnPoint, LaneOffsets)> = Vec::new();
+    let mut latest = None;
     for point in since_begin(points, |point| clock.time(point.at)) {
         let at = columns.of(clock.time(point.at).max(0), point.position);
         let next = LaneOffsets {
@@ -114,68 +115,73 @@ fn offsets(points: &[OffsetPoint], columns: &Columns, clock: Clock) -> Vec<LaneO
             high_watermark: point.high_watermark.0,
             log_end_offset: point.log_end_offset.0,
         };
-        match shown.last_mut() {
-            Some((last, seen)) if last.column >= at.column => {
-                seen.high_watermark = seen.high_watermark.min(next.high_watermark);
-                seen.log_end_offset = seen.log_end_offset.max(next.log_end_offset);
+        match result.last_mut() {
+            Some((last, merged)) if last.column >= at.column => {
+                merged.high_watermark = merged.high_watermark.min(next.high_watermark);
+                merged.log_end_offset = merged.log_end_offset.max(next.log_end_offset);
             }
             _ => {
-                settle(&mut shown, truth, columns, at.column);
-                shown.push((at, next));
+                push_final_offsets(&mut result, latest, columns, at.column);
+                result.push((at, next));
             }
         }
-        truth = Some(next);
+        latest = Some(next);
     }
-    settle(&mut shown, truth, columns, usize::MAX);
-    shown.into_iter().map(|(_, offsets)| offsets).collect()
+    push_final_offsets(&mut result, latest, columns, usize::MAX);
+    result.into_iter().map(|(_, offsets)| offsets).collect()
 }
 
 /// After a column with merged offsets, adds their final values, unless the next column has its own.
-fn settle(shown: &mut Vec<(At, LaneOffsets)>, truth: Option<LaneOffsets>, columns: &Columns, until: usize) {
-    let (Some((last, seen)), Some(truth)) = (shown.last(), truth) else {
+fn push_final_offsets(
+    result: &mut Vec<(ColumnPoint, LaneOffsets)>,
+    latest: Option<LaneOffsets>,
+    columns: &Columns,
+    until: usize,
+) {
+    let (Some((last, merged)), Some(latest)) = (result.last(), latest) else {
         return;
     };
-    let blurred = (seen.high_watermark, seen.log_end_offset) != (truth.high_watermark, truth.log_end_offset);
-    if let Some(at) = columns.next(*last).filter(|next| blurred && next.column < until) {
+    let differs = (merged.high_watermark, merged.log_end_offset) != (latest.high_watermark, latest.log_end_offset);
+    if let Some(at) = columns.next(*last).filter(|next| differs && next.column < until) {
         let (position, time) = (at.position, at.time);
-        shown.push((at, LaneOffsets { position, time, ..truth }));
+        result.push((at, LaneOffsets { position, time, ..latest }));
     }
 }
 
 fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -> Vec<ClientMark> {
-    let place_of = |id: &TopicPartition| {
-        let place = partitions.iter().find(|place| track.partitions().get(**place as usize) == Some(id));
-        place.copied()
+    let index_of = |id: &TopicPartition| {
+        let index = partitions.iter().find(|index| track.partitions().get(**index as usize) == Some(id));
+        index.copied()
     };
     let (begin, per_mark) = (clock.time(clock.begin), columns.per_mark.max(1) as usize);
     let mut marks: Vec<ClientMark> = Vec::new();
-    // The last mark of each kind and partition, and in which columns it lies.
+    // For each kind and partition: the index of its latest mark, and that mark's group of columns.
     let mut open: Vec<(usize, usize)> = Vec::new();
     for mark in track.clients().marks() {
         let time = clock.time(mark.at);
-        let partition = mark.partition.as_ref().map(place_of);
+        let partition = mark.partition.as_ref().map(index_of);
         if time < begin || partition == Some(None) {
             continue;
         }
         let partition = partition.flatten();
         let bin = columns.of(time, mark.position).column / per_mark;
-        let same = |(place, _): &(usize, usize)| {
-            let known = &marks[*place];
-            known.partition == partition && known.sign == mark.sign.name()
+        let same = |(index, _): &(usize, usize)| {
+            let known = &marks[*index];
+            known.partition == partition && known.sign == mark.activity.name()
         };
         let before = open.iter().position(same);
         if let Some(n) = before {
-            let (place, last) = open[n];
+            let (index, last) = open[n];
             if last == bin {
-                marks[place].count += mark.count;
-                marks[place].records += mark.records;
+                marks[index].count += mark.count;
+                marks[index].records += mark.records;
                 continue;
             }
             open.swap_remove(n);
         }
         open.push((marks.len(), bin));
         marks.push(ClientMark {
-            sign: mark.sign.name().to_string(),
+            sign: mark.activity.name().to_string(),
             partition,
             count: mark.count,
             records: mark.records,
@@ -212,8 +218,8 @@ mod tests {
 
     fn check_bands(points: &[LeaderPoint], expected: &[(i64, Option<i32>, usize)]) {
         let bands = bands(points, &columns(10), CLOCK);
-        let told: Vec<_> = bands.iter().map(|band| (band.time, band.leader, band.isr.len())).collect();
-        assert_eq!(told, expected);
+        let actual: Vec<_> = bands.iter().map(|band| (band.time, band.leader, band.isr.len())).collect();
+        assert_eq!(actual, expected);
     }
 
     #[test]
@@ -237,7 +243,8 @@ mod tests {
             &[point(2, 0, Some(1), &[1, 2]), without.clone(), with.clone()],
             &[(0, Some(1), 2), (31, None, 1), (40, Some(2), 1)],
         );
-        // It came back and went again: the column has the worst, the next one what holds.
+        // The leader changes several times in one column: that column shows the worst state, and the next the final
+        // one.
         check_bands(
             &[point(2, 0, Some(1), &[1, 2]), without.clone(), with.clone(), without.clone(), with],
             &[(0, Some(1), 2), (31, None, 1), (40, Some(2), 1)],
@@ -249,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_between_the_offsets_shows_and_then_where_they_came_to() {
+    fn a_merged_column_shows_the_gap_and_the_next_one_the_final_offsets() {
         let point = |position, time: u64, high_watermark, log_end_offset| OffsetPoint {
             position,
             at: SimTime(1_000 + time),
@@ -257,15 +264,15 @@ mod tests {
             log_end_offset: Offset(log_end_offset),
         };
         let points = [point(6, 5, 42, 42), point(8, 21, 42, 45), point(9, 24, 45, 45), point(20, 95, 45, 48)];
-        let told: Vec<_> = offsets(&points, &columns(10), CLOCK)
+        let actual: Vec<_> = offsets(&points, &columns(10), CLOCK)
             .iter()
             .map(|at| (at.time, at.high_watermark, at.log_end_offset))
             .collect();
-        assert_eq!(told, [(5, 42, 42), (21, 42, 45), (30, 45, 45), (95, 45, 48)]);
+        assert_eq!(actual, [(5, 42, 42), (21, 42, 45), (30, 45, 45), (95, 45, 48)]);
     }
 
     #[test]
-    fn while_time_stands_a_mark_belongs_to_where_it_begins_to_stand() {
+    fn repeated_edges_put_a_mark_into_the_first_of_their_columns() {
         let columns = Columns { edges: vec![(0, 1), (10, 1), (20, 7), (20, 7), (20, 9), (30, 9)], per_mark: 1 };
         let column = |time, position| columns.of(time, position).column;
         assert_eq!(column(20, 7), 1);

@@ -1,7 +1,7 @@
-//! The ledger at one moment, read off the world: what the simulation says of each record, in names and numbers.
+//! Builds the page's ledger from the simulation's facts about each record.
 //!
-//! Bounded: rows for the newest records and for those that are lost or there twice; the others are counted. Keys and values of
-//! records that no log holds come from the calls that the story made.
+//! Only the newest records, and older ones that are lost or duplicated, get a row; the others are counted. Keys and
+//! values come from the `send()` calls in the history, because a lost record may be in no log.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -18,10 +18,10 @@ use replication::message::application::{Command, SendError};
 use replication::quorum::image::MetadataImage;
 use simulation::act::{Act, Operation};
 use simulation::cluster::{Cluster, End};
-use simulation::ghost::{BatchGhost, LossCause as GoneBy, Outcome, Sender, Told as GhostTold, Traffic};
+use simulation::ground_truth::{BatchTruth, FinalResult, LossCause as RemovedBy, Outcome, Sender, Traffic};
 use simulation::history::History;
-use simulation::ledger::loss::{Cause, Lost, Setting};
-use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal, places};
+use simulation::ledger::loss::{Cause, LossExplanation, Setting};
+use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal, appends};
 use simulation::txn;
 
 use crate::board::ProcessState;
@@ -31,52 +31,52 @@ use crate::read_board::{acks, process_state};
 use crate::record_name::Names;
 use crate::time::Clock;
 
-/// Older records that are lost or there twice and get a row, at most.
-const HARMED: usize = 200;
-/// Replicas whose bytes are listed, at most.
-const REPLICAS: usize = 100;
+/// The maximum number of rows for older records that are lost or duplicated.
+const MAX_HARMED_ROWS: usize = 200;
+/// The maximum number of replicas whose sizes are listed.
+const MAX_REPLICAS: usize = 100;
 
-/// Record batches sent, by who sent them and to whom.
-pub type Carried = Arc<Map<(NodeId, NodeId), Traffic>>;
+/// The traffic of record batches, by sender and receiver.
+pub type TrafficTotals = Arc<Map<(NodeId, NodeId), Traffic>>;
 
-/// The ledger at the history's present position, with rows for the `newest` records. `before` is what had been carried when
-/// the story began.
-pub fn ledger(history: &History, clock: Clock, newest: usize, before: &Carried) -> Ledger {
+/// The ledger at the history's current position, with rows for the `newest` records. `before` is the traffic up to the
+/// story's `begin`, which is not counted.
+pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTotals) -> Ledger {
     let world = history.world();
-    let reading = Reading {
+    let reader = LedgerReader {
         facts: Facts::new(world, history.track()),
         cluster: &world.cluster,
         image: world.cluster.metadata(),
         names: Names::new(history),
         clock,
     };
-    let batches = Vec::from_iter(world.ghosts.senders.values().map(|sender| Vec::from_iter(sender.batches.iter())));
-    let entries = reading.entries(&batches);
+    let batches = Vec::from_iter(world.truth.senders.values().map(|sender| Vec::from_iter(sender.batches.iter())));
+    let entries = reader.entries(&batches);
     let counts = counts(&entries);
     let (mut shown, mut harmed) = (Vec::new(), 0);
     for (n, entry) in entries.iter().enumerate() {
         harmed += usize::from(n >= newest && entry.is_harmed());
-        if n < newest || entry.is_harmed() && harmed <= HARMED {
+        if n < newest || entry.is_harmed() && harmed <= MAX_HARMED_ROWS {
             shown.push(*entry);
         }
     }
-    let texts = texts(history, shown.iter().map(|entry| entry.id).collect());
+    let texts = send_arguments(history, shown.iter().map(|entry| entry.id).collect());
     Ledger {
         position: world.cluster.steps,
         counts,
         folded: counts.sent - shown.len() as u32,
-        folded_harmed: harmed.saturating_sub(HARMED) as u32,
-        rows: shown.iter().map(|entry| reading.row(entry, texts.get(&entry.id))).collect(),
-        costs: reading.costs(before),
+        folded_harmed: harmed.saturating_sub(MAX_HARMED_ROWS) as u32,
+        rows: shown.iter().map(|entry| reader.row(entry, texts.get(&entry.id))).collect(),
+        costs: reader.costs(before),
     }
 }
 
-/// A record, and what is the same for all of its batch.
+/// A record, with the facts that it shares with its batch.
 #[derive(Clone, Copy)]
 struct Entry<'a> {
     id: RecordId,
     sent_at: SimTime,
-    batch: Option<&'a BatchGhost>,
+    batch: Option<&'a BatchTruth>,
     fate: FactFate,
     /// The leader has it at more than one offset.
     is_duplicated: bool,
@@ -85,13 +85,13 @@ struct Entry<'a> {
 
 /// What the application handed to `send()`.
 #[derive(Clone, Default)]
-struct Text {
+struct SendArguments {
     topic: Option<Arc<str>>,
     key: Option<Arc<str>>,
     value: Option<Arc<str>>,
 }
 
-struct Reading<'a> {
+struct LedgerReader<'a> {
     facts: Facts<'a>,
     cluster: &'a Cluster,
     image: Option<&'a MetadataImage>,
@@ -105,14 +105,14 @@ impl Entry<'_> {
     }
 }
 
-impl<'a> Reading<'a> {
+impl<'a> LedgerReader<'a> {
     /// Newest first. `batches` are those of each sender.
-    fn entries(&self, batches: &'a [Vec<Cow<'_, BatchGhost>>]) -> Vec<Entry<'a>> {
-        let senders = self.facts.world.ghosts.senders.iter().zip(batches);
+    fn entries(&self, batches: &'a [Vec<Cow<'_, BatchTruth>>]) -> Vec<Entry<'a>> {
+        let senders = self.facts.world.truth.senders.iter().zip(batches);
         let mut senders: Vec<Vec<Entry<'a>>> =
             senders.map(|((client, sender), batches)| self.entries_of(*client, sender, batches).collect()).collect();
         let mut entries = Vec::new();
-        // Each sender's own are in order already.
+        // Merges the senders' lists, each of which is already sorted.
         let newest = |senders: &mut Vec<Vec<Entry<'a>>>| {
             let last = |entries: &&mut Vec<Entry<'a>>| entries.last().map(|entry| (entry.sent_at, entry.id));
             senders.iter_mut().max_by_key(last)?.pop()
@@ -127,10 +127,10 @@ impl<'a> Reading<'a> {
         &self,
         client: ClientId,
         sender: &'a Sender,
-        batches: &'a [Cow<'_, BatchGhost>],
+        batches: &'a [Cow<'_, BatchTruth>],
     ) -> impl Iterator<Item = Entry<'a>> {
-        let of_batch = |batch: &'a BatchGhost| {
-            let again = !batch.copies.is_empty() && self.facts.places_at_leader(batch).count() > 1;
+        let of_batch = |batch: &'a BatchTruth| {
+            let again = !batch.copies.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
             (batch, self.facts.fate(batch), again)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
@@ -148,11 +148,11 @@ impl<'a> Reading<'a> {
         })
     }
 
-    fn row(&self, entry: &Entry<'a>, text: Option<&Text>) -> LedgerRow {
+    fn row(&self, entry: &Entry<'a>, text: Option<&SendArguments>) -> LedgerRow {
         let (world, id) = (self.facts.world, entry.id);
         let batch = entry.batch;
         let text = text.cloned().unwrap_or_default();
-        let after_first = batch.map_or(0, |batch| i64::from(id.n.saturating_sub(batch.first.n)));
+        let index_in_batch = batch.map_or(0, |batch| i64::from(id.n.saturating_sub(batch.first.n)));
         let partition = batch.and_then(|batch| batch.partition);
         let written = |text: &Option<Arc<str>>| text.as_deref().map(String::from);
         LedgerRow {
@@ -166,56 +166,60 @@ impl<'a> Reading<'a> {
             acks: facts::acks(world, id.producer, batch).map_or_else(String::new, acks),
             sent_at: self.clock.time(entry.sent_at),
             attempts: batch.map_or(0, |batch| batch.attempts),
-            told: self.told(batch.and_then(|batch| batch.told), entry.sent_at, after_first),
+            told: self.told(batch.and_then(|batch| batch.result), entry.sent_at, index_in_batch),
             fate: fate(entry.fate),
             transaction: entry.transaction.map(|outcome| outcome.name().into()),
-            places: batch.map_or_else(Vec::new, |batch| self.places(batch, after_first)),
+            places: batch.map_or_else(Vec::new, |batch| self.places(batch, index_in_batch)),
             copies: match (batch, partition) {
-                (Some(batch), Some(partition)) => self.copies(batch, partition, after_first),
+                (Some(batch), Some(partition)) => self.copies(batch, partition, index_in_batch),
                 _ => Vec::new(),
             },
             committed_at: batch.and_then(|batch| batch.committed).map(|(at, _)| self.clock.time(at)),
             // A record that retention has deleted stays committed.
             readable: self.is_readable(entry.fate)
-                && batch.is_some_and(|batch| self.facts.places_at_leader(batch).next().is_some()),
-            read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, after_first)),
+                && batch.is_some_and(|batch| self.facts.appends_at_leader(batch).next().is_some()),
+            read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, index_in_batch)),
             removed: match (batch, partition) {
                 (Some(batch), Some(partition)) => self.removed(batch, partition),
                 _ => Vec::new(),
             },
-            loss: batch.filter(|_| entry.fate == FactFate::Lost).map(|batch| self.loss(self.facts.lost(batch))),
-            once_with: batch.filter(|_| entry.is_duplicated).map(|batch| ways(&self.facts.written_once_with(batch))),
+            loss: batch.filter(|_| entry.fate == FactFate::Lost).map(|batch| self.loss(self.facts.explain_loss(batch))),
+            once_with: batch
+                .filter(|_| entry.is_duplicated)
+                .map(|batch| alternatives(&self.facts.written_once_with(batch))),
         }
     }
 
-    /// By a consumer that reads what is not committed to a transaction as well.
+    /// Whether a `read_uncommitted` consumer can read a record with this fate.
     fn is_readable(&self, fate: FactFate) -> bool {
         let to_log_end = !self.cluster.rules.on(Rule::ConsumersReadCommitted);
         fate == FactFate::Committed || to_log_end && fate == FactFate::Uncommitted
     }
 
-    fn told(&self, told: Option<GhostTold>, sent_at: SimTime, after_first: i64) -> Told {
-        let Some(told) = told else { return Told::Nothing };
+    fn told(&self, told: Option<FinalResult>, sent_at: SimTime, index_in_batch: i64) -> ProducerResult {
+        let Some(told) = told else { return ProducerResult::Nothing };
         let (at, after) = (self.clock.time(told.at), told.at.since(sent_at).0 as i64);
         match told.outcome {
             Outcome::Acknowledged { base_offset: Some(base) } => {
-                Told::Acknowledged { offset: base.0 + after_first, at, after }
+                ProducerResult::Acknowledged { offset: base.0 + index_in_batch, at, after }
             }
-            Outcome::Acknowledged { base_offset: None } => Told::Unasked { at, after },
-            Outcome::Failed(SendError::Timeout { ever_sent }) => Told::TimedOut { ever_sent, at, after },
+            Outcome::Acknowledged { base_offset: None } => ProducerResult::Unasked { at, after },
+            Outcome::Failed(SendError::Timeout { ever_sent }) => ProducerResult::TimedOut { ever_sent, at, after },
             Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => {
-                Told::Failed { error: error.name().into(), at, after }
+                ProducerResult::Failed { error: error.name().into(), at, after }
             }
-            Outcome::Failed(error) => Told::Failed { error: simulation::names::send_error(error).into(), at, after },
-            Outcome::Unknown => Told::Unknown { at, after },
+            Outcome::Failed(error) => {
+                ProducerResult::Failed { error: simulation::names::send_error(error).into(), at, after }
+            }
+            Outcome::Unknown => ProducerResult::Unknown { at, after },
         }
     }
 
-    fn places(&self, batch: &'a BatchGhost, after_first: i64) -> Vec<LedgerPlace> {
-        let here: Vec<_> = self.facts.places_at_leader(batch).map(|(place, _)| *place).collect();
-        places(batch)
+    fn places(&self, batch: &'a BatchTruth, index_in_batch: i64) -> Vec<LedgerPlace> {
+        let here: Vec<_> = self.facts.appends_at_leader(batch).map(|(place, _)| *place).collect();
+        appends(batch)
             .map(|place| LedgerPlace {
-                offset: place.base_offset.0 + after_first,
+                offset: place.base_offset.0 + index_in_batch,
                 epoch: place.epoch.0,
                 broker: place.broker.0,
                 at: self.clock.time(place.at),
@@ -224,7 +228,7 @@ impl<'a> Reading<'a> {
             .collect()
     }
 
-    fn copies(&self, batch: &'a BatchGhost, partition: TopicPartition, after_first: i64) -> Vec<LedgerCopy> {
+    fn copies(&self, batch: &'a BatchTruth, partition: TopicPartition, index_in_batch: i64) -> Vec<LedgerCopy> {
         let leader = self.facts.acting_leader(partition).map(|(leader, _)| leader);
         let holders: Vec<_> = self.facts.holders(batch).collect();
         let registration = self.facts.registration(partition);
@@ -241,20 +245,20 @@ impl<'a> Reading<'a> {
                 broker: broker.0,
                 process: slot.map_or(ProcessState::Down, |slot| process_state(slot, ProcessState::Running)),
                 leads: leader == Some(broker),
-                offset: held.map(|(_, _, place)| place.base_offset.0 + after_first),
+                offset: held.map(|(_, _, place)| place.base_offset.0 + index_in_batch),
                 flushed: held.is_some_and(|(_, log, _)| next.is_some_and(|next| next <= log.recovery_point())),
             }
         };
         brokers.iter().map(|broker| copy(*broker)).collect()
     }
 
-    fn read_by(&self, batch: &BatchGhost, after_first: i64) -> Vec<String> {
+    fn read_by(&self, batch: &BatchTruth, index_in_batch: i64) -> Vec<String> {
         let Some(partition) = batch.partition else {
             return Vec::new();
         };
         let mut readers = Set::new();
-        for place in places(batch) {
-            let offset = Offset(place.base_offset.0 + after_first);
+        for place in appends(batch) {
+            let offset = Offset(place.base_offset.0 + index_in_batch);
             for reader in self.facts.readers(partition, place, offset) {
                 readers.insert(reader);
             }
@@ -262,35 +266,35 @@ impl<'a> Reading<'a> {
         readers.iter().map(|reader| name::node(self.cluster, NodeId::Client(*reader))).collect()
     }
 
-    fn removed(&self, batch: &BatchGhost, partition: TopicPartition) -> Vec<Removed> {
-        let ghost = self.facts.world.ghosts.partitions.get(&partition);
-        let terms = ghost.map_or(&[][..], |ghost| &ghost.terms);
+    fn removed(&self, batch: &BatchTruth, partition: TopicPartition) -> Vec<LedgerRemoval> {
+        let ghost = self.facts.world.truth.partitions.get(&partition);
+        let terms = ghost.map_or(&[][..], |ghost| &ghost.leaderships);
         let epoch_at = |step| terms.iter().rev().find(|term| term.step <= step).map(|term| term.epoch.0);
-        let removed = |removal: &Removal| Removed {
+        let removed = |removal: &Removal| LedgerRemoval {
             broker: removal.broker.0,
             by: match removal.cause {
-                GoneBy::Truncation => RemovedBy::Truncation,
-                GoneBy::PowerLoss => RemovedBy::PowerLoss,
-                GoneBy::DiskLoss => RemovedBy::DiskLoss,
+                RemovedBy::Truncation => RemovalCause::Truncation,
+                RemovedBy::PowerLoss => RemovalCause::PowerLoss,
+                RemovedBy::DiskLoss => RemovalCause::DiskLoss,
             },
-            epoch: epoch_at(removal.step).filter(|_| removal.cause == GoneBy::Truncation),
+            epoch: epoch_at(removal.step).filter(|_| removal.cause == RemovedBy::Truncation),
             at: self.clock.time(removal.at),
         };
         self.facts.removals(batch).iter().map(removed).collect()
     }
 
-    fn loss(&self, lost: Lost) -> LedgerLoss {
+    fn loss(&self, lost: LossExplanation) -> LedgerLoss {
         LedgerLoss {
             cause: cause(lost.cause),
             at: self.clock.time(lost.at),
             promised: lost.promised,
-            kept_with: ways(&lost.kept_with),
+            kept_with: alternatives(&lost.kept_with),
         }
     }
 
-    fn costs(&self, before: &Carried) -> Costs {
-        let waited = self.facts.waited(self.clock.begin);
-        let on_disk = self.facts.on_disk();
+    fn costs(&self, before: &TrafficTotals) -> Costs {
+        let waited = self.facts.latencies(self.clock.begin);
+        let on_disk = self.facts.log_sizes();
         let mut brokers: Map<i32, BrokerCost> = Map::new();
         for (broker, _) in self.cluster.brokers() {
             brokers.entry(broker.0).or_default().broker = broker.0;
@@ -300,7 +304,7 @@ impl<'a> Reading<'a> {
             cost.on_disk += log.bytes;
             cost.flushed += log.flushed;
         }
-        for ((from, to), traffic) in self.facts.world.ghosts.traffic.iter() {
+        for ((from, to), traffic) in self.facts.world.truth.traffic.iter() {
             let earlier = before.get(&(*from, *to)).map_or(0, |traffic| traffic.bytes);
             let bytes = traffic.bytes - earlier.min(traffic.bytes);
             match (from.broker(), to.broker()) {
@@ -313,7 +317,7 @@ impl<'a> Reading<'a> {
                 (None, None) => {}
             }
         }
-        let waited = waited.iter().map(|waited| WaitedView {
+        let waited = waited.iter().map(|waited| LatencyView {
             acks: acks(waited.acks),
             records: waited.records,
             least: waited.least.0 as i64,
@@ -323,10 +327,10 @@ impl<'a> Reading<'a> {
         Costs {
             waited: waited.collect(),
             brokers: brokers.into_values().collect(),
-            replicas_folded: on_disk.len().saturating_sub(REPLICAS) as u32,
+            replicas_folded: on_disk.len().saturating_sub(MAX_REPLICAS) as u32,
             replicas: on_disk
                 .iter()
-                .take(REPLICAS)
+                .take(MAX_REPLICAS)
                 .map(|log| ReplicaCost {
                     partition: name::partition(self.image, log.partition),
                     broker: log.broker.0,
@@ -352,15 +356,15 @@ fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
         *count += 1;
         counts.duplicated += u32::from(entry.is_duplicated);
         counts.aborted += u32::from(matches!(entry.transaction, Some(txn::Outcome::Aborted)));
-        let told = entry.batch.and_then(|batch| batch.told);
+        let told = entry.batch.and_then(|batch| batch.result);
         let promised = told.is_some_and(|told| matches!(told.outcome, Outcome::Acknowledged { .. }));
         counts.lost_though_promised += u32::from(promised && entry.fate == FactFate::Lost);
     }
     counts
 }
 
-/// What was handed over, of these records.
-fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
+/// The topic, key and value that were passed to `send()` for these records.
+fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendArguments> {
     let mut texts = Map::new();
     for choice in history.choices().range(..history.position()).map(|(_, choice)| choice) {
         let Act::Operate(Operation::Command { command, .. }) = &choice.act else {
@@ -368,7 +372,8 @@ fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
         };
         let mut add = |id, topic: Option<&Arc<str>>, payload: &Payload| {
             if ids.contains(&id) {
-                let text = Text { topic: topic.cloned(), key: payload.key_of(id), value: payload.value_of(id) };
+                let text =
+                    SendArguments { topic: topic.cloned(), key: payload.key_of(id), value: payload.value_of(id) };
                 texts.insert(id, text);
             }
         };
@@ -403,10 +408,10 @@ fn fate(fate: FactFate) -> Fate {
 
 pub fn cause(cause: Cause) -> LossCause {
     match cause {
-        Cause::NeverAppended { sent_to, turned_away } => LossCause::NeverAppended {
+        Cause::NeverAppended { sent_to, rejected_by } => LossCause::NeverAppended {
             sent_to: sent_to.map(|broker| broker.0),
-            read_by: turned_away.map(|away| away.broker.0),
-            led: turned_away.is_some_and(|away| away.led),
+            read_by: rejected_by.map(|away| away.broker.0),
+            led: rejected_by.is_some_and(|away| away.led),
         },
         Cause::NotCopied { appended_by, end, leader, epoch } => LossCause::NotCopied {
             appended_by: appended_by.0,
@@ -442,11 +447,11 @@ pub fn cause(cause: Cause) -> LossCause {
     }
 }
 
-pub fn ways(ways: &[Vec<Setting>]) -> Vec<Vec<SettingValue>> {
-    ways.iter().map(|together| together.iter().map(|setting| written(*setting)).collect()).collect()
+pub fn alternatives(alternatives: &[Vec<Setting>]) -> Vec<Vec<SettingValue>> {
+    alternatives.iter().map(|together| together.iter().map(|setting| setting_value(*setting)).collect()).collect()
 }
 
-fn written(setting: Setting) -> SettingValue {
+fn setting_value(setting: Setting) -> SettingValue {
     let (name, value) = match setting {
         Setting::Acks(value) => ("acks", Some(acks(value))),
         Setting::MinInsyncReplicas(members) => ("min.insync.replicas", Some(members.to_string())),

@@ -1,4 +1,5 @@
-//! Messages on their way, decoded.
+//! Decodes the messages in flight for the board: their kind, their content per partition, and their fields under
+//! Kafka's names.
 
 mod group;
 mod group_heartbeat;
@@ -17,30 +18,41 @@ use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
 use replication::quorum::image::MetadataImage;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
-use simulation::network::{Content, Lane, Link, Parcel};
+use simulation::network::{Content, Lane, Link, Packet};
 
 use crate::board::{FieldView, MessageKind, MessagePartView, MessageView};
 use crate::name;
-use crate::read_board::held;
-use crate::seen::{Seen, Shown};
+use crate::read_board::hosted_partition;
 use crate::time::Clock;
+use crate::viewport::{Viewport, VisiblePartitions};
 
-/// The records of a message that are named.
+/// How many records of a message are named.
 const NAMED: usize = 3;
 
 /// The requested messages in flight, by link; requests before responses, oldest first.
-pub fn messages(cluster: &Cluster, clock: Clock, seen: &Seen, shown: &Shown<'_>) -> Vec<MessageView> {
+pub fn messages(
+    cluster: &Cluster,
+    clock: Clock,
+    viewport: &Viewport,
+    visible: &VisiblePartitions<'_>,
+) -> Vec<MessageView> {
     let links = cluster.network.links();
-    links.flat_map(|link| messages_on(cluster, clock, link, seen, shown)).collect()
+    links.flat_map(|link| messages_on(cluster, clock, link, viewport, visible)).collect()
 }
 
-/// What travels on one connection.
-pub fn messages_on(cluster: &Cluster, clock: Clock, link: &Link, seen: &Seen, shown: &Shown<'_>) -> Vec<MessageView> {
+/// The messages in flight on one connection.
+pub fn messages_on(
+    cluster: &Cluster,
+    clock: Clock,
+    link: &Link,
+    viewport: &Viewport,
+    visible: &VisiblePartitions<'_>,
+) -> Vec<MessageView> {
     let mut views = Vec::new();
     for direction in [Direction::Request, Direction::Response] {
         let lane = link.lane(direction);
-        for parcel in &lane.parcels {
-            views.extend(message(cluster, clock, link, lane, parcel, seen, shown));
+        for packet in &lane.packets {
+            views.extend(message(cluster, clock, link, lane, packet, viewport, visible));
         }
     }
     views
@@ -51,25 +63,25 @@ fn message(
     clock: Clock,
     link: &Link,
     lane: &Lane,
-    parcel: &Parcel,
-    seen: &Seen,
-    shown: &Shown<'_>,
+    packet: &Packet,
+    viewport: &Viewport,
+    visible: &VisiblePartitions<'_>,
 ) -> Option<MessageView> {
-    let Content::Message(envelope) = &parcel.content else {
+    let Content::Message(envelope) = &packet.content else {
         return None;
     };
     let idle = is_idle(cluster, envelope);
-    if idle && !seen.idle && seen.message.is_none() {
+    if idle && !viewport.routine_messages && viewport.selected_message.is_none() {
         return None;
     }
     let key = key(cluster, link, envelope);
-    let opened = seen.message.as_ref() == Some(&key);
-    if idle && !seen.idle && !opened {
+    let is_selected = viewport.selected_message.as_ref() == Some(&key);
+    if idle && !viewport.routine_messages && !is_selected {
         return None;
     }
     let image = cluster.metadata();
-    let (parts, out_of_sight) = parts(cluster, image, envelope, shown);
-    if parts.is_empty() && out_of_sight && !opened {
+    let (parts, has_hidden_parts) = parts(cluster, image, envelope, visible);
+    if parts.is_empty() && has_hidden_parts && !is_selected {
         return None;
     }
     let held = lane.is_blocked();
@@ -80,20 +92,20 @@ fn message(
         api: envelope.body.api().name().to_string(),
         from: name::node(cluster, sender),
         to: name::node(cluster, receiver),
-        sent_at: clock.time(parcel.sent_at),
-        deliver_at: (!held).then(|| clock.time(parcel.arrives_at)),
+        sent_at: clock.time(packet.sent_at),
+        deliver_at: (!held).then(|| clock.time(packet.arrives_at)),
         held,
         idle,
-        fields: fields(image, envelope, if opened { usize::MAX } else { seen.fields }),
+        fields: fields(image, envelope, if is_selected { usize::MAX } else { viewport.max_fields }),
         parts,
     })
 }
 
-/// The message that goes by a key, if it is still on its way.
+/// The message with this key, if it is still in flight.
 pub fn find<'a>(cluster: &'a Cluster, sought: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
     cluster.network.links().find_map(|link| {
         [Direction::Request, Direction::Response].into_iter().find_map(|direction| {
-            link.lane(direction).parcels.iter().find_map(|parcel| match &parcel.content {
+            link.lane(direction).packets.iter().find_map(|packet| match &packet.content {
                 Content::Message(envelope) if key(cluster, link, envelope) == sought => {
                     Some((link, direction, envelope.correlation))
                 }
@@ -103,7 +115,7 @@ pub fn find<'a>(cluster: &'a Cluster, sought: &str) -> Option<(&'a Link, Directi
     })
 }
 
-/// Stays the same while the message is on its way.
+/// Identifies a message in flight, as in `b2>b1:fetch:17`. A response has `<` in place of `>`.
 fn key(cluster: &Cluster, link: &Link, envelope: &Envelope) -> String {
     let way = match envelope.body {
         Body::Request(_) => ">",
@@ -146,29 +158,29 @@ fn kind(envelope: &Envelope) -> MessageKind {
     }
 }
 
-/// What a message carries for the partitions that are shown, and whether it carries something for others.
+/// A message's content for the visible partitions, and whether it also has content for others.
 fn parts(
     cluster: &Cluster,
     image: Option<&MetadataImage>,
     envelope: &Envelope,
-    shown: &Shown<'_>,
+    visible: &VisiblePartitions<'_>,
 ) -> (Vec<MessagePartView>, bool) {
-    let mut gathered = Gathered { image, shown, list: Vec::new(), out_of_sight: false };
-    gathered.gather(cluster, envelope);
-    (gathered.list, gathered.out_of_sight)
+    let mut collector = PartCollector { image, visible, list: Vec::new(), has_hidden_parts: false };
+    collector.collect_parts(cluster, envelope);
+    (collector.list, collector.has_hidden_parts)
 }
 
-struct Gathered<'a> {
+struct PartCollector<'a> {
     image: Option<&'a MetadataImage>,
-    shown: &'a Shown<'a>,
+    visible: &'a VisiblePartitions<'a>,
     list: Vec<MessagePartView>,
-    out_of_sight: bool,
+    has_hidden_parts: bool,
 }
 
-impl Gathered<'_> {
+impl PartCollector<'_> {
     fn add(&mut self, partition: TopicPartition, fill: impl FnOnce(&mut MessagePartView)) {
-        if !self.shown.has(partition) {
-            self.out_of_sight = true;
+        if !self.visible.has(partition) {
+            self.has_hidden_parts = true;
             return;
         }
         let mut part = MessagePartView {
@@ -186,7 +198,7 @@ impl Gathered<'_> {
         self.list.push(part);
     }
 
-    fn gather(&mut self, cluster: &Cluster, envelope: &Envelope) {
+    fn collect_parts(&mut self, cluster: &Cluster, envelope: &Envelope) {
         let known = |offset: Offset| (offset >= Offset::ZERO).then_some(offset.0);
         match &envelope.body {
             Body::Request(Request::Produce(produce)) => {
@@ -206,7 +218,7 @@ impl Gathered<'_> {
                 }
             }
             Body::Request(Request::Fetch(fetch)) => {
-                for asked in cluster.asked_by(envelope.connection, fetch) {
+                for asked in cluster.fetched_partitions(envelope.connection, fetch) {
                     self.add(asked.partition, |part| {
                         part.fetch_offset = Some(asked.fetch_offset.0);
                         part.leader_epoch = asked.current_leader_epoch.map(|epoch| epoch.0);
@@ -225,7 +237,8 @@ impl Gathered<'_> {
                         part.error = error_name(answer.error);
                     });
                 }
-                // It also answers for the partitions of its session that it omits: they have no news.
+                // An incremental response omits the unchanged partitions of its fetch session, but answers for them
+                // too.
                 let named: Set<_> = fetch.partitions.iter().map(|answer| answer.partition).collect();
                 let session = cluster.fetch_session(envelope.connection).into_iter();
                 for partition in
@@ -275,7 +288,7 @@ impl Gathered<'_> {
     }
 }
 
-/// Kafka's name of it, if it is one.
+/// Kafka's name of the error, or `None` for success.
 pub fn error_name(error: ErrorCode) -> Option<String> {
     error.is_error().then(|| error.name().to_string())
 }
@@ -298,7 +311,7 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
             let asker = envelope.receiver().broker();
             !fetch.error.is_error()
                 && fetch.partitions.iter().all(|part| {
-                    let knows = asker.and_then(|broker| held(cluster, broker, part.partition));
+                    let knows = asker.and_then(|broker| hosted_partition(cluster, broker, part.partition));
                     part.error == ErrorCode::None
                         && part.records.is_empty()
                         && part.diverging_epoch.is_none()
@@ -311,8 +324,8 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
 }
 
 /// The fields of a message by Kafka's names, in Kafka's order.
-fn fields(image: Option<&MetadataImage>, envelope: &Envelope, most: usize) -> Vec<FieldView> {
-    let mut fields = Fields { list: Vec::new(), image, most };
+fn fields(image: Option<&MetadataImage>, envelope: &Envelope, limit: usize) -> Vec<FieldView> {
+    let mut fields = Fields { list: Vec::new(), image, limit };
     match &envelope.body {
         Body::Request(request) => fields.of_request(request),
         Body::Response(response) => fields.of_response(response),
@@ -322,7 +335,7 @@ fn fields(image: Option<&MetadataImage>, envelope: &Envelope, most: usize) -> Ve
 
 /// The fields of an answer by Kafka's names, in Kafka's order.
 pub fn response_fields(image: Option<&MetadataImage>, response: &Response) -> Vec<FieldView> {
-    let mut fields = Fields { list: Vec::new(), image, most: usize::MAX };
+    let mut fields = Fields { list: Vec::new(), image, limit: usize::MAX };
     fields.of_response(response);
     fields.list
 }
@@ -330,12 +343,12 @@ pub fn response_fields(image: Option<&MetadataImage>, response: &Response) -> Ve
 struct Fields<'a> {
     list: Vec<FieldView>,
     image: Option<&'a MetadataImage>,
-    most: usize,
+    limit: usize,
 }
 
 impl Fields<'_> {
     fn add(&mut self, name: &str, value: impl ToString) {
-        if self.list.len() >= self.most {
+        if self.list.len() >= self.limit {
             return;
         }
         self.list.push(FieldView { name: name.to_string(), value: value.to_string() });
@@ -631,7 +644,7 @@ fn acks_number(acks: Acks) -> i16 {
     }
 }
 
-/// As the protocol writes it: -1 is nobody.
+/// A broker id as in the protocol, where -1 means none.
 fn leader(broker: Option<BrokerId>) -> i32 {
     broker.map_or(-1, |broker| broker.0)
 }

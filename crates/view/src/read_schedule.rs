@@ -1,4 +1,4 @@
-//! What happens next if nobody does anything, read off the schedule.
+//! Lists the timers and arrivals that are due next.
 
 use replication::base::id::NodeId;
 use replication::base::raft::RaftTimer;
@@ -9,15 +9,15 @@ use simulation::event::Event;
 
 use crate::name;
 use crate::time::Clock;
-use crate::timeline::Scheduled;
+use crate::timeline::ScheduledEvent;
 
 /// The earliest entry of each kind, the next one first.
-pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<Scheduled> {
-    let mut next: Vec<Scheduled> = Vec::new();
+pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
+    let mut next: Vec<ScheduledEvent> = Vec::new();
     for (at, event) in cluster.queue.iter() {
         let (kind, node, partition, routine) = match event {
             Event::Timer(node, timer) => {
-                let (kind, routine) = named(*timer);
+                let (kind, routine) = timer_name(*timer);
                 let partition = match timer {
                     Timer::Linger(partition) | Timer::RetryBackoff(partition) => Some(*partition),
                     _ => None,
@@ -33,10 +33,10 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<Scheduled> {
                 };
                 ("feed", NodeId::Client(feeding.client), None, false)
             }
-            Event::Late(node, _) => ("late", *node, None, false),
+            Event::Deferred(node, _) => ("late", *node, None, false),
         };
         if next.iter().all(|known| known.kind != kind) {
-            next.push(Scheduled {
+            next.push(ScheduledEvent {
                 time: clock.time(at),
                 kind: kind.to_string(),
                 node: name::node(cluster, node),
@@ -48,8 +48,9 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<Scheduled> {
     next
 }
 
-/// How a timer is called outside, and whether it recurs whatever happens.
-fn named(timer: Timer) -> (&'static str, bool) {
+/// A timer's name in `messages/en/timers.ftl`, and whether it is routine, which means that it recurs in an idle
+/// cluster.
+fn timer_name(timer: Timer) -> (&'static str, bool) {
     match timer {
         Timer::BrokerHeartbeat => ("broker-heartbeat", true),
         Timer::InitialRegistration => ("initial-registration", false),

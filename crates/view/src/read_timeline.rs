@@ -1,4 +1,4 @@
-//! The time line, read off what a history has noted as it was first played.
+//! Builds the time line from the history's track and the story's captions and acts.
 
 use replication::quorum::image::MetadataImage;
 use scenario::language::command::Group;
@@ -7,12 +7,12 @@ use scenario::session::Session;
 use simulation::raft::Quorum;
 use simulation::track::MomentKind;
 
-use crate::internal::{self, Places};
+use crate::internal::{self, LaneIndexes};
 use crate::time::Clock;
 use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart};
 use crate::{act, name, subjects};
 
-/// Every kind of moment, in the order by which a time line speaks of them.
+/// Every kind of moment. `TimelinePart::moments` refers to them by index.
 pub fn moment_kinds() -> Vec<MomentKindView> {
     MomentKind::ALL
         .iter()
@@ -20,8 +20,8 @@ pub fn moment_kinds() -> Vec<MomentKindView> {
         .collect()
 }
 
-/// The run from a position on, or from the story's begin, to where it has been played to.
-pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &mut Places) -> TimelinePart {
+/// The time line from a position, or from the story's `begin` if that is later, to the end of the run so far.
+pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: &mut LaneIndexes) -> TimelinePart {
     let begin = session.begin();
     let from = from.max(begin.position);
     let history = session.history_mut();
@@ -30,7 +30,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
     let image = last.metadata();
     let track = session.history().track();
     let named = |id: &_| name::partition(image, *id);
-    *places = Places::without(track.partitions(), &internal::unused(&last));
+    *indexes = LaneIndexes::without(track.partitions(), &internal::unused(&last));
     TimelinePart {
         begin: mark(begin, clock),
         end: mark(end, clock),
@@ -38,10 +38,10 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
             .partitions()
             .iter()
             .zip(0..)
-            .filter(|(_, place)| places.on_page(*place).is_some())
+            .filter(|(_, index)| indexes.on_page(*index).is_some())
             .map(|(id, _)| named(id))
             .collect(),
-        moments: moments(session, from, clock, places),
+        moments: moments(session, from, clock, indexes),
         captions: session
             .captions()
             .iter()
@@ -52,7 +52,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
                 time: mark(caption.at, clock).time,
                 headline: caption.headline.clone(),
                 text: caption.text.clone(),
-                focus: caption.focus.things.clone(),
+                focus: caption.focus.entities.clone(),
                 subjects: subjects::of_caption(caption, &last),
                 stop: caption.stop.map(|stop| mark(stop, clock)),
             })
@@ -72,8 +72,8 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
                 command: act::command_name(&act.line).into(),
                 processes: act::processes(act, session.history()),
                 new_topic: act::new_topic(&act.line.command),
-                label: if act.by_hand { act::label(&act.line) } else { String::new() },
-                by_hand: act.by_hand,
+                label: if act.is_user_action { act::label(&act.line) } else { String::new() },
+                by_hand: act.is_user_action,
                 printed: act.printed.clone(),
             })
             .collect(),
@@ -81,18 +81,18 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
     }
 }
 
-/// The stage knows controllers by their ids only.
+/// Replaces controller aliases with ids, because the stage knows only those.
 fn without_aliases(line: &str, quorum: &Quorum) -> String {
     let words = line.split(' ').map(|word| quorum.aliases.get(word).map_or(word.into(), ToString::to_string));
     Vec::from_iter(words).join(" ")
 }
 
-fn moments(session: &Session, from: u64, clock: Clock, places: &Places) -> Vec<i64> {
+fn moments(session: &Session, from: u64, clock: Clock, indexes: &LaneIndexes) -> Vec<i64> {
     let moments = session.history().track().moments_from(from);
     moments
         .filter_map(|moment| {
-            let place = moment.place.map_or(Some(-1), |place| places.on_page(place.into()).map(i64::from))?;
-            Some([moment.position as i64, clock.time(moment.at), moment.kind as i64, place])
+            let index = moment.place.map_or(Some(-1), |index| indexes.on_page(index.into()).map(i64::from))?;
+            Some([moment.position as i64, clock.time(moment.at), moment.kind as i64, index])
         })
         .flatten()
         .collect()
@@ -100,7 +100,7 @@ fn moments(session: &Session, from: u64, clock: Clock, places: &Places) -> Vec<i
 
 fn findings(session: &Session, from: u64, image: Option<&MetadataImage>, clock: Clock) -> Vec<FindingMark> {
     let track = session.history().track();
-    let found = track.findings().iter().filter(|(at, _)| *at >= from);
+    let found = track.violations().iter().filter(|(at, _)| *at >= from);
     let time = |position: u64| {
         let here = track.moments_from(position).next();
         here.map_or(0, |moment| clock.time(moment.at))

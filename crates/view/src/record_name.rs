@@ -10,14 +10,14 @@ use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, Operation};
 use simulation::feed::Feed;
 use simulation::history::History;
-use simulation::ledger::places;
+use simulation::ledger::appends;
 use simulation::world::World;
 
 use crate::event_records::record_in;
 use crate::name::find_partition;
 use crate::record_status::record_at;
 
-/// Characters of a key that make a name.
+/// The maximum number of a key's characters in a name.
 const LONGEST: usize = 24;
 
 /// The records of one act.
@@ -77,7 +77,7 @@ impl Source<'_> {
 }
 
 impl<'a> Names<'a> {
-    /// Of the records sent up to the history's position.
+    /// The names of the records sent up to the history's current position.
     pub fn new(history: &'a History) -> Self {
         Names::up_to(history, history.position())
     }
@@ -107,8 +107,8 @@ impl<'a> Names<'a> {
         Names { world: history.world(), series }
     }
 
-    /// The series of a record and its index in there. Feeds share the numbers that the other series leave, one feed
-    /// after the other.
+    /// The series that contains a record, and the record's index in it. Explicit sends know their record numbers; the
+    /// remaining numbers go to the feeds, in the order of the feeds.
     fn find(&self, id: RecordId) -> Option<(&Series<'a>, u64)> {
         let own = self.series.iter().filter(|series| series.producer == id.producer);
         let mut index = u64::from(id.n);
@@ -143,7 +143,8 @@ impl<'a> Names<'a> {
         key.and_then(from_key).or_else(|| self.find(id).map(|(series, index)| letters(series.first_letter + index)))
     }
 
-    /// Of the record at an offset of the leader's log. If no leader has one there, of the record that all other logs agree on.
+    /// The name of the record at an offset of the leader's log. If the leader has none there, of the record on which
+    /// all other logs agree.
     pub fn at(&self, partition: &str, offset: i64) -> Option<String> {
         let (cluster, offset) = (&self.world.cluster, Offset(offset));
         let id = find_partition(cluster.metadata()?, partition)?;
@@ -156,14 +157,14 @@ impl<'a> Names<'a> {
         self.of_record(leader.and_then(in_log).or_else(agreed)?)
     }
 
-    /// Also of a record that no log holds.
+    /// The name of any record that was sent, even if no log has it.
     pub fn of(&self, id: RecordId) -> String {
         let Some((series, index)) = self.find(id) else { return String::new() };
         // Two feeds of one producer can interleave. Then only the record itself has the right key.
         let stored = || {
-            let batch = self.world.ghosts.record(id)?.1.filter(|_| series.source.first().is_none())?;
+            let batch = self.world.truth.record(id)?.1.filter(|_| series.source.first().is_none())?;
             let (partition, after_first) = (batch.partition?, i64::from(id.n - batch.first.n));
-            places(&batch).find_map(|at| record_at(self.world, partition, at.base_offset + after_first, at.epoch))
+            appends(&batch).find_map(|at| record_at(self.world, partition, at.base_offset + after_first, at.epoch))
         };
         stored()
             .and_then(|(_, record)| self.of_record(record))

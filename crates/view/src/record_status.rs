@@ -12,9 +12,9 @@ use replication::log::log::Log;
 use replication::log::record::Record;
 use replication::log::record_batch::RecordBatch;
 use replication::node::Node;
-use simulation::ghost::{Append, BatchGhost, Outcome, Sender};
+use simulation::ground_truth::{Append, BatchTruth, Outcome, Sender};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger, places};
+use simulation::ledger::{Fate, Ledger, appends};
 use simulation::names::send_error;
 use simulation::world::World;
 
@@ -23,7 +23,7 @@ use crate::name;
 use crate::record_name::Names;
 use crate::time::Clock;
 
-/// A client lists so many of its newest records, and at most so many older ones that are marked.
+/// A client lists this many of its newest records, and up to as many older ones that are marked.
 const LISTED: usize = 8;
 /// These limits keep the cost of the marks independent of the length of the run: the batches of each producer and the
 /// records of each consumer that are searched for marks, and the batches that may have overtaken a retried one.
@@ -35,12 +35,12 @@ const OVERTAKING: usize = 16;
 pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
     let world = history.world();
     let cluster = &world.cluster;
-    let reading = Reading { world, ledger: Ledger::new(world, history.track()), names: Names::new(history), clock };
+    let reader = StatusReader { world, ledger: Ledger::new(world, history.track()), names: Names::new(history), clock };
     let mut lost = Vec::new();
-    for (client, sender) in &world.ghosts.senders {
-        let marked = reading.marked_batches(sender);
+    for (client, sender) in &world.truth.senders {
+        let marked = reader.marked_batches(sender);
         if let Some(view) = board.producers.iter_mut().find(|it| cluster.client_named(&it.node) == Some(*client)) {
-            view.told = Some(reading.told(*client, sender, &marked));
+            view.told = Some(reader.sent_records(*client, sender, &marked));
         } else if cluster
             .slot(NodeId::Client(*client))
             .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
@@ -49,7 +49,7 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
             board
                 .raw_clients
                 .get_or_insert_default()
-                .push(RawClientView { node, told: reading.told(*client, sender, &marked) });
+                .push(RawClientView { node, told: reader.sent_records(*client, sender, &marked) });
         }
         lost.extend(marked.into_iter().filter(|(_, mark)| *mark == RecordMark::Lost).map(|(batch, _)| batch));
     }
@@ -58,24 +58,23 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
         let Some(id) = id.filter(|_| partition.is_open) else { continue };
         for replica in &mut partition.replicas {
             let Some(log) = cluster.log(BrokerId(replica.broker), id) else { continue };
-            replica.cut = reading.cut(BrokerId(replica.broker), id, log);
+            replica.cut = reader.truncated_records(BrokerId(replica.broker), id, log);
             for record in &mut replica.records {
-                record.name = reading.names.with_key(record.id, record.key.as_deref());
-                record.mark = reading.mark_in(log, record.id, record.diverges || partition.leader.is_none());
+                record.name = reader.names.with_key(record.id, record.key.as_deref());
+                record.mark = reader.mark_in(log, record.id, record.diverges || partition.leader.is_none());
             }
         }
         let lost = lost_records(&lost, id);
         let view =
-            |(record, offset, _): &LostRecord| LostRecordView { name: reading.names.of(*record), offset: offset.0 };
+            |(record, offset, _): &LostRecord| LostRecordView { name: reader.names.of(*record), offset: offset.0 };
         partition.lost = Some(lost.iter().map(view).collect());
         for consumer in &mut board.consumers {
             let Some(client) = cluster.client_named(&consumer.node) else { continue };
-            consumer.read.get_or_insert_default().extend(reading.read(client, id, &partition.name, &lost));
+            consumer.read.get_or_insert_default().extend(reader.read(client, id, &partition.name, &lost));
         }
     }
     for part in board.messages.iter_mut().flat_map(|message| &mut message.parts).filter(|part| part.records > 0) {
-        part.names =
-            Some(part.first_records.iter().map(|it| reading.names.of_record(it).unwrap_or_default()).collect());
+        part.names = Some(part.first_records.iter().map(|it| reader.names.of_record(it).unwrap_or_default()).collect());
     }
 }
 
@@ -87,7 +86,7 @@ pub fn record_at(
     epoch: LeaderEpoch,
 ) -> Option<(&RecordBatch, &Record)> {
     let held = world.cluster.brokers().filter_map(|(_, slot)| slot.disk.log(partition)?.batch_at(offset));
-    let losses = world.ghosts.losses.iter().filter(|loss| loss.partition == partition);
+    let losses = world.truth.losses.iter().filter(|loss| loss.partition == partition);
     let removed =
         losses.filter_map(|loss| loss.batches.get(loss.batches.partition_point(|it| it.next_offset() <= offset)));
     held.chain(removed).filter(|batch| batch.leader_epoch == epoch).find_map(|batch| {
@@ -96,14 +95,14 @@ pub fn record_at(
     })
 }
 
-/// With the offset and the epoch at which a leader appended it last.
+/// A record with the offset and epoch of its last append.
 type LostRecord = (RecordId, Offset, LeaderEpoch);
 
-/// The last few by offset. A record that no leader ever appended has no place in a log.
-fn lost_records(lost: &[Cow<'_, BatchGhost>], partition: TopicPartition) -> Vec<LostRecord> {
+/// The last few lost records of a partition, by offset. Records that were never appended are left out.
+fn lost_records(lost: &[Cow<'_, BatchTruth>], partition: TopicPartition) -> Vec<LostRecord> {
     let mut all = Vec::new();
     for batch in lost.iter().filter(|batch| batch.partition == Some(partition)) {
-        let Some(place) = places(batch).next_back() else { continue };
+        let Some(place) = appends(batch).next_back() else { continue };
         for index in batch.records.saturating_sub(LISTED as u32)..batch.records {
             let id = RecordId { n: batch.first.n + index, ..batch.first };
             all.push((id, place.base_offset + i64::from(index), place.epoch));
@@ -113,23 +112,23 @@ fn lost_records(lost: &[Cow<'_, BatchGhost>], partition: TopicPartition) -> Vec<
     all.split_off(all.len().saturating_sub(LISTED))
 }
 
-fn places_in<'a>(log: &'a Log, batch: &'a BatchGhost) -> impl Iterator<Item = &'a Append> {
-    places(batch).filter(|place| {
+fn places_in<'a>(log: &'a Log, batch: &'a BatchTruth) -> impl Iterator<Item = &'a Append> {
+    appends(batch).filter(|place| {
         let there = log.batch_at(place.base_offset);
         there.is_some_and(|there| there.records[0].id == batch.first && there.leader_epoch == place.epoch)
     })
 }
 
-struct Reading<'a> {
+struct StatusReader<'a> {
     world: &'a World,
     ledger: Ledger<'a>,
     names: Names<'a>,
     clock: Clock,
 }
 
-impl<'a> Reading<'a> {
-    /// Only a retry can duplicate a batch or let another one overtake it.
-    fn disorder(&self, log: &Log, batch: &BatchGhost) -> Option<RecordMark> {
+impl<'a> StatusReader<'a> {
+    /// Marks a batch that is duplicated or reordered in a log. Only a retry can cause either.
+    fn retry_mark(&self, log: &Log, batch: &BatchTruth) -> Option<RecordMark> {
         if batch.attempts < 2 {
             return None;
         }
@@ -138,7 +137,7 @@ impl<'a> Reading<'a> {
         if here.next().is_some() {
             return Some(RecordMark::Duplicate);
         }
-        let sender = self.world.ghosts.senders.get(&batch.first.producer)?;
+        let sender = self.world.truth.senders.get(&batch.first.producer)?;
         let index = sender.records.get(batch.first.n as usize)?.batch? as usize;
         let mut later = sender.batches.range(index + 1..sender.batches.len().min(index + 1 + OVERTAKING));
         later
@@ -146,8 +145,9 @@ impl<'a> Reading<'a> {
             .then_some(RecordMark::Reordered)
     }
 
-    fn cut(&self, broker: BrokerId, partition: TopicPartition, log: &Log) -> Option<Vec<LostRecordView>> {
-        let loss = self.world.ghosts.losses.iter().rev().find(|it| (it.broker, it.partition) == (broker, partition))?;
+    /// The first records that a log's last truncation removed, unless something has been appended since.
+    fn truncated_records(&self, broker: BrokerId, partition: TopicPartition, log: &Log) -> Option<Vec<LostRecordView>> {
+        let loss = self.world.truth.losses.iter().rev().find(|it| (it.broker, it.partition) == (broker, partition))?;
         let records = loss.batches.iter().flat_map(|batch| batch.records.iter().zip(batch.base_offset.0..));
         let views = records
             .take(LISTED)
@@ -156,29 +156,30 @@ impl<'a> Reading<'a> {
     }
 
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
-        let batch = self.world.ghosts.record(id)?.1?;
+        let batch = self.world.truth.record(id)?.1?;
         let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
-        if is_lost { Some(RecordMark::Lost) } else { self.disorder(log, &batch) }
+        if is_lost { Some(RecordMark::Lost) } else { self.retry_mark(log, &batch) }
     }
 
-    fn mark(&self, batch: &BatchGhost) -> Option<RecordMark> {
+    fn mark(&self, batch: &BatchTruth) -> Option<RecordMark> {
         match self.ledger.fate(batch) {
             Fate::Lost => Some(RecordMark::Lost),
             Fate::Waiting | Fate::NotStored => None,
-            _ if batch.told.is_some() && !self.ledger.is_acknowledged(batch) => Some(RecordMark::Stored),
+            _ if batch.result.is_some() && !self.ledger.is_acknowledged(batch) => Some(RecordMark::Stored),
             _ if batch.attempts < 2 => None,
-            _ => self.ledger.holders(batch).find_map(|(_, log, _)| self.disorder(log, batch)),
+            _ => self.ledger.holders(batch).find_map(|(_, log, _)| self.retry_mark(log, batch)),
         }
     }
 
-    fn marked_batches(&self, sender: &'a Sender) -> Vec<(Cow<'a, BatchGhost>, RecordMark)> {
+    fn marked_batches(&self, sender: &'a Sender) -> Vec<(Cow<'a, BatchTruth>, RecordMark)> {
         let count = sender.batches.len();
         let searched = sender.batches.range(count.saturating_sub(SEARCHED_BATCHES)..count);
         searched.filter_map(|batch| self.mark(&batch).map(|mark| (batch, mark))).collect()
     }
 
-    /// Of a batch without an outcome: it was sent again, or it was sent once and is back in the producer's queue.
-    fn is_retried(&self, batch: &BatchGhost) -> bool {
+    /// Whether a batch without a result has been sent again, or is back in the producer's queue after its first
+    /// attempt.
+    fn is_retried(&self, batch: &BatchTruth) -> bool {
         match self.world.cluster.node(NodeId::Client(batch.first.producer)) {
             Some(Node::Producer(producer)) if batch.attempts == 1 => !producer
                 .in_flight()
@@ -188,21 +189,26 @@ impl<'a> Reading<'a> {
         }
     }
 
-    fn told(&self, producer: ClientId, sender: &Sender, marked: &[(Cow<'_, BatchGhost>, RecordMark)]) -> Vec<ToldView> {
+    fn sent_records(
+        &self,
+        producer: ClientId,
+        sender: &Sender,
+        marked: &[(Cow<'_, BatchTruth>, RecordMark)],
+    ) -> Vec<SentRecordView> {
         let count = sender.records.len() as u32;
         let first = count.saturating_sub(LISTED as u32);
         let older = marked.iter().rev().flat_map(|(it, _)| (it.first.n..first.min(it.first.n + it.records)).rev());
         let view = |n| {
             let id = RecordId { producer, n };
-            let (record, batch) = self.world.ghosts.record(id)?;
+            let (record, batch) = self.world.truth.record(id)?;
             let batch = batch.as_deref();
-            let outcome = batch.and_then(|batch| batch.told).map(|told| told.outcome);
-            Some(ToldView {
+            let outcome = batch.and_then(|batch| batch.result).map(|told| told.outcome);
+            Some(SentRecordView {
                 name: self.names.of(id),
                 n,
                 sent_at: self.clock.time(record.sent_at),
                 act: self.names.sent_by_act(id),
-                epoch: batch.and_then(|batch| places(batch).next_back()).map(|place| place.epoch.0),
+                epoch: batch.and_then(|batch| appends(batch).next_back()).map(|place| place.epoch.0),
                 offset: match (outcome, batch) {
                     (Some(Outcome::Acknowledged { base_offset: Some(base) }), Some(batch)) => {
                         Some(base.0 + i64::from(n - batch.first.n))
@@ -232,13 +238,13 @@ impl<'a> Reading<'a> {
         all
     }
 
-    /// What a consumer was given of one partition, in that order, and the lost records that it has read past.
+    /// The records of one partition that a consumer has read, in that order, and the lost records that it missed.
     fn read(&self, consumer: ClientId, partition: TopicPartition, name: &str, lost: &[LostRecord]) -> Vec<ReadView> {
-        let Some(runs) = self.world.ghosts.reads.get(&(consumer, partition)) else { return Vec::new() };
+        let Some(runs) = self.world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
         let newest = runs.iter().rev().flat_map(|run| (run.from.0..run.next.0).rev().map(|at| (Offset(at), run.epoch)));
         let mut given = Vec::from_iter(newest.take(SEARCHED_READS).filter_map(|(offset, epoch)| {
             let (batch, record) = record_at(self.world, partition, offset, epoch)?;
-            let is_skipped = self.world.ghosts.has_skipped(consumer, partition, batch.base_offset);
+            let is_skipped = self.world.truth.has_skipped(consumer, partition, batch.base_offset);
             (record.id != RecordId::CONTROL && !is_skipped).then_some((record.id, offset, epoch))
         }));
         given.reverse();

@@ -1,5 +1,5 @@
-//! Kafka's safety rules that a run may switch off, as the page lists them. Read off the registry of the rules: a new rule
-//! appears by its line there alone.
+//! Lists Kafka's safety rules that a story can switch off. The list comes from the registry in
+//! `replication::base::rule`.
 
 use replication::base::rule::Rule;
 use serde::Serialize;
@@ -9,13 +9,13 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RuleListing {
-    /// As a story writes it: `rule NAME off`.
+    /// The name in `rule NAME off`.
     pub name: &'static str,
-    /// What it demands, in one sentence.
+    /// The rule in one sentence.
     pub says: &'static str,
     /// What goes wrong when it is switched off.
     pub without: &'static str,
-    /// Where Kafka decides it, and the KIP or issue that brought it: `Partition.isUnderMinIsr; KIP-966`.
+    /// Where Kafka implements it, and the KIP or issue that introduced it: `Partition.isUnderMinIsr; KIP-966`.
     pub source: &'static str,
     /// The first version of Kafka that has it.
     pub since: &'static str,
@@ -25,7 +25,7 @@ pub struct RuleListing {
 pub fn rules() -> Vec<RuleListing> {
     let listing = |rule: &Rule| RuleListing {
         name: rule.name(),
-        says: rule.says(),
+        says: rule.description(),
         without: rule.without(),
         source: rule.source(),
         since: rule.since(),

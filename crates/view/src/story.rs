@@ -1,4 +1,4 @@
-//! Stories as the outside sees them: the list to pick from, what one is, and what is wrong with one.
+//! The list of shipped stories, and errors in a story's text, as plain data.
 
 use serde::Serialize;
 
@@ -6,22 +6,22 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct StoryListing {
-    /// File name without its ending: `the_life_of_a_batch`.
+    /// The file name without its extension: `the_life_of_a_batch`.
     pub name: String,
     /// The name as a sentence: "The life of a batch".
     pub title: String,
     /// The first comment line of the file.
     pub summary: String,
-    /// The heading under which it is offered; none for how Kafka is.
+    /// The heading under which the page lists it. None for the main group.
     pub group: Option<String>,
 }
 
-/// Something wrong with text that came from outside. Place, what was found, what would be right.
+/// An error in a story: its place, what was found, and what was expected.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct StoryError {
-    /// Stays the same in every language, e.g. `unknown-broker`.
+    /// A stable id, such as `unknown-broker`.
     pub code: String,
     /// From 1.
     pub line: u32,

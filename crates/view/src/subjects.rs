@@ -14,7 +14,7 @@ use crate::read_board::acks;
 #[derive(Serialize, Clone, PartialEq, Eq, Debug, Default)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Subjects {
-    /// As `focus` names them.
+    /// The details that the stage shows, by their names in a `focus` line.
     #[cfg_attr(test, ts(type = "Array<SignName>"))]
     pub signs: Vec<&'static str>,
     /// Highlighted, besides those in the caption's focus.

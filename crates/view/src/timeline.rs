@@ -1,29 +1,30 @@
-//! The run from end to end, for the time line and for pacing.
+//! The types of the time line, which the page also uses to pace playback. `read_timeline` fills them in.
 
 use serde::Serialize;
 
 use crate::subjects::Subjects;
 
-/// A run from a position on: what came before is not sent again.
+/// The time line from some position on. The page already has the earlier part.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimelinePart {
     /// Position and time at which the story begins to be shown.
     pub begin: Mark,
-    /// Where what has been played so far ends. One can go on from there.
+    /// The end of the run so far. The run can be extended from there.
     pub end: Mark,
-    /// Names of partitions. Moments and lanes speak of a partition by its place here, which it keeps.
+    /// Moments and lanes refer to a partition by its index in this list, which never changes.
     pub partitions: Vec<String>,
     /// Four numbers for each moment: position, time, index of its kind, and index of its partition or -1. A flat list,
     /// because a long run has tens of thousands.
     pub moments: Vec<i64>,
     pub captions: Vec<Caption>,
-    /// What the story and the person did.
+    /// The acts of the story and of the user.
     pub acts: Vec<ActMark>,
     pub findings: Vec<FindingMark>,
 }
 
+/// A position in the run, with its time.
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -42,7 +43,7 @@ pub struct MomentKindView {
     pub weight: u32,
 }
 
-/// A rule that must hold did not, from here on.
+/// A violation of an invariant.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -54,34 +55,34 @@ pub struct FindingMark {
     pub partition: String,
 }
 
-/// How far a run was played on.
+/// The result of extending a run.
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct PlayedOn {
+pub struct RunExtension {
     pub end: Mark,
-    /// Up to here nothing more happens than was played.
+    /// No further step is due up to this time.
     pub time: i64,
-    /// Nothing is scheduled, or a run may not be longer.
+    /// The run cannot be extended: nothing is scheduled, or it has reached its limit.
     pub over: bool,
 }
 
-/// What happens by itself next, of one kind: the earliest of its kind, if nobody does anything.
+/// The earliest scheduled event of one kind.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Scheduled {
+pub struct ScheduledEvent {
     pub time: i64,
-    /// Which timer runs out, or `message` for one that arrives.
+    /// The timer's name, or `message` for an arrival.
     pub kind: String,
-    /// Whose timer it is, or who gets the message.
+    /// The timer's process, or the message's receiver.
     pub node: String,
     pub partition: Option<String>,
-    /// It comes again and again, whatever happens.
+    /// It recurs even in an idle cluster.
     pub routine: bool,
 }
 
-/// A sentence of the story, in force from its position to the next one's.
+/// A caption of the story. It is shown until the next one.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -94,7 +95,7 @@ pub struct Caption {
     /// What to look at: processes, partitions, and records as `orders-0@42`.
     pub focus: Vec<String>,
     pub subjects: Subjects,
-    /// Where its step stops, if not at its own position.
+    /// Where playback stops for this caption, if not at its own position.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub stop: Option<Mark>,
@@ -117,7 +118,7 @@ pub struct ActMark {
     pub new_topic: Option<String>,
     /// A short form of the line. Empty for an act of the story.
     pub label: String,
-    /// Done by the person at the page, not by the story.
+    /// It is the user's act, not the story's.
     pub by_hand: bool,
     /// What its tool printed, if the line waited for that.
     #[serde(skip_serializing_if = "Option::is_none")]

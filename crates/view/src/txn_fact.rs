@@ -31,22 +31,25 @@ pub enum TxnFact {
         commits: bool,
     },
     MarkerNotReplicated,
+    /// No coordinator will ever write the transaction's marker.
     Hangs {
         topic: String,
         partition: i32,
         first_offset: i64,
     },
-    /// A marker, or a record of an aborted transaction.
+    /// A consumer skipped a marker, or a record of an aborted transaction.
     LeftOut {
         consumer: String,
         offset: i64,
         is_marker: bool,
     },
+    /// The producer's application is blocked in a transactional call.
     CallBlocks {
         producer: String,
         method: String,
         ends_in: i64,
     },
+    /// A call has timed out, and the application must make it again.
     MustRepeat {
         producer: String,
         method: String,

@@ -1,7 +1,8 @@
-//! Answers to "why": a chain of facts from the question to its root, ending in what will change it.
+//! The questions of "why?" and the facts that answer them. `read_why` finds the facts, and `explain` words them.
 //!
-//! A chain is a list; each fact says more of the one before it. Where several things hold something up at once, the last
-//! fact of the list branches, and each branch is a chain of its own. Times are lengths in µs, from the moment of the answer.
+//! An answer is a chain of facts, each of which explains the one before it. It ends in a root cause, or in what will
+//! change the situation. If several causes hold at once, the last fact has branches, each a chain of its own. Times are
+//! durations in µs, counted from the moment of the answer.
 
 use serde::Serialize;
 
@@ -19,9 +20,9 @@ pub enum Question {
     Record { partition: String, offset: i64 },
     /// Why may this consumer (not) read it?
     Readable { consumer: String, partition: String, offset: i64 },
-    /// What was a producer told of its n-th record, or why nothing yet?
+    /// What result did a producer get for its n-th record, or why has it none yet?
     Acknowledgement { producer: String, n: u32 },
-    /// Why is a producer's n-th record lost, or where does it lie?
+    /// Why is a producer's n-th record lost, or where is it stored?
     Loss { producer: String, n: u32 },
     /// Why is the high watermark where it is? The leader's, when no broker is named.
     HighWatermark {
@@ -35,7 +36,7 @@ pub enum Question {
     Membership { partition: String, broker: i32 },
     /// Why does this parked request wait?
     Parked { key: String },
-    /// Where is this message, and what keeps it?
+    /// Where is this message, and what delays it?
     Message { key: String },
     /// What does this producer wait for?
     Producer { node: String },
@@ -43,7 +44,7 @@ pub enum Question {
     Consumer { node: String },
     /// Why is the leader's last stable offset where it is?
     LastStableOffset { partition: String },
-    /// How does this producer's transaction stand?
+    /// What is the state of this producer's transaction?
     Transaction { producer: String },
     /// Why is this broker fenced, or not?
     Session { broker: i32 },
@@ -70,7 +71,7 @@ pub enum Question {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cause {
     pub because: Because,
-    /// Several that hold at once; only at the end of a chain.
+    /// Causes that hold at the same time. Only the last fact of a chain has them.
     pub branches: Vec<Branch>,
 }
 
@@ -86,7 +87,7 @@ impl From<Because> for Cause {
     }
 }
 
-/// A fact. Those under *Roots* end a chain: nothing lies behind them, or they say what will change it.
+/// A fact. Those listed under "Roots" can end a chain.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -111,13 +112,13 @@ pub enum Because {
         offset: i64,
         log_end_offset: i64,
     },
-    /// The leader's log has begun after it since.
+    /// The offset is below the leader's log start offset.
     RecordDeleted {
         partition: String,
         offset: i64,
         log_start_offset: i64,
     },
-    /// It is committed, and a consumer of committed transactions stops before it.
+    /// It is committed, but a `read_committed` consumer stops before it.
     RecordNotStable {
         consumer: String,
         offset: i64,
@@ -162,17 +163,17 @@ pub enum Because {
     /// A replica lost it.
     LostFrom {
         broker: i32,
-        cause: LostBy,
+        cause: LossKind,
         ago: i64,
     },
-    /// How it came to be lost.
+    /// The record is lost.
     Lost {
         cause: LossCause,
         /// A high watermark had passed it before.
         committed: bool,
         ago: i64,
     },
-    /// Settings that would have kept it: each entry by itself, those of one entry together.
+    /// Alternatives that would have kept the record. The settings within one are needed together.
     KeptWith {
         ways: Vec<Vec<SettingValue>>,
         /// The producer reported success (with acks=0: sent).
@@ -180,17 +181,17 @@ pub enum Because {
     },
 
     // The high watermark.
-    /// The smallest position the leader knows among those it counts.
+    /// The high watermark is the smallest log end offset among the replicas that the leader waits for.
     HighWatermarkIsSmallest {
         partition: String,
         high_watermark: i64,
-        counted: Vec<Position>,
+        counted: Vec<ReplicaPosition>,
     },
-    /// Some position it counts is smaller still, but a high watermark does not go back.
+    /// One of those replicas is below the high watermark, which never moves back.
     HighWatermarkDoesNotGoBack {
         partition: String,
         high_watermark: i64,
-        counted: Vec<Position>,
+        counted: Vec<ReplicaPosition>,
     },
     HighWatermarkFrozen {
         partition: String,
@@ -198,14 +199,14 @@ pub enum Because {
         isr: Vec<i32>,
         min_insync_replicas: i32,
     },
-    /// The replica that holds it back, and what it last asked for.
+    /// A follower holds back the high watermark; `log_end_offset` is its last fetch offset.
     HeldBackBy {
         broker: i32,
         partition: String,
         log_end_offset: i64,
         last_fetch_ago: Option<i64>,
     },
-    /// Not in the ISR on record, and counted all the same.
+    /// The high watermark waits for a replica that is not a regular ISR member.
     CountedThough {
         broker: i32,
         because: CountedAs,
@@ -227,13 +228,13 @@ pub enum Because {
     },
 
     // Between two processes.
-    /// The follower's fetch that is under way was sent before it had this partition to fetch; the next one asks for it.
+    /// The follower's current fetch was sent before it followed this partition. The next one includes it.
     FetchWithoutIt {
         broker: i32,
         leader: i32,
         partition: String,
     },
-    /// It was sent, and something keeps it on its way.
+    /// A network fault blocks the message.
     NotArrived {
         api: String,
         answer: bool,
@@ -248,12 +249,12 @@ pub enum Because {
         to: String,
         ago: i64,
     },
-    /// Whatever arrives for it waits until it goes on.
+    /// The message has arrived, but its receiver is paused.
     WaitsInSocket {
         api: String,
         node: String,
     },
-    /// Messages of one connection arrive in order.
+    /// `before` messages are ahead of it on the same connection.
     Behind {
         api: String,
         before: u32,
@@ -282,12 +283,12 @@ pub enum Because {
         broker: i32,
         partition: String,
     },
-    /// The leader has asked the controller to take it in.
+    /// The leader has asked the controller to add it to the ISR.
     Joining {
         broker: i32,
         partition: String,
     },
-    /// The leader has asked the controller to take it out.
+    /// The leader has asked the controller to remove it from the ISR.
     Leaving {
         broker: i32,
         partition: String,
@@ -312,12 +313,12 @@ pub enum Because {
     FetchedAsFormer {
         broker: i32,
     },
-    /// Nobody comes into the ISR or goes out of it without a controller that hears its leader.
+    /// The ISR cannot change unless the leader reaches a controller.
     IsrNeedsController {
         leader: i32,
         partition: String,
     },
-    /// A proposal of this leader is with the controller, or on its way.
+    /// The leader's ISR proposal is not settled yet.
     ProposalPending {
         partition: String,
         leader: i32,
@@ -330,7 +331,7 @@ pub enum Because {
         isr: Vec<i32>,
         on_record: Vec<i32>,
     },
-    /// What a leader or follower acts on is older than what is on record.
+    /// The follower is in leader epoch `epoch`, and its leader in `on_record`.
     ActsInEpoch {
         broker: i32,
         partition: String,
@@ -345,22 +346,22 @@ pub enum Because {
         epoch: i32,
         preferred: bool,
     },
-    /// How it came to its epoch.
+    /// When and why the leader was elected.
     Elected {
         broker: i32,
         epoch: i32,
-        ground: Ground,
+        ground: ElectionReason,
         ago: i64,
         /// Who led before it, if somebody did.
         before: Option<i32>,
     },
-    /// On record as leader, but its process does not act as one.
+    /// The controller has elected it, but its process does not act as leader yet.
     DoesNotActYet {
         broker: i32,
         partition: String,
         epoch: i32,
     },
-    /// Another one that believes it leads.
+    /// A deposed leader that still acts as one.
     StillActs {
         broker: i32,
         partition: String,
@@ -375,13 +376,13 @@ pub enum Because {
     NotElected {
         broker: i32,
         partition: String,
-        because: Unelected,
+        because: NotElectedReason,
     },
 
     // Brokers.
     BrokerIsFenced {
         broker: i32,
-        /// `None`: not within a session.
+        /// `None` if it has no session.
         last_contact_ago: Option<i64>,
         /// This incarnation sent a heartbeat, however long ago.
         was_heard: bool,
@@ -392,7 +393,8 @@ pub enum Because {
     BrokerIsShuttingDown {
         broker: i32,
     },
-    /// It leads something still, or others have not heard yet that it does not.
+    /// A controlled shutdown waits: the broker still leads a partition, or the brokers in `behind` have not seen the
+    /// change.
     ShutdownWaits {
         broker: i32,
         leads: bool,
@@ -413,18 +415,18 @@ pub enum Because {
         broker: i32,
         metadata_offset: i64,
         newest: i64,
-        /// Records it has not read; none while it waits to be told that it has caught up.
+        /// The number of unread metadata records. It is 0 while the broker only waits to be told that it has caught up.
         behind: i64,
     },
 
     // Clients.
-    /// Records that a producer has neither sent nor given up, and those it has sent and heard nothing of.
+    /// The numbers of a producer's records that are queued and in flight.
     ProducerHas {
         producer: String,
         waiting: u32,
         in_flight: u32,
     },
-    /// A consumer reads so many partitions; each waits for something else.
+    /// A consumer has several partitions; each has a branch.
     ConsumerAssigned {
         consumer: String,
         partitions: u32,
@@ -436,14 +438,14 @@ pub enum Because {
         ends_in: i64,
         behind: u32,
     },
-    /// A batch stands in the producer's queue.
+    /// A batch is in the producer's queue.
     BatchQueued {
         partition: String,
         records: u32,
         attempts: u32,
     },
-    /// The batch before it comes to its end first: by its number where batches are numbered, else because one request is in
-    /// flight at a time.
+    /// An earlier batch has to complete first: because of sequence numbers if `numbered`, and otherwise because only
+    /// one request may be in flight.
     BatchBehindAnother {
         partition: String,
         numbered: bool,
@@ -466,11 +468,11 @@ pub enum Because {
     MetadataFirst {
         node: String,
     },
-    /// A consumer has no position yet, or has to have it confirmed.
+    /// A consumer has to reset or validate its position.
     PositionUnsettled {
         consumer: String,
         partition: String,
-        /// It asks where the log begins or ends, else whether its position is still there.
+        /// True for a reset by `auto.offset.reset`, and false for a validation after a leader change.
         resets: bool,
     },
 
@@ -503,20 +505,20 @@ pub enum Because {
         partition: String,
         producer_id: i64,
         epoch: i32,
-        /// -1 of a marker.
+        /// -1 for a transaction marker.
         sequence: i32,
         fault: ProducerFaultView,
     },
     DoesNotLead {
         broker: i32,
         partition: String,
-        /// As it believes itself.
+        /// The leader according to that broker's metadata.
         leader: Option<i32>,
         epoch: i32,
-        /// It acted as leader, and still did not take the request as one to it.
+        /// It was the leader, but refused the request anyway.
         leads: bool,
     },
-    /// The request spoke of another leader epoch than the broker's.
+    /// The request had leader epoch `epoch`, but the broker was in the epoch that `brokers` gives.
     SpokeOfEpoch {
         node: String,
         partition: String,
@@ -534,10 +536,10 @@ pub enum Because {
     },
 
     // Roots.
-    /// The processes that hold it, and those of them whose disks have it flushed.
+    /// The brokers whose logs have the record.
     LiesOn {
         brokers: Vec<i32>,
-        /// Of these, those whose disk has it for certain.
+        /// Those of them that have flushed it.
         flushed: Vec<i32>,
         all_flushed: bool,
     },
@@ -548,11 +550,11 @@ pub enum Because {
     NeverStored {
         producer: String,
     },
-    /// The process that sent it has ended: nobody is left to be told.
+    /// The producer's process has ended, so no result will be reported.
     SenderGone {
         producer: String,
     },
-    /// What this acks promises, and no more.
+    /// What this value of `acks` guarantees.
     Promised {
         acks: String,
     },
@@ -582,7 +584,7 @@ pub enum Because {
         partition: String,
         high_watermark: i64,
     },
-    /// Nothing holds it any more: the next thing that happens at the leader moves it.
+    /// Nothing holds the high watermark back; the leader moves it at its next opportunity.
     HighWatermarkMayMove {
         partition: String,
         to: i64,
@@ -616,13 +618,13 @@ pub enum Because {
         node: String,
         state: ProcessState,
     },
-    /// The sender gives up the request, or its connection, then.
+    /// The sender's request or connection times out in `ends_in`.
     GivesUp {
         node: String,
         setting: String,
         ends_in: i64,
     },
-    /// It tries again then.
+    /// The process retries in `ends_in`.
     TriesAgain {
         node: String,
         setting: String,
@@ -635,7 +637,7 @@ pub enum Because {
         min_bytes: i32,
         ends_in: i64,
     },
-    /// Its fetch is parked at the leader until then.
+    /// The follower's fetch waits at the leader for new records.
     FetchParked {
         broker: i32,
         leader: i32,
@@ -667,16 +669,16 @@ pub enum Because {
         checked_in: i64,
         /// Where the high watermark moves then, if nothing else changes; none when it stays.
         to: Option<i64>,
-        /// The ISR has fewer members then than `min.insync.replicas` asks for.
+        /// The ISR will then be smaller than `min.insync.replicas`.
         under_min_isr: bool,
     },
-    /// It may lag as long as this before it is out of sync.
+    /// The follower may lag for `limit` before it is out of sync; `ends_in` of that is left.
     MayLag {
         broker: i32,
         limit: i64,
         ends_in: i64,
     },
-    /// While the leader writes nothing more it is in sync however long that is.
+    /// The follower has the whole log, so it stays in sync until the leader appends more.
     AtLeadersEnd {
         broker: i32,
         limit: i64,
@@ -685,7 +687,7 @@ pub enum Because {
         broker: i32,
         partition: String,
     },
-    /// Everything is there; the leader proposes it when it hears from it next.
+    /// The follower meets all conditions, and the leader proposes it at its next fetch.
     JoinsWithNextFetch {
         broker: i32,
         partition: String,
@@ -695,22 +697,22 @@ pub enum Because {
         partition: String,
         assigned: Vec<i32>,
     },
-    /// It leads as long as the controller hears of it.
+    /// It stays leader for as long as its heartbeats reach the controller.
     LeadsUntil {
         broker: i32,
         session_ends_in: i64,
     },
-    /// When leadership goes back to the preferred replica by itself; never when none.
+    /// When the controller next moves leadership back to the preferred replica. None if it never does.
     PreferredCheck {
         broker: i32,
         ends_in: Option<i64>,
     },
-    /// It could lead, and nothing has set off an election yet. The preferred-leader check does then, if there is one.
+    /// It is eligible, but nothing has triggered an election. The next preferred-leader check will, if that is enabled.
     AwaitsElection {
         broker: i32,
         ends_in: Option<i64>,
     },
-    /// The process ends at its start: `replica.fetch.wait.max.ms` is above this setting.
+    /// The broker exits at start-up, because `replica.fetch.wait.max.ms` is above this setting.
     CannotStart {
         broker: i32,
         setting: String,
@@ -720,13 +722,12 @@ pub enum Because {
         allowed: bool,
         ends_in: Option<i64>,
     },
-    /// Its session ends then if no heartbeat comes, and a check every so often fences it.
+    /// Its session expires in `ends_in` without a heartbeat. The controller checks for that at intervals of `every`.
     SessionEnds {
         broker: i32,
         ends_in: i64,
         every: i64,
     },
-    /// Its next heartbeat.
     NextHeartbeat {
         broker: i32,
         ends_in: i64,
@@ -754,10 +755,10 @@ pub enum Because {
     },
     NoneRefused {
         node: String,
-        /// There are more refusals than were searched: so many of the newest.
+        /// Present if only this many of the newest refusals were searched.
         among_last: Option<u32>,
     },
-    /// What a client does about a refusal; whom the controller has on record.
+    /// After a refusal the client refreshes its metadata. `leader` is the one in the controller's metadata.
     AsksForMetadata {
         node: String,
         leader: Option<i32>,
@@ -773,13 +774,13 @@ pub enum Because {
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Position {
+pub struct ReplicaPosition {
     pub broker: i32,
     /// As the leader knows it; -1 before the first fetch in this epoch.
     pub log_end_offset: i64,
 }
 
-/// What is wrong with a producer's batch or marker, beside what the leader knows.
+/// Why a leader refused a producer's batch or marker. `known` is the epoch in the leader's producer state.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -795,7 +796,7 @@ pub enum ProducerFaultView {
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum LostBy {
+pub enum LossKind {
     Truncation,
     PowerLoss,
     DiskLoss,
@@ -812,11 +813,11 @@ pub enum CountedAs {
     CaughtUp,
 }
 
-/// On what ground a leader was chosen.
+/// Why a broker was elected.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Ground {
+pub enum ElectionReason {
     /// It led already; the epoch changed for another reason.
     LedAlready,
     /// First of the assignment, and active: when the topic was created, or by a preferred election.
@@ -824,9 +825,9 @@ pub enum Ground {
     FirstInIsr,
     FirstInElr,
     LastKnownLeader,
-    /// From outside ISR and ELR, where it is allowed.
+    /// An unclean election that the topic or an operator allowed.
     Unclean,
-    /// From outside ISR and ELR, although nobody allowed it.
+    /// An unclean election that nobody allowed, which is possible only with a safety rule switched off.
     WithoutConsent,
 }
 
@@ -834,7 +835,7 @@ pub enum Ground {
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum Unelected {
+pub enum NotElectedReason {
     NotRegistered,
     Fenced,
     ShuttingDown,

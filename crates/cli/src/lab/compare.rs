@@ -12,11 +12,11 @@ use std::sync::OnceLock;
 
 use indicatif::ProgressBar;
 use lab::compare::{Comparison, Difference, with_engine};
-use lab::expecting::{Expect, Tally};
+use lab::exclusion::Exclusion;
+use lab::expectation::{Expect, Tally};
 use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
-use lab::time_dependent::TimeDependent;
-use real_kafka::error::{LabError, Outcome};
+use real_kafka::error::{LabError, LabResult};
 
 use super::files::{RECORDINGS, name_of, recorded_names, story_text};
 use crate::progress;
@@ -31,7 +31,7 @@ pub fn stop_spinner() {
 }
 
 /// Runs a story on a real cluster, checks its expectations there, and compares the result with the engine.
-pub async fn run_and_compare(story: &str) -> Outcome<()> {
+pub async fn run_and_compare(story: &str) -> LabResult<()> {
     let (text, name) = (story_text(story)?, name_of(story));
     let parsed = real_kafka::record::runnable_story(&name, &text)?;
     outln!("{name}: {}", parsed.summary);
@@ -45,7 +45,7 @@ pub async fn run_and_compare(story: &str) -> Outcome<()> {
     }
     let watch = |line: &Line| {
         SPINNER.get_or_init(|| progress::spinner("waiting for Kafka"));
-        if let Some(text) = real_kafka::watching::in_words(line) {
+        if let Some(text) = real_kafka::progress_text::describe_line(line) {
             outln!("{text}");
         }
     };
@@ -67,16 +67,16 @@ pub async fn run_and_compare(story: &str) -> Outcome<()> {
 async fn report_after_rerun(
     recording: &Recording,
     comparison: &Comparison,
-    run_again: impl AsyncFnOnce() -> Outcome<Recording>,
-) -> Outcome<()> {
-    if comparison.differences.iter().all(Difference::is_expected) {
+    run_again: impl AsyncFnOnce() -> LabResult<Recording>,
+) -> LabResult<()> {
+    if comparison.differences.iter().all(Difference::is_failed_expectation) {
         return report(recording, comparison, Vec::new());
     }
     outln!("Kafka and the engine differ; running the story again, to see whether that is a race");
     let again = run_again().await.and_then(|again| with_engine(&again, None).map_err(|error| LabError(error.0)));
     match again {
         Ok(again) => report(recording, comparison, vec![again]),
-        // The first run's differences are printed all the same, but nothing says whose they are.
+        // The differences of the first run are still printed, but without a second run the engine cannot be blamed.
         Err(error) => report(recording, comparison, Vec::new()).map_err(|_| {
             let story = &comparison.story;
             LabError(format!("{story}: the differences may be a race, because the second run failed: {error}"))
@@ -98,24 +98,29 @@ fn report_expectations(recording: &Recording) -> usize {
         return 0;
     }
     let tally = Tally::of(expects.iter().copied());
-    outln!("expectations on Kafka: {} passed, {} failed, {} not checked", tally.so, tally.not_so, tally.not_checked);
+    outln!(
+        "expectations on Kafka: {} passed, {} failed, {} not checked",
+        tally.passed,
+        tally.failed,
+        tally.not_checked
+    );
     for expect in expects.iter().filter(|expect| expect.failed()) {
         outln!("  {expect}");
     }
-    tally.not_so
+    tally.failed
 }
 
 /// Prints what was compared, and fails if anything differs or is not as the story expects. `others` are the comparisons of
 /// further runs on Kafka.
-fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Comparison>) -> Outcome<()> {
+fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Comparison>) -> LabResult<()> {
     if !comparison.is_exact() {
-        let kind = TimeDependent::PausedProcess;
+        let kind = Exclusion::PausedProcess;
         outln!("not compared, because the recording depends on timing: {}", kind.why());
         return Ok(());
     }
     let failed_expectations = report_expectations(recording);
     let (expected, differences): (Vec<_>, Vec<_>) =
-        comparison.differences.iter().partition(|difference| difference.is_expected());
+        comparison.differences.iter().partition(|difference| difference.is_failed_expectation());
     outln!(
         "{} recorded fields compared with the engine, {} differ",
         comparison.fields(),
@@ -146,7 +151,7 @@ fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Compar
     }
 }
 
-pub fn compare(files: &[String]) -> Outcome<()> {
+pub fn compare(files: &[String]) -> LabResult<()> {
     let mut failures = Vec::new();
     let progress = progress::bar(files.len() as u64, "recordings");
     for file in files {
@@ -177,12 +182,12 @@ pub fn compare(files: &[String]) -> Outcome<()> {
 mod tests {
     use super::*;
 
-    /// A real recording, with the last leader epoch and partition epoch raised by so much.
+    /// A real recording whose last leader epoch and partition epoch are raised by these amounts.
     fn run_with(leader_epoch: i32, partition_epoch: i32) -> Recording {
         let text = include_str!("../../../lab/recordings/the_life_of_a_batch.jsonl");
         let mut recording = Recording::parse(text).expect("a recording");
         let partition = recording.lines.iter_mut().rev().find_map(|line| match line {
-            Line::Look(look) => look.partitions.values_mut().next(),
+            Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
             _ => None,
         });
         let partition = partition.expect("a partition");
@@ -191,9 +196,9 @@ mod tests {
         recording
     }
 
-    /// The verdict on a first run, and whether the second was asked for.
-    async fn verdict(first: Recording, second: Outcome<Recording>) -> (Result<(), String>, bool) {
-        let comparison = with_engine(&first, None).expect("the engine plays it");
+    /// The verdict on the first run, and whether a second run was made.
+    async fn verdict(first: Recording, second: LabResult<Recording>) -> (Result<(), String>, bool) {
+        let comparison = with_engine(&first, None).expect("the engine can replay it");
         let mut ran_again = false;
         let run_again = async || {
             ran_again = true;

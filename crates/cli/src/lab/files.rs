@@ -1,9 +1,9 @@
-//! Where the lab finds stories and recordings, from the top of the repository.
+//! Where the lab finds stories and recordings. Paths are relative to the root of the repository.
 
 use std::fs;
 use std::path::PathBuf;
 
-use real_kafka::error::{LabError, Outcome};
+use real_kafka::error::{LabError, LabResult};
 
 use crate::input::read_story;
 
@@ -11,7 +11,7 @@ use crate::input::read_story;
 pub const RECORDINGS: &str = "crates/lab/recordings";
 /// Stories written only for the comparison with Kafka.
 const LAB_STORIES: &str = "crates/lab/stories";
-/// Situations that the engine's tests play.
+/// Stories that the tests run on the engine.
 const CASES: &str = "crates/scenario/cases";
 
 pub fn name_of(story: &str) -> String {
@@ -20,7 +20,7 @@ pub fn name_of(story: &str) -> String {
 }
 
 /// Looks among the lab's stories, then the test cases, then files and shipped stories.
-pub fn story_text(story: &str) -> Outcome<String> {
+pub fn story_text(story: &str) -> LabResult<String> {
     let paths = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
     match paths.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
@@ -32,7 +32,7 @@ pub fn story_text(story: &str) -> Outcome<String> {
 }
 
 /// The names of the stories that have a recording.
-pub fn recorded_names() -> Outcome<Vec<String>> {
+pub fn recorded_names() -> LabResult<Vec<String>> {
     names_in(RECORDINGS, "jsonl").map_err(|error| LabError(format!("{RECORDINGS}: {error}")))
 }
 

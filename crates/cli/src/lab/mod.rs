@@ -5,7 +5,7 @@ mod files;
 mod record;
 
 use clap::ValueHint;
-use real_kafka::error::Outcome;
+use real_kafka::error::LabResult;
 use real_kafka::interrupted::unless_interrupted;
 
 const REQUIREMENTS: &str = "\
@@ -48,7 +48,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     outcome.map_err(|error| error.to_string())
 }
 
-async fn execute(command: &LabCommand) -> Outcome<()> {
+async fn execute(command: &LabCommand) -> LabResult<()> {
     match command {
         LabCommand::Run { story } => compare::run_and_compare(story).await,
         LabCommand::Compare { recordings } => compare::compare(recordings),

@@ -14,7 +14,7 @@ use std::time::Instant;
 
 use lab::compare::{compare, with_engine};
 use lab::recording::Recording;
-use real_kafka::error::{LabError, Outcome};
+use real_kafka::error::{LabError, LabResult};
 use real_kafka::kafka::Kafka;
 use real_kafka::load::Load;
 use tokio::task::JoinSet;
@@ -22,7 +22,7 @@ use tokio::task::JoinSet;
 use super::files::{RECORDINGS, name_of, recorded_names, story_text};
 use crate::progress;
 
-/// Differences printed of each recording; `lab compare` prints all.
+/// How many differences are printed per recording; `lab compare` prints all.
 const MAX_DIFFERENCES_SHOWN: usize = 6;
 /// A cluster keeps most of a core busy and takes up to a gigabyte.
 const MAX_CLUSTERS: usize = 4;
@@ -46,7 +46,7 @@ pub struct Args {
     no_load: bool,
 }
 
-pub async fn record(args: &Args) -> Outcome<()> {
+pub async fn record(args: &Args) -> LabResult<()> {
     let stories = if args.all { recorded_names()? } else { args.stories.clone() };
     if stories.is_empty() {
         return Err(LabError(format!("lab record --all: there are no recordings in {RECORDINGS}")));
@@ -70,9 +70,13 @@ pub async fn record(args: &Args) -> Outcome<()> {
 }
 
 /// Runs `task` for each story, one cluster per core, and returns the stories that failed.
-async fn for_each_story<F>(kafka: &Kafka, stories: &[String], task: impl Fn(Kafka, String) -> F) -> Outcome<Vec<String>>
+async fn for_each_story<F>(
+    kafka: &Kafka,
+    stories: &[String],
+    task: impl Fn(Kafka, String) -> F,
+) -> LabResult<Vec<String>>
 where
-    F: Future<Output = Outcome<String>> + Send + 'static,
+    F: Future<Output = LabResult<String>> + Send + 'static,
 {
     let at_once = std::thread::available_parallelism().map_or(1, usize::from).min(MAX_CLUSTERS);
     let mut waiting = stories.iter();
@@ -83,18 +87,18 @@ where
         while running.len() < at_once
             && let Some(story) = waiting.next()
         {
-            let (story, done) = (story.clone(), task(kafka.clone(), story.clone()));
+            let (story, result) = (story.clone(), task(kafka.clone(), story.clone()));
             running.spawn(async move {
                 let begin = Instant::now();
-                (story, done.await, begin.elapsed().as_secs())
+                (story, result.await, begin.elapsed().as_secs())
             });
         }
-        let Some(done) = running.join_next().await else {
+        let Some(result) = running.join_next().await else {
             return Ok(failed);
         };
-        let (story, done, seconds) = done.map_err(|error| LabError(error.to_string()))?;
+        let (story, result, seconds) = result.map_err(|error| LabError(error.to_string()))?;
         progress.inc(1);
-        match done {
+        match result {
             Ok(summary) => outln!("{story}: {summary}, {seconds} s"),
             Err(error) => {
                 outln!("{story}: {error}");
@@ -108,11 +112,11 @@ fn path_of(story: &str) -> PathBuf {
     Path::new(RECORDINGS).join(format!("{}.jsonl", name_of(story)))
 }
 
-fn save(path: &Path, recording: &Recording) -> Outcome<()> {
+fn save(path: &Path, recording: &Recording) -> LabResult<()> {
     fs::write(path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))
 }
 
-async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
+async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
     save(&path_of(&story), &recording)?;
@@ -129,7 +133,7 @@ async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
 }
 
 /// Runs a recorded story again and notes the differences in its recording.
-async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
+async fn record_again(kafka: Kafka, story: String) -> LabResult<String> {
     let path = path_of(&story);
     let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let mut recording = Recording::parse(&text).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
@@ -142,7 +146,7 @@ async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
     for difference in &comparison.differences {
         outln!("  under load: {difference}");
     }
-    real_kafka::record::note_again(&mut recording, &comparison);
+    real_kafka::record::store_second_run(&mut recording, &comparison);
     save(&path, &recording)?;
     Ok(format!("again under load, {} differ", comparison.differences.len()))
 }

@@ -6,7 +6,7 @@
 use std::mem::discriminant;
 use std::slice;
 
-use view::event::{Event, Happened, PlainEvent};
+use view::event::{Event, PlainEvent, TimedEvent};
 use view::session_view::SessionView;
 
 use super::is_internal;
@@ -29,7 +29,7 @@ pub struct Difference {
 }
 
 struct Entry {
-    happened: Happened,
+    happened: TimedEvent,
     identity: Message,
 }
 
@@ -37,7 +37,7 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
     // Where one run has more events than were read, nothing can be said from its last one on.
     let mut horizon = i64::MAX;
     let entries = runs.each_mut().map(|run| {
-        let events = run.happened_between(0, u64::MAX, MAX_EVENTS);
+        let events = run.events_between(0, u64::MAX, MAX_EVENTS);
         horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCES[0]));
         Vec::from_iter(events.into_iter().filter_map(entry))
     });
@@ -59,7 +59,7 @@ fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Diffe
         known.filter(move |entry| !has_counterpart(entry, &entries[1 - side], tolerance))
     };
     // An election changes the ISR in the same step, and says more.
-    let order = |(_, event): &(usize, &Happened)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
+    let order = |(_, event): &(usize, &TimedEvent)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
     let firsts = (0..2).flat_map(|side| unmatched(side).take(2).map(move |entry| (side, &entry.happened)));
     let (side, first) = firsts.min_by_key(order)?;
     let describe = |happened| event::log(slice::from_ref(happened)).remove(0).message;
@@ -82,7 +82,7 @@ fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Diffe
     Some(Difference { time: Some(first.time), partition, summary, events })
 }
 
-fn entry(happened: Happened) -> Option<Entry> {
+fn entry(happened: TimedEvent) -> Option<Entry> {
     use Event::*;
     let has_consequences = match &happened.event {
         Appended { .. } | DuplicateRecognised { .. } | HighWatermarkMoved { leader: true, .. } => true,

@@ -1,11 +1,12 @@
-//! What became of the records of a run at its end, and what that cost in time. The facts are the ledger's.
+//! Summarises the end of a run for a comparison: what happened to its records, how long sends waited, and how long
+//! partitions had no leader. The facts come from the ledger.
 
 use replication::base::id::RecordId;
 use replication::base::map::Map;
 use replication::base::sort::sort;
-use simulation::ghost::{BatchGhost, Outcome as Told};
+use simulation::ground_truth::{BatchTruth, Outcome as Told};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger, places};
+use simulation::ledger::{Fate, Ledger, appends};
 use view::name;
 use view::record_name::Names;
 use view::session_view::SessionView;
@@ -41,20 +42,20 @@ impl Outcome {
         let (world, names) = (history.world(), Names::new(history));
         let ledger = Ledger::new(world, history.track());
         let mut outcome = Outcome {
-            broken_invariant: history.track().findings().first().map(|(_, finding)| finding.invariant),
+            broken_invariant: history.track().violations().first().map(|(_, finding)| finding.invariant),
             leaderless: leaderless(history, begin),
             ..Outcome::default()
         };
         let mut slowest: Option<(u64, RecordId, bool)> = None;
-        for (producer, sender) in &world.ghosts.senders {
+        for (producer, sender) in &world.truth.senders {
             // By partition: the highest offset that an earlier batch of this producer has.
             let mut highest = Map::new();
             let batches = Vec::from_iter(sender.batches.iter().map(|batch| {
-                let offset = ledger.places_at_leader(&batch).next().map(|(place, _)| place.base_offset);
+                let offset = ledger.appends_at_leader(&batch).next().map(|(place, _)| place.base_offset);
                 let highest = highest.entry(batch.partition).or_default();
                 let is_reordered = offset.is_some() && offset < *highest;
                 *highest = offset.max(*highest);
-                (harms(&ledger, &batch, is_reordered), batch.told, batch.partition)
+                (harms(&ledger, &batch, is_reordered), batch.result, batch.partition)
             }));
             let unsent = (HARMS.map(|harm| harm == "unanswered"), None, None);
             for (record, n) in sender.records.iter().zip(0..) {
@@ -132,18 +133,18 @@ impl Outcome {
 }
 
 /// Which of `HARMS` apply to the records of a batch.
-fn harms(ledger: &Ledger<'_>, batch: &BatchGhost, is_reordered: bool) -> [bool; HARMS.len()] {
-    let (fate, told) = (ledger.fate(batch), batch.told.map(|told| told.outcome));
+fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; HARMS.len()] {
+    let (fate, told) = (ledger.fate(batch), batch.result.map(|told| told.outcome));
     let is_acknowledged = told.is_some_and(is_success);
     let is_unanswered = matches!(told, None | Some(Told::Unknown));
     let was_read = || {
         let readers = |place| Some(ledger.readers(batch.partition?, place, place.base_offset));
-        places(batch).filter_map(readers).any(|readers| !readers.is_empty())
+        appends(batch).filter_map(readers).any(|readers| !readers.is_empty())
     };
     [
         is_acknowledged && fate == Fate::Lost,
         fate == Fate::Lost && was_read(),
-        ledger.places_at_leader(batch).count() > 1,
+        ledger.appends_at_leader(batch).count() > 1,
         is_reordered,
         !is_acknowledged && !is_unanswered,
         is_unanswered,

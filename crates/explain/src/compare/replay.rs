@@ -6,13 +6,13 @@
 
 use replication::base::id::BrokerId;
 use replication::message::application::{Answer, Command as ClientCommand};
-use scenario::effort::Effort;
 use scenario::language::command::{Command, Group, Line};
-use scenario::language::declared::Declared;
+use scenario::language::declared::Declarations;
 use scenario::language::error::{Code, StoryError};
 use scenario::language::line;
 use scenario::language::value::{LinksName, NodeName, print_duration};
-use scenario::runner::{Done, Runner};
+use scenario::runner::{ExecutedLine, Runner};
+use scenario::work_budget::WorkBudget;
 use simulation::act::{Act, Operation};
 use simulation::settle::{NotSettled, settled};
 
@@ -36,13 +36,13 @@ struct Replay<'a> {
     first: &'a Runner,
     rewriter: Rewriter<'a>,
     runner: Runner,
-    declared: Declared,
+    declared: Declarations,
     /// How far the second run's clock is ahead of the first's, modulo 2⁶⁴. The set-up may be quicker or slower.
     shift: u64,
     lines: Vec<String>,
     notes: Vec<Message>,
-    /// The acts that were played: each in the first run, and its index in `runner.done`.
-    played: Vec<(&'a Done, usize)>,
+    /// The acts that were played: each in the first run, and its index in `runner.executed`.
+    played: Vec<(&'a ExecutedLine, usize)>,
 }
 
 /// The changed story, its run, and the notes about its acts.
@@ -51,7 +51,7 @@ pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Me
         Command::Produce(produce) => Some(produce.from.name.as_str()),
         _ => None,
     });
-    let seed = first.done.iter().find_map(|done| match &done.line.command {
+    let seed = first.executed.iter().find_map(|done| match &done.line.command {
         Command::Cluster(cluster) => Some(cluster.seed),
         _ => None,
     });
@@ -59,20 +59,20 @@ pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Me
         first,
         rewriter: Rewriter { change, producers: producers.collect() },
         runner: Runner::new(seed.unwrap_or(1)),
-        declared: Declared::default(),
+        declared: Declarations::default(),
         shift: 0,
         lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],
         notes: Vec::new(),
         played: Vec::new(),
     };
-    replay.runner.effort = Effort::new(Some(WORK_LIMIT));
-    first.done.iter().try_for_each(|done| replay.follow(done)).map_err(problem)?;
+    replay.runner.budget = WorkBudget::new(Some(WORK_LIMIT));
+    first.executed.iter().try_for_each(|done| replay.follow(done)).map_err(problem)?;
     replay.note_idle_acts();
     Ok((replay.lines.join("\n"), replay.runner, replay.notes))
 }
 
 impl<'a> Replay<'a> {
-    fn follow(&mut self, done: &'a Done) -> Result<(), StoryError> {
+    fn follow(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
         let Change { setting, value } = self.rewriter.change;
         match &done.line.command {
             Command::Begin => {
@@ -99,7 +99,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn wait(&mut self, done: &Done) -> Result<(), StoryError> {
+    fn wait(&mut self, done: &ExecutedLine) -> Result<(), StoryError> {
         let due = self.own_time(done.to.time);
         let deadline = match done.line.command {
             Command::RunUntil { .. } | Command::Settle { .. } if self.is_set_up() => due + SET_UP_SLACK,
@@ -121,7 +121,7 @@ impl<'a> Replay<'a> {
         Ok(())
     }
 
-    fn act(&mut self, done: &'a Done) -> Result<(), StoryError> {
+    fn act(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
         let (line, Change { setting, value }) = (&done.line.text, self.rewriter.change);
         if *setting == Setting::UncleanElection && value == "false" && elects_uncleanly(&done.line) {
             self.note(message!("compare-note-overridden", line));
@@ -156,7 +156,7 @@ impl<'a> Replay<'a> {
             }
         }
         if !self.is_set_up() {
-            self.played.push((done, self.runner.done.len() - 1));
+            self.played.push((done, self.runner.executed.len() - 1));
             if delay > SLACK {
                 self.note(message!("compare-note-late", line, delay));
             }
@@ -186,7 +186,7 @@ impl<'a> Replay<'a> {
     /// An idempotent producer first waits for its id, so sends of one instant would reach the log in another order, and the
     /// two stages would begin with different logs. A send of the set-up therefore waits for another producer's before it.
     fn keep_order_of_sends(&mut self, send: &Line) {
-        let previous = self.runner.done.last().map(|done| &done.line.command);
+        let previous = self.runner.executed.last().map(|done| &done.line.command);
         let (Some(Command::Produce(previous)), Command::Produce(next)) = (previous, &send.command) else { return };
         let (cluster, name) = (&self.runner.history.world().cluster, &previous.from.name);
         if let Some(client) = cluster.client_named(name).filter(|_| *name != next.from.name) {
@@ -204,7 +204,7 @@ impl<'a> Replay<'a> {
         };
         for (done, index) in std::mem::take(&mut self.played) {
             let line = &done.line.text;
-            let error = refusal(&self.runner, &self.runner.done[index]);
+            let error = refusal(&self.runner, &self.runner.executed[index]);
             if let Some(error) = error.filter(|_| error != refusal(self.first, done)) {
                 self.note(message!("compare-note-refused", line, error));
             }
@@ -229,7 +229,7 @@ impl<'a> Replay<'a> {
     fn attempt(&mut self, text: &str, deadline: u64) -> Result<(), StoryError> {
         let mut declared = self.declared.clone();
         let Some(mut line) = line(1, text, &mut declared)? else { return Ok(()) };
-        let (before, lines_done) = (self.runner.mark(), self.runner.done.len());
+        let (before, lines_done) = (self.runner.mark(), self.runner.executed.len());
         if let Command::RunUntil { max, .. } | Command::Settle { max } = &mut line.command {
             *max = deadline.saturating_sub(before.time).min(*max);
         }
@@ -242,13 +242,17 @@ impl<'a> Replay<'a> {
             self.lines.push(text.into());
         } else {
             self.runner.history.cut_at(before.position);
-            self.runner.done.truncate(lines_done);
+            self.runner.executed.truncate(lines_done);
         }
         result
     }
 
     fn run_to(&mut self, time: u64) -> Result<(), StoryError> {
-        if time <= self.now() { Ok(()) } else { self.attempt(&run_to_line(time - self.runner.memory.zero), u64::MAX) }
+        if time <= self.now() {
+            Ok(())
+        } else {
+            self.attempt(&run_to_line(time - self.runner.context.begin_time), u64::MAX)
+        }
     }
 
     /// A time of the first run on the clock of the second.
@@ -273,12 +277,12 @@ impl<'a> Replay<'a> {
 
 fn has_retried(run: &Runner, producer: &str) -> bool {
     let world = run.history.world();
-    let sender = world.cluster.client_named(producer).and_then(|client| world.ghosts.senders.get(&client));
+    let sender = world.cluster.client_named(producer).and_then(|client| world.truth.senders.get(&client));
     sender.is_some_and(|sender| sender.batches.iter().any(|batch| batch.attempts > 1))
 }
 
 /// The error with which the controller answered an administrator's request.
-fn refusal(run: &Runner, done: &Done) -> Option<&'static str> {
+fn refusal(run: &Runner, done: &ExecutedLine) -> Option<&'static str> {
     let Command::Admin(_) = done.line.command else { return None };
     let tag = (done.from.position..done.to.position).find_map(|position| match run.history.act_at(position) {
         Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
@@ -290,18 +294,19 @@ fn refusal(run: &Runner, done: &Done) -> Option<&'static str> {
 
 /// The `run to` line at which both runs end: when no producer waits for an answer and no election is pending in either.
 pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
-    let elapsed = |run: &Runner| run.mark().time - run.memory.zero;
+    let elapsed = |run: &Runner| run.mark().time - run.context.begin_time;
     let mut end = elapsed(first).max(elapsed(second));
     // A story waits for the consequences of its acts. What a user did ends with the last act.
-    let is_placed = |done: &Done| matches!(done.line.command, Command::RunTo { steps: Some(_), .. });
-    let is_by_hand = first.done.iter().any(is_placed) || first.done.last().is_some_and(|done| done.line.group.acts());
+    let is_placed = |done: &ExecutedLine| matches!(done.line.command, Command::RunTo { steps: Some(_), .. });
+    let is_by_hand =
+        first.executed.iter().any(is_placed) || first.executed.last().is_some_and(|done| done.line.group.acts());
     let (earliest, latest) = (if is_by_hand { end + TAIL } else { end }, end + LONGEST_TAIL);
-    (first.effort, second.effort) = (Effort::new(Some(TAIL_WORK)), Effort::new(Some(TAIL_WORK)));
+    (first.budget, second.budget) = (WorkBudget::new(Some(TAIL_WORK)), WorkBudget::new(Some(TAIL_WORK)));
     let mut run_both = |time: u64| {
         let mut is_open = false;
         for run in [&mut *first, &mut *second] {
             let command = Command::RunTo { time, steps: None };
-            let line = Line { command, group: Group::Time, ..(*run.done[0].line).clone() };
+            let line = Line { command, group: Group::Time, ..(*run.executed[0].line).clone() };
             run.line(&line, false).ok()?;
             is_open |= is_undecided(run);
         }
@@ -320,7 +325,7 @@ fn is_undecided(run: &Runner) -> bool {
     let pending = settled(run.history.world()).err().unwrap_or_default();
     // An application that goes on sending always has records without an answer.
     !pending.iter().any(|what| matches!(what, RecordsToSend { .. }))
-        && pending.iter().any(|what| matches!(what, RecordsUntold { .. } | SessionRuns(_) | LeaderNotActing(_)))
+        && pending.iter().any(|what| matches!(what, RecordsPending { .. } | SessionRuns(_) | LeaderNotActing(_)))
 }
 
 fn run_to_line(time: u64) -> String {

@@ -6,7 +6,7 @@ use replication::base::set::Set;
 use replication::message::Request;
 use replication::message::admin::ElectionType;
 use scenario::language::command::{Command, Line, RawRequest};
-use scenario::runner::{Done, Runner};
+use scenario::runner::{ExecutedLine, Runner};
 
 use super::{WhatIfSetting, is_internal};
 use crate::Message;
@@ -79,7 +79,7 @@ impl Setting {
     /// `None` if the run has nothing that the setting applies to.
     pub fn offer(self, run: &Runner) -> Option<WhatIfSetting> {
         let in_use = self.in_use(run);
-        let brokers = run.done.iter().find_map(|done| match &done.line.command {
+        let brokers = run.executed.iter().find_map(|done| match &done.line.command {
             Command::Cluster(cluster) => Some(cluster.brokers.len()),
             _ => None,
         })?;
@@ -115,13 +115,14 @@ impl Setting {
                 _ => {}
             }
         }
-        if self == Setting::UncleanElection && run.done.iter().any(|done| elects_uncleanly(&done.line)) {
+        if self == Setting::UncleanElection && run.executed.iter().any(|done| elects_uncleanly(&done.line)) {
             add("true");
         }
         if !matches!(self, Setting::Acks | Setting::Idempotence) {
             let mut history = run.history.clone();
             // Only a request to the controller or a `rule` line changes these, so the state before each is enough.
-            let may_change = |done: &&Done| matches!(done.line.command, Command::Admin(_) | Command::Rule { .. });
+            let may_change =
+                |done: &&ExecutedLine| matches!(done.line.command, Command::Admin(_) | Command::Rule { .. });
             let changes = shown(run).filter(may_change).map(|done| done.from.position);
             for position in changes.chain([history.end()]) {
                 let cluster = history.world_at(position).cluster;
@@ -148,23 +149,23 @@ impl Setting {
 }
 
 /// The lines after `begin`.
-fn shown(run: &Runner) -> impl Iterator<Item = &Done> {
-    let begin = run.done.iter().position(|done| matches!(done.line.command, Command::Begin));
-    run.done[begin.unwrap_or(0)..].iter()
+fn shown(run: &Runner) -> impl Iterator<Item = &ExecutedLine> {
+    let begin = run.executed.iter().position(|done| matches!(done.line.command, Command::Begin));
+    run.executed[begin.unwrap_or(0)..].iter()
 }
 
 /// The lines that send records while the run is shown. If there are none, those of the set-up.
-pub fn sends(run: &Runner) -> Vec<&Done> {
-    let is_send = |done: &&Done| {
+pub fn sends(run: &Runner) -> Vec<&ExecutedLine> {
+    let is_send = |done: &&ExecutedLine| {
         matches!(done.line.command, Command::Produce(_) | Command::Request { request: RawRequest::Produce { .. }, .. })
     };
     let begin = run.begin.map_or(0, |begin| begin.position);
-    let is_shown = |done: &&Done| {
+    let is_shown = |done: &&ExecutedLine| {
         done.from.position >= begin
             || matches!(&done.line.command, Command::Produce(produce) if produce.every.is_some())
     };
-    let any_shown = run.done.iter().filter(is_send).any(|done| is_shown(&done));
-    run.done.iter().filter(|done| is_send(done) && (!any_shown || is_shown(done))).collect()
+    let any_shown = run.executed.iter().filter(is_send).any(|done| is_shown(&done));
+    run.executed.iter().filter(|done| is_send(done) && (!any_shown || is_shown(done))).collect()
 }
 
 pub fn elects_uncleanly(line: &Line) -> bool {

@@ -2,7 +2,7 @@
 
 use view::board::{
     Board, BrokerView, ControllerView, MetadataBatchView, MetadataChange, PartitionView, ProcessState,
-    QuorumMemberView, QuorumView, Standing,
+    QuorumMemberView, QuorumView, RoleStatus,
 };
 
 use super::{Inspection, or_not_known, variant_name};
@@ -86,7 +86,7 @@ fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
 
     for partition in &board.partitions {
         let mut replicas = partition.replicas.iter();
-        if replicas.any(|one| one.broker == id && one.standing == Standing::BelievesToLead && !one.named) {
+        if replicas.any(|one| one.broker == id && one.standing == RoleStatus::BelievesToLead && !one.named) {
             out.note(message!("inspect-stale-leader", partition = partition.name));
         }
     }

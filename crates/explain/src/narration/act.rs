@@ -15,7 +15,7 @@ use view::consequence::Kind;
 use view::{name, read_board};
 
 use super::caption::{Caption, Rank};
-use super::partition::too_few;
+use super::partition::under_min_isr_sentence;
 use super::situation::{Situation, last_operation};
 use crate::message::acks_arg;
 use crate::{Message, Subject};
@@ -102,9 +102,9 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         _ => return None,
     };
     Some(match (is_broker, is_client) {
-        (true, _) => say(headline, of_broker).showing(signs),
+        (true, _) => say(headline, of_broker).with_signs(signs),
         (_, true) => say(headline, message!("narration-client-text")),
-        _ => say(headline, message!("narration-controller-text")).showing(&[Controller]),
+        _ => say(headline, message!("narration-controller-text")).with_signs(&[Controller]),
     })
 }
 
@@ -158,7 +158,7 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
             say(message!("narration-consume", node, name = partition.to_string()), message!("narration-consume-text"))
         }
         Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
-            say(message!("narration-commit", node), message!("narration-commit-text")).showing(&[SavedOffsets])
+            say(message!("narration-commit", node), message!("narration-commit-text")).with_signs(&[SavedOffsets])
         }
         Command::Group(GroupCommand::ResetOffsets(reset)) => {
             say(message!("narration-reset-offsets", group = reset.group), message!("narration-empty-group-text"))
@@ -194,13 +194,13 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
         ),
         Request::ElectLeaders(request) => {
             let unclean = request.election == ElectionType::Unclean;
-            let is_in_vain = done && situation.consequences.iter().all(|one| one.kind != Kind::Elected);
-            let text = if is_in_vain {
+            let has_no_effect = done && situation.consequences.iter().all(|one| one.kind != Kind::Elected);
+            let text = if has_no_effect {
                 message!("narration-elect-in-vain")
             } else {
                 message!("narration-elect-text", unclean)
             };
-            say(message!("narration-elect", unclean), text).showing(if unclean { &[] } else { &[Preferred] })
+            say(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
@@ -209,12 +209,13 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             let (settings, is_topic) = (Vec::from_iter(settings), topic.is_some());
             let headline = message!("narration-config", topic, is_topic, settings, done);
             let is_min_isr = request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
-            let mut affected = situation.own_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
+            let mut affected = situation.user_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
             match affected.find(|partition| done && is_min_isr && partition.under_min_isr) {
-                Some(partition) => {
-                    Caption { partition: Some(partition.name.clone()), ..say(headline, too_few(partition)) }
-                        .showing(&[Isr])
+                Some(partition) => Caption {
+                    partition: Some(partition.name.clone()),
+                    ..say(headline, under_min_isr_sentence(partition))
                 }
+                .with_signs(&[Isr]),
                 None if is_min_isr => say(headline, message!("narration-min-isr-text")),
                 None => say(headline, message!("narration-config-text")),
             }

@@ -5,12 +5,12 @@ use view::subjects::Subjects;
 
 use crate::{Arg, Message};
 
-/// The least important first.
+/// Ordered from the least to the most important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Rank {
-    /// What was done. It is shown until something follows from it.
+    /// The act itself. It is shown until the act has a consequence.
     Act,
-    /// Anything about a partition of an internal topic, short of having no leader.
+    /// Any change in an internal topic, except the loss of a leader.
     Internal,
     JoinedIsr,
     ControllerActive,
@@ -18,11 +18,14 @@ pub enum Rank {
     Done,
     LeftIsr,
     UnderMinIsr,
+    /// An ISR member is down, and the controller has not noticed yet.
     Unnoticed,
     InternalLeaderless,
     Refused,
     BackInSync,
+    /// A restarted broker is up again.
     Back,
+    /// A restarted broker has records that the leader lacks.
     BackWithTail,
     Elected,
     LeaderDown,
@@ -41,7 +44,7 @@ pub struct Caption {
     pub text: Vec<Message>,
     pub subjects: Subjects,
     pub partition: Option<String>,
-    /// It tells of a long wait, which the page shortens.
+    /// It describes a long wait, which the page fast-forwards.
     pub waits: bool,
 }
 
@@ -59,16 +62,16 @@ impl Caption {
             }));
         }
         Caption { rank, headline: vec![headline], text: vec![text], subjects, partition: None, waits: false }
-            .showing(signs)
+            .with_signs(signs)
     }
 
-    pub fn showing(mut self, signs: &[Sign]) -> Caption {
+    pub fn with_signs(mut self, signs: &[Sign]) -> Caption {
         self.subjects.signs.extend(signs.iter().map(|sign| sign.name()));
         self
     }
 
     /// Puts a sentence before the text.
-    pub fn after(mut self, sentence: Option<Message>) -> Caption {
+    pub fn preceded_by(mut self, sentence: Option<Message>) -> Caption {
         if let Some(sentence) = sentence {
             self.text.insert(0, sentence);
         }

@@ -1,8 +1,8 @@
-//! The list of everything that has followed the act. What happened alike in several partitions is one sentence.
+//! The list of all changes since the act. The same change in several partitions is one sentence.
 
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
-use simulation::ghost::LossCause;
+use simulation::ground_truth::LossCause;
 use simulation::ledger::Ledger;
 use view::consequence::{Consequence, Kind, Reason};
 use view::{name, read_ledger};
@@ -17,7 +17,7 @@ const MOST_NAMED: usize = 6;
 
 pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
-    let mut untold = 0;
+    let mut unlisted = 0;
     for one in &situation.consequences {
         let is_alike = |first: &Consequence| {
             (first.kind, first.process, first.other, &first.reason, first.partition.is_some())
@@ -26,13 +26,13 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
         match groups.iter().position(|(first, _)| is_alike(first)) {
             Some(index) => _ = one.partition.map(|partition| groups[index].1.insert(partition)),
             None if groups.len() < MOST_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
-            None => untold += 1,
+            None => unlisted += 1,
         }
     }
     let mut all = losses(situation);
     all.extend(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
-    if untold > 0 {
-        all.push(message!("narration-change-more", count = untold));
+    if unlisted > 0 {
+        all.push(message!("narration-change-more", count = unlisted));
     }
     all
 }
@@ -46,7 +46,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
     }
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
     for (batch, _) in new.into_iter().rev() {
-        let key = (batch.partition, ledger.lost(batch).cause);
+        let key = (batch.partition, ledger.explain_loss(batch).cause);
         match groups.iter_mut().find(|(known, ..)| *known == key) {
             Some((_, _, records)) => *records += batch.records,
             None => groups.push((key, last_name(situation, batch), batch.records)),

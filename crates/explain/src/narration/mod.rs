@@ -1,8 +1,8 @@
-//! Tells what follows an act.
+//! Narrates what follows an act.
 //!
-//! Everything is read from the state at the current position and the steps since the act, never from what is expected to
-//! come. So it is true wherever one scrubs to. Each part of the cluster proposes a caption, and the most important one is
-//! shown; `changes` lists all that happened.
+//! Everything comes from the state at the current position and the steps since the act, never from predictions, so the
+//! narration is true at any position. Each submodule proposes a caption, and the one with the highest `Rank` is shown.
+//! `changes` lists everything that happened.
 
 pub(crate) mod act;
 mod caption;

@@ -6,8 +6,8 @@ use replication::base::sort::sort;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Isr, Preferred};
 use simulation::cluster::End;
-use simulation::ghost::LossCause;
-use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, Standing};
+use simulation::ground_truth::LossCause;
+use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
 use view::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
@@ -18,7 +18,7 @@ use crate::Message;
 /// `None` if the act has not affected the partition.
 pub fn caption(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
     let mut caption = of_state(situation, partition)?;
-    // That a broker is back holds for all its partitions.
+    // A broker's return applies to all its partitions, so that caption names none.
     if caption.headline[0].id != "narration-back" {
         caption.partition = Some(partition.name.clone());
     }
@@ -61,7 +61,7 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     // Without the ELR feature, the last member stays in the ISR.
     let awaited = [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr);
     let has_crashed = |broker: &i32| {
-        let mut ends = situation.world().ghosts.ends.iter().rev();
+        let mut ends = situation.world().truth.ends.iter().rev();
         let last = ends.find(|ended| ended.node == NodeId::Broker(BrokerId(*broker)));
         situation.is_down(*broker) && last.is_some_and(|ended| ended.end != End::Stopped)
     };
@@ -72,7 +72,7 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
         let headline = message!("narration-dropped-from-elr", broker);
         let awaited = message!("narration-awaited", brokers = awaited);
         return Caption::new(Rank::Leaderless, headline, awaited, &[Controller])
-            .after(Some(message!("narration-dropped-from-elr-why")));
+            .preceded_by(Some(message!("narration-dropped-from-elr-why")));
     }
     let text = if isr.is_empty() && !elr.is_empty() && elr.iter().all(has_crashed) {
         message!("narration-elr-crashed", brokers = elr)
@@ -80,13 +80,13 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
         message!("narration-awaited", brokers = awaited)
     };
     Caption::new(Rank::Leaderless, message!("narration-leaderless"), text, &[Controller])
-        .after(Some(message!("narration-leaderless-why")))
+        .preceded_by(Some(message!("narration-leaderless-why")))
 }
 
 fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Caption {
-    let is_own_doing = is_crash && situation.names_broker(broker);
+    let is_by_this_act = is_crash && situation.names_broker(broker);
     let is_one = situation.processes.len() == 1;
-    let headline = match (is_own_doing, is_one) {
+    let headline = match (is_by_this_act, is_one) {
         (true, true) => message!("narration-crashed-leader"),
         (true, false) => message!("narration-crashed-several", nodes = situation.processes),
         (false, _) => message!("narration-leader-down", broker),
@@ -97,7 +97,7 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
     } else {
         Caption::new(Rank::LeaderDown, headline, message!("narration-no-controller"), &[Controller])
     };
-    if is_own_doing && !is_one {
+    if is_by_this_act && !is_one {
         caption.subjects.processes.clone_from(&situation.processes);
     }
     caption
@@ -106,25 +106,25 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
 fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &ReplicaView) -> Caption {
     let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
     // Until the leader has taken up its role, it is not settled what is lost.
-    let is_settled = leader.standing == Standing::Leads && situation.losses.is_complete;
-    // A safe record that an earlier act has lost is missing from this leader too.
+    let is_settled = leader.standing == RoleStatus::Leads && situation.losses.is_complete;
+    // A committed record that was lost before this act also rules out "nothing is lost".
     let id = situation.partition_id(partition);
     let mut lost = situation.losses.batches.iter();
     let has_lost = lost.any(|(batch, is_new)| *is_new || batch.partition == id && batch.committed.is_some());
     let text = match reason {
         Some(Reason::Unclean) => message!("narration-elected-unclean"),
         Some(Reason::LastKnownLeader) => message!("narration-elected-last-known"),
-        _ if partition.under_min_isr => too_few(partition),
+        _ if partition.under_min_isr => under_min_isr_sentence(partition),
         _ if !is_settled || has_lost => message!("narration-turn-to-it"),
-        _ => record::news(situation, partition).unwrap_or_else(|| message!("narration-nothing-lost")),
+        _ => record::progress_sentence(situation, partition).unwrap_or_else(|| message!("narration-nothing-lost")),
     };
     let is_preferred = reason == Some(&Reason::Preferred);
     let headline = message!("narration-elected", broker = leader.broker);
     Caption::new(Rank::Elected, headline, text, if is_preferred { &[Preferred] } else { &[] })
-        .after(is_preferred.then(|| message!("narration-elected-preferred")))
+        .preceded_by(is_preferred.then(|| message!("narration-elected-preferred")))
 }
 
-pub fn too_few(partition: &PartitionView) -> Message {
+pub fn under_min_isr_sentence(partition: &PartitionView) -> Message {
     message!("narration-too-few", needed = partition.effective_min_insync_replicas)
 }
 
@@ -143,7 +143,7 @@ pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Me
     (!brokers.is_empty()).then(|| message!("narration-lagged", brokers, limit))
 }
 
-/// The leader is the same as before the act.
+/// The caption for ISR changes under an unchanged leader.
 fn membership(
     situation: &Situation<'_>,
     partition: &PartitionView,
@@ -156,7 +156,7 @@ fn membership(
         let (headline, text) = (message!("narration-unnoticed", brokers), message!("narration-unnoticed-why"));
         return Some(Caption::new(Rank::Unnoticed, headline, text, &[Isr, Controller]).waiting());
     }
-    // Of the present replicas, so that one that was moved away is not told as a failure.
+    // Only current replicas count, so that one that was reassigned away is not reported as a failure.
     let moved = |kind, is_in_now| {
         let since = situation.since(kind, partition);
         let replicas = partition.replicas.iter().map(|replica| replica.broker);
@@ -165,8 +165,8 @@ fn membership(
         )
     };
     let rest = |otherwise| match partition.under_min_isr {
-        true => too_few(partition),
-        false => record::news(situation, partition).unwrap_or(otherwise),
+        true => under_min_isr_sentence(partition),
+        false => record::progress_sentence(situation, partition).unwrap_or(otherwise),
     };
     let mut brokers = moved(Kind::LeftIsr, false);
     if !brokers.is_empty() {
@@ -174,7 +174,7 @@ fn membership(
         let rank = if partition.under_min_isr { Rank::UnderMinIsr } else { Rank::LeftIsr };
         let text = rest(message!("narration-writing-goes-on"));
         let caption = Caption::new(rank, message!("narration-left-isr", brokers), text, &[Isr]);
-        return Some(caption.after(lagged(situation, partition)));
+        return Some(caption.preceded_by(lagged(situation, partition)));
     }
     let brokers = moved(Kind::JoinedIsr, true);
     let could_lead = |replica: &ReplicaView| is_in(&replica.broker) && !situation.is_down(replica.broker);
@@ -188,7 +188,7 @@ fn membership(
     Some(Caption::new(Rank::JoinedIsr, headline, rest(text), &[Isr]))
 }
 
-/// The act has started the broker of this replica.
+/// The caption for a replica whose broker the act has started.
 fn returned(
     situation: &Situation<'_>,
     partition: &PartitionView,
@@ -217,9 +217,10 @@ fn returned(
     });
     let alone = cut.is_some_and(|offset| is_only_copy(situation, partition, broker, offset));
     Some(if partition.isr.contains(&broker) {
-        let text = record::news(situation, partition).unwrap_or_else(|| message!("narration-keeps-leading", leader));
+        let text = record::progress_sentence(situation, partition)
+            .unwrap_or_else(|| message!("narration-keeps-leading", leader));
         Caption::new(Rank::BackInSync, message!("narration-back-in-sync", broker), text, &[Isr])
-            .after(cut.map(|_| message!("narration-tail-gone", alone)))
+            .preceded_by(cut.map(|_| message!("narration-tail-gone", alone)))
     } else if cut.is_some() {
         let headline = message!("narration-cuts-tail", broker, alone);
         Caption::new(Rank::BackWithTail, headline, message!("narration-leader-decides"), &[])
@@ -229,7 +230,7 @@ fn returned(
     })
 }
 
-/// Whether no other broker has, or ever had, what this one has or last had at an offset.
+/// Whether no other broker has ever had the record that this one has, or last had, at an offset.
 fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64) -> bool {
     let Some(id) = situation.partition_id(partition) else { return false };
     // A leader epoch and an offset identify a record. Newest first for each broker.
@@ -238,11 +239,11 @@ fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i3
         copies.extend(log.batch_at(Offset(offset)).map(|batch| (holder.0, batch.leader_epoch)));
     }
     let in_logs = copies.len();
-    for loss in situation.world().ghosts.losses.iter().rev().filter(|loss| loss.partition == id) {
+    for loss in situation.world().truth.losses.iter().rev().filter(|loss| loss.partition == id) {
         let batch = loss.batches.iter().rfind(|batch| batch.base_offset.0 <= offset && offset < loss.from.0);
         copies.extend(batch.map(|batch| (loss.broker.0, batch.leader_epoch)));
     }
-    // After the cut, its log holds the leader's record there.
+    // After its truncation the broker's log has the leader's record there, so look among the removed batches.
     let has_tail = partition.replicas.iter().any(|replica| replica.broker == broker && replica.diverges_at.is_some());
     let own = copies[if has_tail { 0 } else { in_logs }..].iter().find(|(holder, _)| *holder == broker);
     own.is_some_and(|(_, epoch)| copies.iter().all(|(holder, other)| *holder == broker || other != epoch))

@@ -39,7 +39,7 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
     Some(Caption::new(Rank::ControllerActive, message!("narration-controller-active", node, epoch), text, &[]))
 }
 
-/// `former` is still active in its own eyes, but cannot reach a majority.
+/// The headline and text during an election. `former` still considers itself active, but cannot reach a majority.
 fn election(quorum: &QuorumView, former: Option<&String>) -> (Message, Message) {
     let with_role = |role| quorum.members.iter().filter(move |member| member.role == Some(role));
     let winner = with_role("leader").find(|member| {

@@ -7,9 +7,9 @@ use replication::message::application::{Command as ClientCommand, SendError};
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
-use scenario::runner::Done;
+use scenario::runner::ExecutedLine;
 use simulation::act::Operation;
-use simulation::ghost::{BatchGhost, Outcome as Told};
+use simulation::ground_truth::{BatchTruth, Outcome as Told};
 use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
@@ -30,6 +30,7 @@ const LATE: u64 = 1_000_000;
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
 const SLOW_DISK: i64 = 500_000;
 
+/// The state of the last record that the user sent.
 pub struct SentRecord {
     pub id: RecordId,
     pub name: String,
@@ -39,7 +40,7 @@ pub struct SentRecord {
     /// `None` until the producer has chosen one.
     pub partition: Option<String>,
     /// `None` until it has been sent.
-    pub batch: Option<BatchGhost>,
+    pub batch: Option<BatchTruth>,
     /// Where a leader appended it last.
     pub offset: Option<i64>,
     /// The brokers that have it on disk.
@@ -53,7 +54,7 @@ pub struct SentRecord {
 }
 
 impl SentRecord {
-    pub fn last_of(view: &SessionView, acts: &[&Done]) -> Option<SentRecord> {
+    pub fn last_of(view: &SessionView, acts: &[&ExecutedLine]) -> Option<SentRecord> {
         let (act, produce) = acts.iter().rev().find_map(|act| match &act.line.command {
             Command::Produce(produce) => Some((act, produce)),
             _ => None,
@@ -65,12 +66,12 @@ impl SentRecord {
                 records.last().map(|record| (record.id, record.payload.key_of(record.id)))?
             }
             Operation::Feed { client, .. } => {
-                let newest = world.ghosts.senders.get(client)?.records.len().checked_sub(1)?;
+                let newest = world.truth.senders.get(client)?.records.len().checked_sub(1)?;
                 (RecordId { producer: *client, n: newest as u32 }, None)
             }
             _ => return None,
         };
-        let (record, batch) = world.ghosts.record(id)?;
+        let (record, batch) = world.truth.record(id)?;
         if record.sent_at.0 < act.from.time {
             return None;
         }
@@ -83,13 +84,13 @@ impl SentRecord {
                 && view::act::processes(other, history).last() == Some(&producer)
         });
         let topic = &produce.topic;
-        let foreseen = || {
+        let expected_partition = || {
             let is_only = cluster.partition_named(topic, 1).is_none();
             let index =
                 produce.partition.or(is_only.then_some(0)).or_else(|| view.partition_for(topic, key.as_deref()?))?;
             cluster.partition_named(topic, index)
         };
-        let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(foreseen);
+        let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(expected_partition);
         Some(SentRecord {
             id,
             name: Names::new(history).of(id),
@@ -99,7 +100,7 @@ impl SentRecord {
             partition: partition.map(|id| name::partition(cluster.metadata(), id)),
             offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
             holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
-            copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.places_at_leader(batch).count()),
+            copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.appends_at_leader(batch).count()),
             is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.copies.is_empty())
                 && is_answer_lost,
             is_streamed: produce.every.is_some(),
@@ -108,7 +109,7 @@ impl SentRecord {
     }
 
     pub fn told(&self) -> Option<Told> {
-        Some(self.batch.as_ref()?.told?.outcome)
+        Some(self.batch.as_ref()?.result?.outcome)
     }
 
     fn acks(&self) -> Arg {
@@ -144,12 +145,12 @@ impl SentRecord {
 }
 
 /// Where a leader last appended the producer's record number `n`.
-fn offset_of(batch: &BatchGhost, n: u32) -> Option<i64> {
-    ledger::places(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
+fn offset_of(batch: &BatchTruth, n: u32) -> Option<i64> {
+    ledger::appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
 }
 
 /// The name of a batch's last record.
-pub fn last_name(situation: &Situation<'_>, batch: &BatchGhost) -> String {
+pub fn last_name(situation: &Situation<'_>, batch: &BatchTruth) -> String {
     Names::new(situation.session.history()).of(RecordId { n: batch.first.n + batch.records - 1, ..batch.first })
 }
 
@@ -159,7 +160,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let batch = new.clone().max_by_key(|batch| batch.sent_at)?;
     let records: u32 = new.filter(|other| other.partition == batch.partition).map(|batch| batch.records).sum();
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
-    let lost = ledger.lost(batch);
+    let lost = ledger.explain_loss(batch);
     let had_it =
         ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
     let had_it: Vec<BrokerId> = had_it.collect();
@@ -195,7 +196,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     Some(Caption { partition: name, ..caption })
 }
 
-/// The way of the record, if sending it is the current act. A stream of records has no single fate to tell.
+/// The progress of the user's record, if sending it is the current act. A stream of records gets no such caption.
 pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed)?;
     let is_running = |node| situation.board.producers.iter().any(|it| it.node == node && it.state.is_none());
@@ -214,7 +215,7 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     if let Some(partition) = partition {
         let is_elected = !situation.since(Kind::Elected, partition).is_empty();
         let elected = partition.leader.filter(|_| is_elected).map(|broker| message!("narration-elected", broker));
-        caption = caption.after(lagged(situation, partition)).after(elected);
+        caption = caption.preceded_by(lagged(situation, partition)).preceded_by(elected);
         caption.partition = Some(partition.name.clone());
     }
     Some(caption)
@@ -262,7 +263,7 @@ fn of_fate(
             let text = message!("narration-refused-why", needed = partition.effective_min_insync_replicas);
             say(message!("narration-refused"), text, &[Isr])
         }
-        (Fate::Uncommitted, _, Some(partition)) => spreading(situation, record, partition, is_at_risk),
+        (Fate::Uncommitted, _, Some(partition)) => uncommitted(situation, record, partition, is_at_risk),
         _ if !record.holders.is_empty() => {
             let headline = message!("narration-holders", brokers = record.holders, name);
             say(headline, message!("narration-not-at-leader"), &[])
@@ -282,7 +283,7 @@ fn of_fate(
 }
 
 /// The leader has the record, and has not committed it.
-fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
+fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
     let headline = message!("narration-holders", brokers = record.holders, name = record.name);
     let say = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);
     if partition.under_min_isr {
@@ -296,7 +297,7 @@ fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
     if is_at_risk {
         return say(message!("narration-at-risk", acks = record.acks()));
     }
-    let appended = record.batch.as_ref().and_then(|batch| ledger::places(batch).next_back());
+    let appended = record.batch.as_ref().and_then(|batch| ledger::appends(batch).next_back());
     let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE);
     let leader = BrokerId(partition.leader.unwrap_or_default());
     let held_up =
@@ -322,7 +323,7 @@ fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
     })
 }
 
-/// What holds up the traffic of one purpose between a process and a broker, as a variant of `narration-obstacle`.
+/// What blocks one kind of traffic between a process and a broker, as the `$obstacle` of a message.
 fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -> Option<&'static str> {
     let broker = situation.board.brokers.iter().find(|one| one.id == broker)?;
     let has = |state| {
@@ -340,8 +341,8 @@ fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -
     all.into_iter().find_map(|(applies, name)| applies.then_some(name))
 }
 
-/// Of the user's record, if it was still under way in this partition at the time of the act.
-pub fn news(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
+/// A sentence about the user's record, if it was still uncommitted in this partition at the time of the act.
+pub fn progress_sentence(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
     let record = situation.record.as_ref().filter(|record| record.partition.as_ref() == Some(&partition.name))?;
     let committed_at = record.batch.as_ref().and_then(|batch| batch.committed).map(|(_, step)| step);
     let name = &record.name;

@@ -4,7 +4,7 @@ use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::sort::sort_by_key;
 use scenario::language::command::Command;
-use scenario::runner::Done;
+use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
@@ -12,8 +12,8 @@ use simulation::world::World;
 use view::board::{Board, PartitionView, ProcessState};
 use view::consequence::{Consequence, Kind, Losses};
 use view::name;
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 
 use super::record::SentRecord;
 
@@ -22,17 +22,17 @@ const CANDIDATES: usize = 4;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Audience {
-    /// The user's acts are told, unless a caption of the story has followed.
+    /// Only the user's acts are narrated, and only until the story's next caption.
     Page,
-    /// The story's acts are told too.
+    /// The story's acts are narrated too.
     CommandLine,
 }
 
 pub struct Situation<'a> {
     pub session: &'a Session,
-    /// The acts so far that are told, the current one last.
-    pub acts: Vec<&'a Done>,
-    pub act: &'a Done,
+    /// The narrated acts so far, the current one last.
+    pub acts: Vec<&'a ExecutedLine>,
+    pub act: &'a ExecutedLine,
     /// The processes that the act names.
     pub processes: Vec<String>,
     /// Since the act, by kind and then in order.
@@ -47,12 +47,12 @@ pub struct Situation<'a> {
 impl<'a> Situation<'a> {
     pub fn read(view: &'a mut SessionView, audience: Audience) -> Option<Situation<'a>> {
         let (session, position) = (view.session(), view.session().history().position());
-        let acts = told_acts(session, audience);
+        let acts = narrated_acts(session, audience);
         let act = *acts.last()?;
         let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
         // A challenge's ending brings its own captions.
-        let first_told = act.from.position + u64::from(act.line.command != Command::Finish);
-        if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_told) {
+        let first_narrated = act.from.position + u64::from(act.line.command != Command::Finish);
+        if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
         }
         let processes = view::act::processes(act, session.history());
@@ -61,11 +61,20 @@ impl<'a> Situation<'a> {
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
 
         let cluster = &view.session().history().world().cluster;
-        let mut open = concerned(cluster, &processes, &consequences);
+        let mut open = relevant_partitions(cluster, &processes, &consequences);
         open.extend(record.as_ref().and_then(|record| record.partition.clone()));
-        let board = view.board(position, &Seen { records: 0, idle: false, fields: 0, open, ..Seen::default() });
+        let board = view.board(
+            position,
+            &Viewport {
+                records: 0,
+                routine_messages: false,
+                max_fields: 0,
+                open_partitions: open,
+                ..Viewport::default()
+            },
+        );
         let session = view.session();
-        let acts = told_acts(session, audience);
+        let acts = narrated_acts(session, audience);
         Some(Situation { session, act: acts.last()?, acts, processes, consequences, losses, record, board })
     }
 
@@ -77,10 +86,10 @@ impl<'a> Situation<'a> {
         &self.world().cluster
     }
 
-    /// A Kafka command counts as the story command that does the same, unless the tool did nothing, in which case no time
-    /// passes, or is the console consumer, which does more than that command.
+    /// The command to narrate. A call of a Kafka tool counts as the equivalent story command, with two exceptions: a
+    /// tool that did nothing (no time passed), and the console consumer, which does more than that command.
     pub fn command(&self) -> &'a Command {
-        let Done { line, from, to, .. } = self.act;
+        let ExecutedLine { line, from, to, .. } = self.act;
         let differs = from.time == to.time || matches!(line.command, Command::Consumer { .. });
         if line.tool.is_some() && differs { &Command::KafkaTool } else { &line.command }
     }
@@ -99,15 +108,15 @@ impl<'a> Situation<'a> {
 
     /// Whether a sentence must say which partition it is about.
     pub fn needs_naming(&self, partition: &str) -> bool {
-        !self.board.topics.is_empty() || self.own_partitions().any(|other| other.name != partition)
+        !self.board.topics.is_empty() || self.user_partitions().any(|other| other.name != partition)
     }
 
-    /// Those that are not of an internal topic.
-    pub fn own_partitions(&self) -> impl Iterator<Item = &PartitionView> {
+    /// The partitions that do not belong to an internal topic.
+    pub fn user_partitions(&self) -> impl Iterator<Item = &PartitionView> {
         self.board.partitions.iter().filter(|partition| !is_internal(&partition.topic))
     }
 
-    /// What of one kind has happened in a partition since the act, in order.
+    /// The consequences of one kind in a partition since the act, in order.
     pub fn since(&self, kind: Kind, partition: &PartitionView) -> Vec<&Consequence> {
         let id = self.partition_id(partition);
         self.consequences.iter().filter(|one| one.kind == kind && one.partition == id).collect()
@@ -135,18 +144,19 @@ pub fn broker_of(consequence: &Consequence) -> Option<i32> {
 }
 
 /// The last operation of an act, up to the current position.
-pub fn last_operation<'a>(session: &'a Session, act: &Done) -> Option<&'a Operation> {
+pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'a Operation> {
     let history = session.history();
     let choices = history.choices().range(act.from.position..act.to.position.min(history.position()));
     choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
 }
 
-fn told_acts(session: &Session, audience: Audience) -> Vec<&Done> {
+fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
     let shown = session.begin().position..session.history().position();
-    let is_told =
-        |act: &&Done| (act.by_hand || audience == Audience::CommandLine) && shown.contains(&act.from.position);
-    let mut acts: Vec<&Done> = session.acts().filter(is_told).collect();
-    // Free play's Heal button slows the connection again to the pace of the others. Only the healing is news.
+    let is_narrated = |act: &&ExecutedLine| {
+        (act.is_user_action || audience == Audience::CommandLine) && shown.contains(&act.from.position)
+    };
+    let mut acts: Vec<&ExecutedLine> = session.acts().filter(is_narrated).collect();
+    // Free play's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
     acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {
         (Command::Heal(healed), Command::Slow { .. }) => {
             view::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time
@@ -157,7 +167,7 @@ fn told_acts(session: &Session, audience: Audience) -> Vec<&Done> {
 }
 
 /// The partitions with the most important changes, those that the named brokers lead, and those that they hold.
-fn concerned(cluster: &Cluster, processes: &[String], consequences: &[Consequence]) -> Vec<String> {
+fn relevant_partitions(cluster: &Cluster, processes: &[String], consequences: &[Consequence]) -> Vec<String> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
     let named = Vec::from_iter(cluster.brokers().map(|(id, _)| id).filter(|id| processes.contains(&id.to_string())));
     let mut all = Vec::from_iter(consequences.iter().filter_map(|one| one.partition).take(CANDIDATES));

@@ -5,11 +5,11 @@ use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
 use replication::base::why::Why;
 use scenario::language::command::Command;
-use scenario::session::opening::Opening;
+use scenario::session::loader::SessionLoader;
 use serde::Serialize;
 use simulation::act::Act;
 use simulation::event::Step;
-use simulation::ghost::BatchGhost;
+use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 use view::board::{PartitionView, ProcessState};
@@ -49,12 +49,12 @@ pub enum Action {
 
 type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;
 
-/// To crash the leader while only it has a record that the producer is done with.
+/// Suggests crashing the leader while it has the only copy of an acknowledged record.
 pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed && record.fate == Fate::Uncommitted)?;
     let (batch, partition) = (record.batch.as_ref()?, situation.partition(record.partition.as_ref()?)?);
     let (leader, id) = (partition.leader?, batch.partition?);
-    let is_done = matches!(record.told()?, simulation::ghost::Outcome::Acknowledged { .. });
+    let is_done = matches!(record.told()?, simulation::ground_truth::Outcome::Acknowledged { .. });
     if !is_done || record.holders != [leader] || partition.isr.len() < 2 {
         return None;
     }
@@ -68,9 +68,9 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
 }
 
 pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
-    let in_trouble = situation.own_partitions().find(|partition| partition.leader.is_none() || partition.under_min_isr);
+    let unhealthy = situation.user_partitions().find(|partition| partition.leader.is_none() || partition.under_min_isr);
     let sent_to = || situation.partition(situation.record.as_ref()?.partition.as_ref()?);
-    let partition = in_trouble.or_else(sent_to).or_else(|| situation.own_partitions().next())?;
+    let partition = unhealthy.or_else(sent_to).or_else(|| situation.user_partitions().next())?;
     let id = situation.partition_id(partition)?;
     let leads = situation.cluster().acting_leader(id).is_some();
     let refusal = || {
@@ -160,7 +160,7 @@ fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartiti
     if found.is_none() && situation.losses.batches.is_empty() {
         let is_at_risk = |world: &World, _: &Step, record| {
             let is_acknowledged =
-                |batch: BatchGhost| batch.told.is_some() && batch.committed.is_none() && batch.append.is_some();
+                |batch: BatchTruth| batch.result.is_some() && batch.committed.is_none() && batch.append.is_some();
             batch_of(world, record).is_some_and(is_acknowledged)
         };
         found = send(situation, message!("narration-try-risk"), partition, "1", &is_at_risk);
@@ -176,12 +176,12 @@ fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartiti
         .or_else(|| Some(Suggestion { words: message!("narration-try-story"), action: Action::Stories, pauses: false }))
 }
 
-fn batch_of(world: &World, record: RecordId) -> Option<BatchGhost> {
-    Some(world.ghosts.record(record)?.1?.into_owned())
+fn batch_of(world: &World, record: RecordId) -> Option<BatchTruth> {
+    Some(world.truth.record(record)?.1?.into_owned())
 }
 
 fn line(situation: &Situation<'_>, words: Message, line: String, goal: Goal<'_>) -> Option<Suggestion> {
-    reaches(after(situation, &line)?, goal).then_some(Suggestion {
+    reaches(world_after(situation, &line)?, goal).then_some(Suggestion {
         words,
         action: Action::Line { line },
         pauses: false,
@@ -200,21 +200,21 @@ fn send(
     let mut plain = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
     let from = plain.clone().find(|producer| producer.acks == acks).or_else(|| plain.next());
     let from = from.map_or(String::new(), |producer| format!(" from={}", producer.node));
-    let world = after(
+    let world = world_after(
         situation,
         &format!("produce {} value=v partition={} acks={acks}{from}", partition.topic, partition.partition),
     )?;
     let before = situation.cluster();
     let (producer, _) =
-        world.ghosts.senders.iter().find(|(id, _)| world.cluster.sent_by(**id) > before.sent_by(**id))?;
+        world.truth.senders.iter().find(|(id, _)| world.cluster.sent_by(**id) > before.sent_by(**id))?;
     let record = RecordId { producer: *producer, n: before.sent_by(*producer) };
     let action = Action::Send { partition: partition.name.clone(), acks };
     reaches(world, &|world, step| goal(world, step, record)).then_some(Suggestion { words, action, pauses: false })
 }
 
 /// The world right after a line that is run now. `None` if the line is not possible.
-fn after(situation: &Situation<'_>, line: &str) -> Option<World> {
-    let session = situation.session.start_act(situation.board.position, line).and_then(Opening::finish).ok()?;
+fn world_after(situation: &Situation<'_>, line: &str) -> Option<World> {
+    let session = situation.session.start_act(situation.board.position, line).and_then(SessionLoader::finish).ok()?;
     Some(session.history().world().clone())
 }
 

@@ -1,7 +1,7 @@
 //! One message for each kind of cause.
 
 use view::board::{LinkState, ProcessState};
-use view::why::{Because, CountedAs, Ground, LostBy, Position, ProducerFaultView, Unelected};
+use view::why::{Because, CountedAs, ElectionReason, LossKind, NotElectedReason, ProducerFaultView, ReplicaPosition};
 
 use super::{Records, group, quorum, transaction};
 use crate::loss::{self, Remedies, Remedy};
@@ -52,9 +52,9 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
             (*again > 0).then(|| message!("why-stored-again", again)),
         ),
         Because::LostFrom { broker, cause, ago } => match cause {
-            LostBy::Truncation => message!("why-lost-by-truncation", broker, ago),
-            LostBy::PowerLoss => message!("why-lost-by-power-loss", broker, ago),
-            LostBy::DiskLoss => message!("why-lost-by-disk-loss", broker, ago),
+            LossKind::Truncation => message!("why-lost-by-truncation", broker, ago),
+            LossKind::PowerLoss => message!("why-lost-by-power-loss", broker, ago),
+            LossKind::DiskLoss => message!("why-lost-by-disk-loss", broker, ago),
         },
         Because::Lost { cause, committed, ago } => message!("why-lost", cause = loss::cause(cause), committed, ago),
         Because::KeptWith { ways, promised } => {
@@ -327,35 +327,35 @@ fn followed_by(first: Message, second: Option<Message>) -> Message {
 }
 
 /// The brokers that the leader counts, and their positions in the same order.
-fn positions(counted: &[Position]) -> (Vec<i32>, Vec<Arg>) {
+fn positions(counted: &[ReplicaPosition]) -> (Vec<i32>, Vec<Arg>) {
     let position =
         |offset| if offset < 0 { Arg::Message(Box::new(message!("not-known"))) } else { Arg::Number(offset) };
     counted.iter().map(|replica| (replica.broker, position(replica.log_end_offset))).unzip()
 }
 
-fn elected_because(ground: Ground, broker: i32) -> Message {
+fn elected_because(ground: ElectionReason, broker: i32) -> Message {
     match ground {
-        Ground::LedAlready => message!("why-ground-led-already"),
-        Ground::Preferred => message!("why-ground-preferred", broker),
-        Ground::FirstInIsr => message!("why-ground-first-in-isr", broker),
-        Ground::FirstInElr => message!("why-ground-first-in-elr", broker),
-        Ground::LastKnownLeader => message!("why-ground-last-known-leader"),
-        Ground::Unclean => message!("why-ground-unclean"),
-        Ground::WithoutConsent => message!("why-ground-without-consent"),
+        ElectionReason::LedAlready => message!("why-ground-led-already"),
+        ElectionReason::Preferred => message!("why-ground-preferred", broker),
+        ElectionReason::FirstInIsr => message!("why-ground-first-in-isr", broker),
+        ElectionReason::FirstInElr => message!("why-ground-first-in-elr", broker),
+        ElectionReason::LastKnownLeader => message!("why-ground-last-known-leader"),
+        ElectionReason::Unclean => message!("why-ground-unclean"),
+        ElectionReason::WithoutConsent => message!("why-ground-without-consent"),
     }
 }
 
-fn not_elected(broker: i32, reason: Unelected) -> Message {
+fn not_elected(broker: i32, reason: NotElectedReason) -> Message {
     match reason {
-        Unelected::NotRegistered => message!("why-not-elected-not-registered", broker),
-        Unelected::Fenced => message!("why-not-elected-fenced", broker),
-        Unelected::ShuttingDown => message!("why-not-elected-shutting-down", broker),
-        Unelected::Leaving => message!("why-not-elected-leaving", broker),
-        Unelected::UncleanShutdown => message!("why-not-elected-unclean-shutdown", broker),
-        Unelected::DirectoryLost => message!("why-not-elected-directory-lost", broker),
-        Unelected::NotInIsr => message!("why-not-elected-not-in-isr", broker),
-        Unelected::InElrButIsrNotEmpty => message!("why-not-elected-in-elr", broker),
-        Unelected::LastKnownButElrNotEmpty => message!("why-not-elected-last-known", broker),
-        Unelected::Eligible => message!("why-not-elected-eligible", broker),
+        NotElectedReason::NotRegistered => message!("why-not-elected-not-registered", broker),
+        NotElectedReason::Fenced => message!("why-not-elected-fenced", broker),
+        NotElectedReason::ShuttingDown => message!("why-not-elected-shutting-down", broker),
+        NotElectedReason::Leaving => message!("why-not-elected-leaving", broker),
+        NotElectedReason::UncleanShutdown => message!("why-not-elected-unclean-shutdown", broker),
+        NotElectedReason::DirectoryLost => message!("why-not-elected-directory-lost", broker),
+        NotElectedReason::NotInIsr => message!("why-not-elected-not-in-isr", broker),
+        NotElectedReason::InElrButIsrNotEmpty => message!("why-not-elected-in-elr", broker),
+        NotElectedReason::LastKnownButElrNotEmpty => message!("why-not-elected-last-known", broker),
+        NotElectedReason::Eligible => message!("why-not-elected-eligible", broker),
     }
 }

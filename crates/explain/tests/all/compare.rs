@@ -103,7 +103,7 @@ begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2
     let lost = "Record D is lost, although its send succeeded.";
     let report = check(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
     assert_eq!(report.partition.as_deref(), Some("t-1"));
-    assert_eq!(fact(&report, "No leader was named for")[0], "no time at all");
+    assert_eq!(fact(&report, "Time without a leader")[0], "none");
 }
 
 const LOST_ANSWER: &str = "produce t warm from=app\nrun 1s\nbegin\nproduce t D from=app\nlose b1>app\nrun 5s";
@@ -122,7 +122,7 @@ fn an_unclean_election_trades_a_record_for_a_leader() {
 begin\nstop b2\nrun 5s\nproduce t D from=app\nrun 1s\ncrash b1\nrun 1s\nstart b2\nrun 30s\nstart b1\nrun 10s";
     let changes = ["unclean.leader.election.enable=false", "unclean.leader.election.enable=true"];
     let report = check(story, ["false", "true"], changes, [NO_HARM, "Record D is lost, although its send succeeded."]);
-    assert_eq!(fact(&report, "No leader was named for")[1], "no time at all");
+    assert_eq!(fact(&report, "Time without a leader")[1], "none");
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
 
     // The followers' fetches are in the same phase too, so a record that nobody waits for is copied at the same time.
     let copied = |story: &str| {
-        let events = SessionView::open(story).unwrap().happened_between(0, u64::MAX, 100);
+        let events = SessionView::open(story).unwrap().events_between(0, u64::MAX, 100);
         events.iter().find(|happened| matches!(happened.event, Event::Copied { .. })).unwrap().time
     };
     let text = format!("{FREE_PLAY}produce orders value=order from=producer-acks-1\n");
@@ -262,7 +262,7 @@ fn a_change_is_read_as_people_type_it_or_refused_with_its_reason() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nproduce t D acks=1\nrun 1s";
     assert_eq!(report(&story.replace('\n', "\r\n"), " ACKS = -1 "), report(story, "acks=all"));
     assert_eq!(report(story, "replication-factor=2"), report(story, "copies=2"));
-    assert!(problem(story, "acks=2").starts_with("“acks=2” is no change"));
+    assert!(problem(story, "acks=2").starts_with("“acks=2” is not a change"));
     assert!(problem(story, "copies=4").contains("too few brokers"));
     assert!(problem(story, "enable.idempotence=true").contains("Must set acks to all"));
     assert!(problem(&format!("{story}\nrun 50min"), "acks=0").contains("too long"));

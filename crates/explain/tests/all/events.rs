@@ -1,10 +1,10 @@
 use explain::event::{log, message};
 use explain::{Catalog, Subject};
-use view::event::{Event, Happened, OutOfSyncView};
+use view::event::{Event, OutOfSyncView, TimedEvent};
 use view::session_view::SessionView;
 
 fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
-    let happened = events.into_iter().map(|event| Happened {
+    let happened = events.into_iter().map(|event| TimedEvent {
         position: 7,
         time: 40_000,
         event,
@@ -21,7 +21,7 @@ fn acts(story_lines: &[&str]) -> Vec<String> {
         "cluster brokers=1\ntopic t assignment=1\nproducer one\nproducer other\nproducer producer\nsettle\nbegin\n";
     let mut session = SessionView::open(&format!("{cluster}{}", story_lines.join("\n"))).unwrap();
     let end = session.timeline(0).end.position;
-    let events = session.happened_between(0, end, usize::MAX).into_iter().map(|happened| happened.event);
+    let events = session.events_between(0, end, usize::MAX).into_iter().map(|happened| happened.event);
     lines(events.filter(|event| matches!(event, Event::Acted { .. })))
 }
 
@@ -124,7 +124,7 @@ fn a_users_text_is_never_taken_for_a_missing_value() {
     let story = "cluster brokers=1\ntopic none assignment=1\nbegin\nproduce none key=\"{ $none }\"\nsettle";
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
-    let first = &log(&session.happened_between(0, end, 1))[0];
+    let first = &log(&session.events_between(0, end, 1))[0];
     assert_eq!(Catalog::english().format(&first.message), "producer was given a record for none, key { $none }.");
 }
 
@@ -145,7 +145,7 @@ fn an_act_is_a_sentence_and_is_not_told_twice() {
         ]
     );
     let mut session = SessionView::open("cluster brokers=1\nbegin\ncrash b1").unwrap();
-    let events = session.happened_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event);
+    let events = session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event);
     assert_eq!(lines(events), ["Broker 1 crashed. Nobody else knows yet."]);
 }
 
@@ -160,7 +160,7 @@ fn every_command_of_a_menu_has_its_own_sentence() {
 
 /// The whole log of a story, joined by line feeds.
 fn log_of(story: &str) -> String {
-    let events = SessionView::open(story).unwrap().happened_between(0, u64::MAX, usize::MAX);
+    let events = SessionView::open(story).unwrap().events_between(0, u64::MAX, usize::MAX);
     let catalog = Catalog::english();
     Vec::from_iter(log(&events).iter().map(|line| catalog.format(&line.message))).join("\n")
 }

@@ -1,7 +1,7 @@
 use explain::inspector::{Selection, inspect};
 use explain::{Catalog, Message, ToArg};
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 use view::why::Question;
 
 use crate::catalog::read;
@@ -9,51 +9,54 @@ use crate::catalog::read;
 const CLUSTER: &str =
     "cluster brokers=3\ntopic a assignment=1,2,3\ntopic b assignment=2,1\ntopic c assignment=3,2\nbegin\n";
 
-fn at_end(story: &str, seen: &Seen, selection: &Selection) -> explain::inspector::Inspected {
+fn at_end(story: &str, viewport: &Viewport, selection: &Selection) -> explain::inspector::InspectorContent {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
-    inspect(&session.board(end, seen), selection)
+    inspect(&session.board(end, viewport), selection)
 }
 
-fn notes(story: &str, seen: &Seen, selection: Selection) -> Vec<String> {
+fn notes(story: &str, viewport: &Viewport, selection: Selection) -> Vec<String> {
     let catalog = Catalog::english();
-    at_end(story, seen, &selection).inspection.unwrap().notes.iter().map(|note| catalog.format(note)).collect()
+    at_end(story, viewport, &selection).inspection.unwrap().notes.iter().map(|note| catalog.format(note)).collect()
 }
 
 #[test]
 fn a_broker_says_what_it_leads_follows_and_does_not_host() {
     assert_eq!(
-        notes(CLUSTER, &Seen::default(), Selection::Broker { id: 1 }),
+        notes(CLUSTER, &Viewport::default(), Selection::Broker { id: 1 }),
         ["Broker 1 leads a-0.", "It does not lead b-0, which broker 2 leads.", "It has no replica of c-0."]
     );
 }
 
 #[test]
-fn partitions_out_of_sight_are_counted() {
+fn partitions_outside_the_viewport_are_counted() {
     let story = "cluster brokers=1\ntopic t partitions=50\nbegin";
-    let visible = |count| Seen { unfolded: vec!["t".into()], count, ..Seen::default() };
+    let visible = |count| Viewport { expanded_topics: vec!["t".into()], rows: 0..count, ..Viewport::default() };
     assert_eq!(notes(story, &visible(1), Selection::Broker { id: 1 }), ["Broker 1 leads t-0 and 49 more."]);
     assert_eq!(notes(story, &visible(0), Selection::Broker { id: 1 }), ["Broker 1 leads 50 partitions."]);
 }
 
 #[test]
 fn a_deposed_leader_that_has_not_heard_of_it_is_not_called_the_leader() {
-    let said =
-        notes(&format!("{CLUSTER}isolate b1\nrun until a-0 leader=2"), &Seen::default(), Selection::Broker { id: 1 });
+    let said = notes(
+        &format!("{CLUSTER}isolate b1\nrun until a-0 leader=2"),
+        &Viewport::default(),
+        Selection::Broker { id: 1 },
+    );
     assert_eq!(said[0], "Broker 1 leads nothing.");
     assert!(said.last().unwrap().starts_with("It still believes that it leads a-0"), "{said:?}");
 }
 
 #[test]
 fn what_is_not_on_the_board_has_no_inspection() {
-    let gone = at_end(CLUSTER, &Seen::default(), &Selection::Message { key: "gone".into() });
+    let gone = at_end(CLUSTER, &Viewport::default(), &Selection::Message { key: "gone".into() });
     assert_eq!((gone.inspection, gone.questions), (None, Vec::new()));
 }
 
 #[test]
 fn the_first_question_about_a_follower_is_its_membership_and_about_a_leader_its_leadership() {
     let first = |broker| {
-        at_end(CLUSTER, &Seen::default(), &Selection::Replica { partition: "a-0".into(), broker })
+        at_end(CLUSTER, &Viewport::default(), &Selection::Replica { partition: "a-0".into(), broker })
             .questions
             .remove(0)
             .question

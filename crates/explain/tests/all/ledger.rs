@@ -2,8 +2,8 @@ use explain::Catalog;
 use explain::ledger::{explain, summary};
 use explain::loss::{cause, remedies};
 use view::ledger::{LedgerCounts, LossCause, SettingValue};
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 
 use crate::catalog::read;
 
@@ -11,7 +11,7 @@ use crate::catalog::read;
 fn history_of_newest(story: &str) -> (Vec<String>, String) {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
-    session.board(end, &Seen::default());
+    session.board(end, &Viewport::default());
     let ledger = session.ledger(1);
     let newest = ledger.rows[0].clone();
     let history = explain(ledger, Some((&newest.producer, newest.n))).history.unwrap();
@@ -27,7 +27,7 @@ fn a_record_that_only_the_old_leader_had_is_lost_and_then_truncated() {
     let acts = "cut b1-b2\ncut b1-b3\nproduce t k acks=1\nrun 100ms\ncrash b1\nrun until t-0 leader=2\nheal b1-b2\nheal b1-b3\nstart b1\nrun 20s";
     let (problems, steps) = history_of_newest(&format!("{CLUSTER}{acts}"));
     assert!(problems[0].contains("Broker 1 crashed before broker 2 had copied it"), "{problems:?}");
-    assert!(problems[0].ends_with("Its producer was told success, and never learns of the loss."), "{problems:?}");
+    assert!(problems[0].ends_with("Its producer reported success, and never learns of the loss."), "{problems:?}");
     for step in [
         "at offset 1 in epoch 0.",
         "No log holds it now.",
@@ -59,8 +59,8 @@ fn the_totals_say_how_many_lost_records_were_acknowledged() {
     };
     assert_eq!(say(0, 0), "3 records: 3 committed");
     assert_eq!(say(2, 2), "5 records: 3 committed, 2 lost");
-    assert_eq!(say(2, 1), "5 records: 3 committed, 2 lost, 1 of them after success");
-    assert_eq!(say(1, 0), "4 records: 3 committed, 1 lost, none of them promised");
+    assert_eq!(say(2, 1), "5 records: 3 committed, 2 lost, 1 of them acknowledged");
+    assert_eq!(say(1, 0), "4 records: 3 committed, 1 lost, none of them acknowledged");
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
 #[test]
 fn every_setting_that_the_ledger_can_name_has_a_reason() {
     let source = read("crates/view/src/read_ledger.rs");
-    let names = source[source.find("fn written(").unwrap()..]
+    let names = source[source.find("fn setting_value(").unwrap()..]
         .split("=> (\"")
         .skip(1)
         .map(|rest| rest.split('"').next().unwrap());

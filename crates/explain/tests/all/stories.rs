@@ -6,8 +6,8 @@ use explain::why::{Step, ask};
 use explain::{Catalog, Message};
 use scenario::catalog::STORIES;
 use view::board::Board;
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 
 fn selections(board: &Board) -> Vec<Selection> {
     let mut all = vec![Selection::Connection { from: "b1".into(), to: None }];
@@ -46,11 +46,14 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
     for story in STORIES {
         let mut session = SessionView::open(story.text).unwrap();
         let timeline = session.timeline(0);
-        let events = session.happened_between(0, timeline.end.position, usize::MAX);
+        let events = session.events_between(0, timeline.end.position, usize::MAX);
         let mut sentences = Vec::from_iter(explain::event::log(&events).into_iter().map(|line| line.message));
         sentences.retain(|message| message.id != "event-finding");
         for caption in &timeline.captions {
-            let board = session.board(caption.position, &Seen { open: timeline.partitions.clone(), ..Seen::default() });
+            let board = session.board(
+                caption.position,
+                &Viewport { open_partitions: timeline.partitions.clone(), ..Viewport::default() },
+            );
             for selection in selections(&board) {
                 let inspected = inspect(&board, &selection);
                 let inspection = inspected.inspection.unwrap_or_else(|| panic!("{}: {selection:?}", story.name));

@@ -2,7 +2,7 @@ use explain::Catalog;
 use explain::why::{answer, ask};
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session_view::SessionView;
-use view::why::{Because, Position, Question};
+use view::why::{Because, Question, ReplicaPosition};
 
 fn say(because: Because) -> String {
     Catalog::english().format(&answer(&Question::Quorum, &[because.into()]).chain[0].message)
@@ -26,7 +26,7 @@ fn the_heading_fits_the_answer() {
 #[test]
 fn a_position_that_the_leader_does_not_know_is_not_a_number() {
     let counted =
-        [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| Position { broker, log_end_offset }).into();
+        [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| ReplicaPosition { broker, log_end_offset }).into();
     let said = say(Because::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
     assert!(said.ends_with("among those it counts (1, 2, 3): 45, 45, not known."), "{said}");
 }

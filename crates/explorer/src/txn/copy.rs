@@ -1,48 +1,49 @@
-//! Exactly-once from `source` to `sink`: two members of one group, each with a transactional producer of its own.
+//! An exactly-once copy from the topic `source` to `sink`, by two members of one group that each have a transactional
+//! producer.
 
 use scenario::runner::txn::copy_calls;
 use simulation::cluster::Cluster;
 use simulation::txn;
 
-use crate::walk::Walk;
+use crate::run::FuzzRun;
 
 const GROUP: &str = "copiers";
 /// Producer and consumer of each application.
 pub(crate) const APPLICATIONS: [(&str, &str); 2] = [("pay", "pay-reader"), ("ship", "ship-reader")];
 
-pub(super) fn set_up(walk: &mut Walk) {
-    walk.run_line("topic source assignment=1,2,3 min.insync.replicas=2".into());
-    walk.run_line("topic sink assignment=2,3,1 min.insync.replicas=2".into());
-    let protocol = walk.dice.pick(&["classic session.timeout.ms=6000 heartbeat.interval.ms=2000", "consumer"]);
+pub(super) fn set_up(run: &mut FuzzRun) {
+    run.execute("topic source assignment=1,2,3 min.insync.replicas=2".into());
+    run.execute("topic sink assignment=2,3,1 min.insync.replicas=2".into());
+    let protocol = run.random.pick(&["classic session.timeout.ms=6000 heartbeat.interval.ms=2000", "consumer"]);
     for (_, consumer) in APPLICATIONS {
-        walk.run_line(format!(
+        run.execute(format!(
             "consumer {consumer} group.id={GROUP} group.protocol={protocol} enable.auto.commit=false \
              auto.offset.reset=earliest isolation.level=read_committed fetch.max.wait.ms=5000"
         ));
-        walk.run_line(format!("subscribe source by={consumer}"));
+        run.execute(format!("subscribe source by={consumer}"));
     }
 }
 
 /// Begins the producer's next transaction as a copy, if its consumer has anything to offer. Now and then the consumer
 /// is replaced in the middle of it.
-pub(super) fn begin(walk: &mut Walk, producer: &str) -> bool {
-    walk.run_line(format!("produce source s{} from=careful", walk.world().cluster.steps));
+pub(super) fn begin(run: &mut FuzzRun, producer: &str) -> bool {
+    run.execute(format!("produce source s{} from=careful", run.world().cluster.steps));
     let Some((_, consumer)) = APPLICATIONS.into_iter().find(|(name, _)| *name == producer) else { return false };
-    let world = walk.world();
+    let world = run.world();
     let clients = world.cluster.client_named(producer).zip(world.cluster.client_named(consumer));
     if clients.is_none_or(|(producer, consumer)| copy_calls(world, producer, consumer, "sink").is_err()) {
         return false;
     }
-    walk.run_line(format!("transaction copy {producer} of={consumer} to=sink"));
-    if walk.dice.percent(15) {
-        walk.run_line(format!("crash {consumer}"));
-        walk.run_line(format!("start {consumer}"));
+    run.execute(format!("transaction copy {producer} of={consumer} to=sink"));
+    if run.random.chance(15) {
+        run.execute(format!("crash {consumer}"));
+        run.execute(format!("start {consumer}"));
     }
     true
 }
 
-/// `sink` holds exactly the records below the group's committed offset, in their order.
-pub(super) fn verdict(cluster: &Cluster) -> Option<String> {
+/// Reports an error unless `sink` holds exactly the records below the group's committed offset, in their order.
+pub(super) fn liveness_failure(cluster: &Cluster) -> Option<String> {
     let keys = |topic| {
         let partition = cluster.partition_named(topic, 0)?;
         let log = cluster.log(cluster.acting_leader(partition)?.0, partition)?;

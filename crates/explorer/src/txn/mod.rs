@@ -1,10 +1,9 @@
-//! Transactions in a walk.
+//! The transactional applications of a fuzz run: their setup, their calls, and the check that every transaction ends.
 //!
-//! Three applications write to the topics `t` and `u`; two of them share a `transactional.id`. They move on whenever a
-//! gambit produces, so every fault plan meets transactions. In some walks they also copy a topic exactly once.
+//! Three applications write to the topics `t` and `u`; two of them share a `transactional.id`. They advance whenever a
+//! fault plan produces, so every plan meets transactions. In some runs they also copy a topic exactly once.
 
 mod copy;
-mod gambit;
 
 use replication::base::id::NodeId;
 use replication::client::producer::txn::{SessionState, TxnSession};
@@ -15,67 +14,60 @@ use simulation::txn;
 use simulation::world::World;
 
 pub(crate) use self::copy::APPLICATIONS;
-pub(crate) use self::gambit::gambit;
-use crate::walk::Walk;
+use crate::run::{FuzzRun, TxnKind};
 
 /// Name and `transactional.id`.
 const PRODUCERS: [(&str, &str); 3] = [("pay", "pay"), ("ship", "ship"), ("rival", "pay")];
 const LONGEST_TIMEOUT_MS: u64 = 20_000;
 const CHECK_INTERVAL_MS: u64 = 3_000;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Kind {
-    Writing,
-    Copying,
-}
-
-/// Draws the kind of the walk, and adds what it needs to the settings of the cluster line.
-pub(crate) fn add_settings(walk: &mut Walk, settings: &mut String) {
-    walk.transactions = Some(walk.dice.pick(&[Kind::Writing, Kind::Writing, Kind::Copying]));
+/// Draws what the applications do, and adds what that needs to the settings of the `cluster` line.
+pub(crate) fn add_settings(run: &mut FuzzRun, settings: &mut String) {
+    run.transactions = Some(run.random.pick(&[TxnKind::Writing, TxnKind::Writing, TxnKind::Copying]));
     *settings +=
-        &format!(" transaction.version={} transaction.state.log.num.partitions=1", walk.dice.pick(&[2, 2, 2, 1]));
+        &format!(" transaction.version={} transaction.state.log.num.partitions=1", run.random.pick(&[2, 2, 2, 1]));
     *settings += &format!(" transaction.abort.timed.out.transaction.cleanup.interval.ms={CHECK_INTERVAL_MS}");
     if !settings.contains("offsets.topic.num.partitions") {
         *settings += " offsets.topic.num.partitions=1";
     }
 }
 
-pub(crate) fn set_up(walk: &mut Walk) {
+pub(crate) fn set_up(run: &mut FuzzRun) {
     for topic in ["__transaction_state", "u"] {
-        let replicas = walk.dice.pick(&["1,2,3", "2,3,1", "3,1,2", "3,2,1"]);
-        walk.run_line(format!("topic {topic} assignment={replicas} min.insync.replicas=2"));
+        let replicas = run.random.pick(&["1,2,3", "2,3,1", "3,1,2", "3,2,1"]);
+        run.execute(format!("topic {topic} assignment={replicas} min.insync.replicas=2"));
     }
     for (name, id) in PRODUCERS {
-        let timeout = walk.dice.pick(&[4_000, LONGEST_TIMEOUT_MS, LONGEST_TIMEOUT_MS]);
-        let (patience, batch) = (walk.dice.pick(&[3_000, 20_000]), walk.dice.pick(&[1, 16_384]));
-        walk.run_line(format!(
-            "producer {name} transactional.id={id} transaction.timeout.ms={timeout} max.block.ms={patience} \
-             delivery.timeout.ms={patience} request.timeout.ms=2000 retry.backoff.ms=500 batch.size={batch}"
+        let timeout = run.random.pick(&[4_000, LONGEST_TIMEOUT_MS, LONGEST_TIMEOUT_MS]);
+        let (delivery_timeout, batch) = (run.random.pick(&[3_000, 20_000]), run.random.pick(&[1, 16_384]));
+        run.execute(format!(
+            "producer {name} transactional.id={id} transaction.timeout.ms={timeout} max.block.ms={delivery_timeout} \
+             delivery.timeout.ms={delivery_timeout} request.timeout.ms=2000 retry.backoff.ms=500 batch.size={batch}"
         ));
     }
-    walk.run_line("crash rival".into());
-    walk.run_line("config consumer reader isolation.level=read_committed".into());
-    if walk.transactions == Some(Kind::Copying) {
-        copy::set_up(walk);
+    run.execute("crash rival".into());
+    run.execute("config consumer reader isolation.level=read_committed".into());
+    if run.transactions == Some(TxnKind::Copying) {
+        copy::set_up(run);
     }
 }
 
-fn session<'a>(world: &'a World, name: &str) -> Option<&'a TxnSession> {
+pub(crate) fn session<'a>(world: &'a World, name: &str) -> Option<&'a TxnSession> {
     txn::session(&world.cluster, world.cluster.client_named(name)?)
 }
 
-/// One application takes its next steps.
-pub(crate) fn go_on(walk: &mut Walk) {
-    let name = walk.dice.pick(&["pay", "ship"]);
-    if write(walk, name) && walk.dice.percent(50) {
-        end(walk, name);
+/// Lets one application write, and perhaps end its transaction.
+pub(crate) fn advance_transaction(run: &mut FuzzRun) {
+    let name = run.random.pick(&["pay", "ship"]);
+    if write(run, name) && run.random.chance(50) {
+        commit_or_abort(run, name);
     }
 }
 
-/// Deals with errors as Kafka's documentation asks. Returns the state if the application is free to go on.
-fn recover(walk: &mut Walk, name: &str) -> Option<SessionState> {
-    let Some(session) = session(walk.world(), name) else {
-        walk.run_line(format!("start {name}"));
+/// Handles an application's errors as Kafka's documentation recommends. Returns its state if it can continue.
+pub(crate) fn recover(run: &mut FuzzRun, name: &str) -> Option<SessionState> {
+    let Some(session) = session(run.world(), name) else {
+        run.execute(format!("start {name}"));
         return None;
     };
     let line = match (session.to_repeat(), session.state) {
@@ -88,56 +80,56 @@ fn recover(walk: &mut Walk, name: &str) -> Option<SessionState> {
         (Some(_), _) | (None, SessionState::AbortableError(_)) => "transaction abort",
         (None, state) => return Some(state),
     };
-    walk.run_line(format!("{line} {name}"));
-    recover(walk, name)
+    run.execute(format!("{line} {name}"));
+    recover(run, name)
 }
 
 /// Sends records in a transaction, if the application can.
-fn write(walk: &mut Walk, name: &str) -> bool {
-    let Some(state) = recover(walk, name) else { return false };
-    if state == SessionState::Ready && !(walk.transactions == Some(Kind::Copying) && copy::begin(walk, name)) {
-        walk.run_line(format!("transaction begin {name}"));
+pub(crate) fn write(run: &mut FuzzRun, name: &str) -> bool {
+    let Some(state) = recover(run, name) else { return false };
+    if state == SessionState::Ready && !(run.transactions == Some(TxnKind::Copying) && copy::begin(run, name)) {
+        run.execute(format!("transaction begin {name}"));
     }
-    let (partition, count) = (walk.pick_partition().partition, walk.dice.between(1, 2));
-    walk.run_line(format!("produce t x count={count} partition={partition} from={name}"));
-    if walk.dice.percent(60) {
-        walk.run_line(format!("produce u x from={name}"));
+    let (partition, count) = (run.pick_partition().partition, run.random.between(1, 2));
+    run.execute(format!("produce t x count={count} partition={partition} from={name}"));
+    if run.random.chance(60) {
+        run.execute(format!("produce u x from={name}"));
     }
     true
 }
 
-fn end(walk: &mut Walk, name: &str) {
-    let result = walk.dice.pick(&["commit", "commit", "abort"]);
-    walk.run_line(format!("transaction {result} {name}"));
+pub(crate) fn commit_or_abort(run: &mut FuzzRun, name: &str) {
+    let result = run.random.pick(&["commit", "commit", "abort"]);
+    run.execute(format!("transaction {result} {name}"));
 }
 
-/// The applications vanish, whatever they were doing.
-pub(crate) fn abandon(walk: &mut Walk) {
+/// Crashes all transactional producers.
+pub(crate) fn abandon(run: &mut FuzzRun) {
     for (name, _) in PRODUCERS {
-        let cluster = &walk.world().cluster;
+        let cluster = &run.world().cluster;
         if cluster.client_named(name).is_some_and(|id| cluster.node(NodeId::Client(id)).is_some()) {
-            walk.run_line(format!("crash {name}"));
+            run.execute(format!("crash {name}"));
         }
     }
 }
 
 /// A broker that came back on a new disk is elected only by the next preferred-leader check.
-pub(crate) fn await_leaders(walk: &mut Walk) {
-    walk.run_to(300_000_000, |_, world| {
+pub(crate) fn await_leaders(run: &mut FuzzRun) {
+    run.wait_until(300_000_000, |_, world| {
         world.cluster.metadata().is_some_and(|image| image.partitions.values().all(|record| record.leader.is_some()))
     });
 }
 
 /// Gives the coordinator of a healed cluster the time to abort what was abandoned.
-pub(crate) fn await_timeouts(walk: &mut Walk) {
-    if txn::list(&walk.world().cluster).iter().any(|known| known.metadata.deadline().is_some()) {
-        walk.run((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
+pub(crate) fn await_timeouts(run: &mut FuzzRun) {
+    if txn::list(&run.world().cluster).iter().any(|known| known.metadata.deadline().is_some()) {
+        run.wait((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
     }
 }
 
 /// A transaction that hangs in `__consumer_offsets` keeps its offsets pending, and a new member gets
 /// UNSTABLE_OFFSET_COMMIT until an operator aborts it (OffsetMetadataManager.fetchOffsets). Only a loss excuses that.
-pub(crate) fn abort_hanging_offsets(walk: &mut Walk) {
+pub(crate) fn abort_hanging_offsets(run: &mut FuzzRun) {
     let holder_after_loss = |world: &World| {
         let cluster = &world.cluster;
         let offsets = cluster.partition_named("__consumer_offsets", 0)?;
@@ -146,21 +138,22 @@ pub(crate) fn abort_hanging_offsets(walk: &mut Walk) {
         txn::holder(cluster, cluster.acting_leader(offsets)?.0, offsets).filter(|_| has_lost)
     };
     let mut previous = None;
-    while let Some(holder) = holder_after_loss(walk.world()).filter(|holder| previous.as_ref() != Some(holder)) {
+    while let Some(holder) = holder_after_loss(run.world()).filter(|holder| previous.as_ref() != Some(holder)) {
         if holder.hold == txn::Hold::Hanging {
-            walk.run_line(format!(
+            run.execute(format!(
                 "kafka-transactions abort __consumer_offsets-0 start-offset={}",
                 holder.first_offset.0
             ));
         }
-        // One that times out by itself may hide another that hangs.
-        walk.run((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
+        // A transaction that times out by itself may hide another one that hangs.
+        run.wait((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
         previous = Some(holder);
     }
 }
 
-/// Every transaction has ended and every record was copied once, unless a partition that it depends on has lost records.
-pub(crate) fn verdict(world: &World) -> Option<String> {
+/// Reports a transaction that has not ended, or a record that was not copied exactly once. Partitions that have lost
+/// records are excused.
+pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     let is_intact = |id| !was_ever_exempt(world, id) && cluster.acting_leader(id).is_some();
     let state = txn::state_partition(cluster, "pay")?;
@@ -177,5 +170,5 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
     // A marker that waits for one partition may be owed to the others too.
     let have_all_ended = txn::list(cluster).iter().all(|known| known.metadata.partitions.is_empty());
     let of_copy = ["source", "sink", "__consumer_offsets"].map(|topic| cluster.partition_named(topic, 0));
-    copy::verdict(cluster).filter(|_| have_all_ended && of_copy.into_iter().flatten().all(is_intact))
+    copy::liveness_failure(cluster).filter(|_| have_all_ended && of_copy.into_iter().flatten().all(is_intact))
 }

@@ -1,13 +1,13 @@
-//! Compares the quorum of two looks. The replay has already matched the controllers by role.
+//! Compares the quorum of two snapshots. The replay has already matched the controllers by role.
 
 use serde_json::json;
 
-use super::Comparing;
+use super::Comparer;
 use crate::act::FIRST_CONTROLLER;
+use crate::exclusion::Exclusion;
 use crate::quorum::Quorum;
-use crate::time_dependent::TimeDependent;
 
-impl Comparing {
+impl Comparer {
     pub(super) fn quorum(&mut self, kafka: &Quorum, ours: &Quorum) {
         self.field("quorum: active controller", &json!(kafka.active), &json!(ours.active));
         self.field("quorum: voters", &json!(kafka.voters), &json!(ours.voters));
@@ -15,15 +15,20 @@ impl Comparing {
         let before = std::mem::replace(&mut self.quorum_epochs, [kafka.epoch, ours.epoch]);
         self.field("quorum: a new election", &json!(kafka.epoch > before[0]), &json!(ours.epoch > before[1]));
         if kafka.epoch > before[0] {
-            self.leave_out(TimeDependent::ElectionWinner);
-            self.leave_out(TimeDependent::QuorumEpoch);
+            self.exclude(Exclusion::ElectionWinner);
+            self.exclude(Exclusion::QuorumEpoch);
         }
         for (id, kafka) in &kafka.on {
-            self.leave_out(TimeDependent::MetadataOffset);
+            self.exclude(Exclusion::MetadataOffset);
             let (kafka, ours) = (json!(kafka), json!(ours.on.get(id)));
-            for name in super::names(&[&kafka]) {
+            for name in super::field_names(&[&kafka]) {
                 let counted = format!("controller: {}", name.replace('_', " "));
-                self.named(&counted, &format!("c{}, {counted}", id - FIRST_CONTROLLER + 1), &kafka[name], &ours[name]);
+                self.counted_field(
+                    &counted,
+                    &format!("c{}, {counted}", id - FIRST_CONTROLLER + 1),
+                    &kafka[name],
+                    &ours[name],
+                );
             }
         }
     }

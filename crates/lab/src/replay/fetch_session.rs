@@ -8,7 +8,7 @@ use replication::message::fetch_session::{FetchMetadata, SessionId};
 use replication::message::{Request, Response};
 use serde_json::{Value, json};
 
-use super::{Outcome, Replay, Unsupported};
+use super::{Replay, ReplayResult, Unsupported};
 
 impl Replay {
     pub(super) fn session_fetch(
@@ -17,7 +17,7 @@ impl Replay {
         to: i32,
         epoch: i32,
         offset: Option<i64>,
-    ) -> Outcome<Value> {
+    ) -> ReplayResult<Value> {
         let partition = self.partition(partition)?;
         let named = offset.map(|offset| FetchPartition {
             partition,

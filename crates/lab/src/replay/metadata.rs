@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, TopicPartition};
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionRegistration};
 use serde_json::{Value, json};
 
-/// What the records from number `from` on changed; those before are read for what they lead to.
+/// The changes made by the records from index `from` on. Earlier records only build up the state.
 pub fn changes<'a>(
     records: impl Iterator<Item = &'a MetadataRecord>,
     names: &BTreeMap<TopicPartition, &str>,
@@ -29,15 +29,16 @@ fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state
     match record {
         MetadataRecord::Partition { partition, registration } => {
             state.insert(*partition, registration.clone());
-            vec![json!({"rec": "PartitionRecord", "partition": names.get(partition), "->": after(registration)})]
+            vec![
+                json!({"rec": "PartitionRecord", "partition": names.get(partition), "->": leader_and_epochs(registration)}),
+            ]
         }
         MetadataRecord::PartitionChange { partition, change } => {
             let Some(before) = state.get(partition) else {
                 return Vec::new();
             };
             let merged = before.merge(change);
-            let mut json =
-                json!({"rec": "PartitionChangeRecord", "partition": names.get(partition), "->": after(&merged)});
+            let mut json = json!({"rec": "PartitionChangeRecord", "partition": names.get(partition), "->": leader_and_epochs(&merged)});
             let lists = [
                 ("isr", &change.isr),
                 ("replicas", &change.replicas),
@@ -91,7 +92,9 @@ fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state
                 registration.elr.clear();
                 registration.last_known_elr.clear();
                 registration.partition_epoch = registration.partition_epoch.next();
-                cleared.push(json!({"rec": "ClearElrRecord", "partition": names.get(id), "->": after(registration)}));
+                cleared.push(
+                    json!({"rec": "ClearElrRecord", "partition": names.get(id), "->": leader_and_epochs(registration)}),
+                );
             }
             cleared
         }
@@ -103,7 +106,7 @@ pub(super) fn ids(brokers: &[BrokerId]) -> Vec<i32> {
     brokers.iter().map(|broker| broker.0).collect()
 }
 
-fn after(registration: &PartitionRegistration) -> Value {
+fn leader_and_epochs(registration: &PartitionRegistration) -> Value {
     let leader = registration.leader.map_or(-1, |id| id.0);
     json!([leader, registration.leader_epoch.0, registration.partition_epoch.0])
 }

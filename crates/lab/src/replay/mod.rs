@@ -6,16 +6,16 @@
 //!
 //! A story that gets several controllers only from a `# Lab:` comment has one here; a crash of one of them changes nothing.
 
-mod asking;
 mod entries;
 mod fetch_session;
-mod looking;
 mod metadata;
-mod printing;
 mod quorum;
+mod requests;
 mod setup;
-mod stepping;
+mod snapshot;
+mod step;
 mod story_lines;
+mod tools;
 
 use std::collections::BTreeMap;
 
@@ -27,47 +27,47 @@ use replication::message::alter_partition::ProposedIsr;
 use replication::message::application::{Answer, Completion};
 use replication::message::fetch_session::SessionId;
 use replication::message::{Envelope, Purpose as ModelPurpose};
-use scenario::language::declared::Declared;
+use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use serde_json::Value;
 use simulation::act::{Act as Choice, Links, Operation};
 use simulation::cluster::Cluster;
-use simulation::event::Happening;
+use simulation::event::StepKind;
 use simulation::raft::DiskFault;
 
 use crate::act::{Act, FIRST_CONTROLLER, Link, Purpose};
 use crate::facts::{self, Facts};
 use crate::internal_log::without_idle_changes;
 use crate::quorum::Controller;
-use crate::recording::{Header, Line, Look, Played, Recording, Wait, Want, has_facts};
+use crate::recording::{Header, Line, RecordedAct, Recording, Snapshot, Wait, WaitCondition, has_facts};
 
-/// How long nothing may move before the cluster counts as at rest: longer than the longest wait for another attempt to connect.
-const QUIET: Millis = Millis(600);
+/// The cluster counts as settled after this long without a change. It exceeds the longest reconnect backoff.
+const SETTLE_TIME: Millis = Millis(600);
 /// The lab's polling interval. When it notices a change, brokers have had this long to learn of it.
 const POLL: Millis = Millis(30);
 /// How long the lab waits for anything.
-const PATIENCE: Millis = Millis(40_000);
+const WAIT_TIMEOUT: Millis = Millis(40_000);
 /// Seeds tried for elections among combined nodes.
 const SEEDS: u64 = 32;
 
-/// Something the engine cannot be given.
+/// The reason why the engine cannot replay a recording.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unsupported(pub String);
 
-type Outcome<T> = Result<T, Unsupported>;
+type ReplayResult<T> = Result<T, Unsupported>;
 
-/// A run in progress.
+/// A replay in progress.
 #[derive(Debug)]
 pub struct Replay {
     runner: Runner,
     /// The names that story lines can refer to.
-    declared: Declared,
+    declared: Declarations,
     /// For each consumer that does not poll: the facts that the lab read at its last `poll()`.
     at_last_poll: BTreeMap<String, Facts>,
     /// The engine's controller for each recorded one.
     controllers: BTreeMap<i32, ControllerId>,
     controller_config: ControllerConfig,
-    /// The controllers at Kafka's last look.
+    /// The controllers at Kafka's last snapshot.
     last_on_kafka: BTreeMap<i32, Controller>,
     needs_another_seed: bool,
     /// Partitions by name.
@@ -76,29 +76,31 @@ pub struct Replay {
     answers: BTreeMap<u32, Answer>,
     /// Tags of requests left open, by the act's number.
     open: BTreeMap<u32, u32>,
-    /// Metadata records already reported.
-    seen: usize,
-    /// A Fetch let through, and what it was answered with.
+    /// The number of metadata records that earlier snapshots have covered.
+    metadata_records_read: usize,
+    /// The request that is being stepped through a held link, and its response once it is sent.
     stepped: Option<(Envelope, Option<Envelope>)>,
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: SessionId,
-    /// AlterPartition requests sent since the last look.
+    /// AlterPartition requests sent since the last snapshot.
     proposals: Vec<(BrokerId, ProposedIsr)>,
-    /// Of each broker, how many it has sent; and had, when links were held the last time.
+    /// How many AlterPartition requests each broker has sent.
     proposed: BTreeMap<i32, u32>,
+    /// The same counts at the time of the last `hold`.
     proposed_before: BTreeMap<i32, u32>,
-    /// Connections that brokers have closed on the lab.
+    /// How many of the lab's connections brokers have closed.
     closed: u32,
+    /// The number of records produced so far.
     records: u32,
 }
 
-/// Plays a recording; without one of Kafka's rules, if so asked.
-pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording> {
+/// Replays a recording, optionally with one rule of Kafka switched off.
+pub fn replay(recording: &Recording, without: Option<Rule>) -> ReplayResult<Recording> {
     replay_from_seed(recording, without, 1)
 }
 
 /// The seed decides the engine's latencies and random time-outs.
-pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, first: u64) -> Outcome<Recording> {
+pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, first: u64) -> ReplayResult<Recording> {
     for seed in first..first + SEEDS {
         let mut replay = Replay::new(&recording.header, without, seed)?;
         let replayed = play(&mut replay, recording);
@@ -109,17 +111,20 @@ pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, fir
     Err(Unsupported(format!("none of {SEEDS} seeds elects the controllers that Kafka elected")))
 }
 
-fn play(replay: &mut Replay, recording: &Recording) -> Outcome<Recording> {
+fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
     let mut lines = Vec::new();
     for line in &recording.lines {
         lines.push(match line {
-            Line::Act(played) => Line::Act(Played { result: replay.act(played.n, &played.act)?, ..played.clone() }),
+            Line::Act(recorded_act) => Line::Act(RecordedAct {
+                result: replay.act(recorded_act.n, &recorded_act.act)?,
+                ..recorded_act.clone()
+            }),
             Line::Wait(wait) => {
-                let came = replay.wait(&wait.want)?;
+                let met = replay.wait(&wait.condition)?;
                 replay.run_for(POLL);
-                Line::Wait(Wait { came, ..wait.clone() })
+                Line::Wait(Wait { met, ..wait.clone() })
             }
-            Line::Look(look) => Line::Look(Box::new(replay.look(look))),
+            Line::Snapshot(snapshot) => Line::Snapshot(Box::new(replay.snapshot(snapshot))),
             Line::Expect(expect) => Line::Expect(expect.of_the_engine()),
             other => other.clone(),
         });
@@ -128,10 +133,10 @@ fn play(replay: &mut Replay, recording: &Recording) -> Outcome<Recording> {
 }
 
 impl Replay {
-    fn new(header: &Header, without: Option<Rule>, seed: u64) -> Outcome<Self> {
+    fn new(header: &Header, without: Option<Rule>, seed: u64) -> ReplayResult<Self> {
         let mut replay = Replay {
             runner: Runner::new(seed),
-            declared: Declared::default(),
+            declared: Declarations::default(),
             at_last_poll: BTreeMap::new(),
             controllers: BTreeMap::new(),
             controller_config: ControllerConfig::default(),
@@ -141,7 +146,7 @@ impl Replay {
             next_tag: 0,
             answers: BTreeMap::new(),
             open: BTreeMap::new(),
-            seen: 0,
+            metadata_records_read: 0,
             stepped: None,
             fetch_session: SessionId::NONE,
             proposals: Vec::new(),
@@ -166,7 +171,7 @@ impl Replay {
         self.controllers.get(&id).map_or(NodeId::Broker(BrokerId(id)), |id| NodeId::Controller(*id))
     }
 
-    /// The engine's links; of several controllers one stands for all.
+    /// The engine's links for these. Without a quorum, all recorded controllers map to one.
     fn links(&self, links: &[Link]) -> Vec<Links> {
         let mut found: Vec<Links> = Vec::new();
         for link in links {
@@ -184,7 +189,7 @@ impl Replay {
     }
 
     /// Runs an act on the engine and returns its result in the recording's format.
-    fn act(&mut self, n: u32, act: &Act) -> Outcome<Value> {
+    fn act(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
         match act {
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
                 if *node >= FIRST_CONTROLLER && self.controllers.len() > 1 && self.cluster().quorum.is_none() => {}
@@ -202,21 +207,22 @@ impl Replay {
             Act::Resume { node } => self.operate(Operation::Resume(self.node(*node)))?,
             Act::Hold { links } => {
                 self.proposed_before.clone_from(&self.proposed);
-                self.each(links, &[Operation::Hold])?;
+                self.for_each_link(links, &[Operation::Hold])?;
             }
-            Act::Release { links } => self.each(links, &[Operation::Release])?,
-            // A gate closes connections at once, and so does the engine here, rather than let requests time out.
-            Act::Cut { links } => self.each(links, &[Operation::Reset, Operation::Cut])?,
-            Act::Heal { links } => self.each(links, &[Operation::Heal, Operation::Reset])?,
-            Act::Reset { links } => self.each(links, &[Operation::Reset])?,
-            Act::Lose { link } => self.each(&[*link], &[Operation::Lose])?,
+            Act::Release { links } => self.for_each_link(links, &[Operation::Release])?,
+            // The proxy closes connections at once. So the engine resets them too, and requests do not wait for a
+            // time-out.
+            Act::Cut { links } => self.for_each_link(links, &[Operation::Reset, Operation::Cut])?,
+            Act::Heal { links } => self.for_each_link(links, &[Operation::Heal, Operation::Reset])?,
+            Act::Reset { links } => self.for_each_link(links, &[Operation::Reset])?,
+            Act::Lose { link } => self.for_each_link(&[*link], &[Operation::Lose])?,
             Act::Step { link } => return self.step(*link),
             _ => return self.request(n, act),
         }
         Ok(Value::Null)
     }
 
-    fn each(&mut self, links: &[Link], operations: &[fn(Links) -> Operation]) -> Outcome<()> {
+    fn for_each_link(&mut self, links: &[Link], operations: &[fn(Links) -> Operation]) -> ReplayResult<()> {
         for links in self.links(links) {
             for operation in operations {
                 self.operate(operation(links))?;
@@ -225,21 +231,21 @@ impl Replay {
         Ok(())
     }
 
-    fn operate(&mut self, operation: Operation) -> Outcome<()> {
+    fn operate(&mut self, operation: Operation) -> ReplayResult<()> {
         let step = self.runner.history.advance(&Choice::Operate(operation));
-        self.note(&step.completed);
-        match step.happening {
-            Happening::Ineffective(why) => Err(Unsupported(format!("{why:?}"))),
+        self.collect_answers(&step.completed);
+        match step.kind {
+            StepKind::Rejected(why) => Err(Unsupported(format!("{why:?}"))),
             _ => Ok(()),
         }
     }
 
-    fn add_controller(&mut self, recorded: i32, id: ControllerId) -> Outcome<()> {
+    fn add_controller(&mut self, recorded: i32, id: ControllerId) -> ReplayResult<()> {
         self.controllers.insert(recorded, id);
         self.operate(Operation::AddController { id, config: self.controller_config.clone() })
     }
 
-    fn stop(&mut self, node: i32) -> Outcome<()> {
+    fn stop(&mut self, node: i32) -> ReplayResult<()> {
         let node = self.node(node);
         self.operate(Operation::Stop(node))?;
         let process = [Some(node), self.cluster().other_half(node)];
@@ -248,7 +254,7 @@ impl Replay {
     }
 
     /// Starts a broker and waits, as the lab does, until its new incarnation is registered and unfenced.
-    fn start(&mut self, id: i32) -> Outcome<()> {
+    fn start(&mut self, id: i32) -> ReplayResult<()> {
         let node = self.node(id);
         self.operate(Operation::Start(node))?;
         let cluster = self.cluster();
@@ -263,31 +269,31 @@ impl Replay {
         Ok(())
     }
 
-    fn wait(&mut self, want: &Want) -> Outcome<bool> {
-        Ok(match want {
-            Want::Partition { partition, facts } => {
+    fn wait(&mut self, condition: &WaitCondition) -> ReplayResult<bool> {
+        Ok(match condition {
+            WaitCondition::Partition { partition, facts } => {
                 let id = self.partition(partition)?;
                 self.until(|replay| replay.record(id).is_some_and(|record| has_facts(&record, facts)))
             }
-            Want::Rest => {
+            WaitCondition::Rest => {
                 self.settle();
                 true
             }
-            Want::Time { for_ms } => {
+            WaitCondition::Time { for_ms } => {
                 self.run_for(Millis((*for_ms).into()));
                 true
             }
-            Want::Fenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(true)),
-            Want::Unfenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(false)),
-            Want::Quorum { active } => self.await_quorum(*active),
-            Want::Facts { subject, facts } => {
-                self.within(Millis(facts::PATIENCE_MS.into()), |replay| replay.has_facts(subject, facts))
+            WaitCondition::Fenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(true)),
+            WaitCondition::Unfenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(false)),
+            WaitCondition::Quorum { active } => self.await_quorum(*active),
+            WaitCondition::Facts { subject, facts } => {
+                self.until_within(Millis(facts::WAIT_TIMEOUT_MS.into()), |replay| replay.has_facts(subject, facts))
             }
-            Want::Held { link } => {
+            WaitCondition::Held { link } => {
                 let links = self.links(&[*link]);
                 self.until(|replay| links.iter().any(|link| replay.held(*link).is_some()))
             }
-            Want::Proposed { broker } => {
+            WaitCondition::Proposed { broker } => {
                 self.until(|replay| replay.proposed.get(broker) > replay.proposed_before.get(broker))
             }
         })
@@ -298,20 +304,20 @@ impl Replay {
         Some(registration.fenced)
     }
 
-    fn partition(&self, name: &str) -> Outcome<TopicPartition> {
+    fn partition(&self, name: &str) -> ReplayResult<TopicPartition> {
         let found = self.partitions.get(name).copied();
         found.ok_or_else(|| Unsupported(format!("{name} does not exist")))
     }
 
     /// Runs until a condition holds; false on time-out.
-    fn until(&mut self, is_so: impl FnMut(&Self) -> bool) -> bool {
-        self.within(PATIENCE, is_so)
+    fn until(&mut self, condition: impl FnMut(&Self) -> bool) -> bool {
+        self.until_within(WAIT_TIMEOUT, condition)
     }
 
-    fn within(&mut self, patience: Millis, mut is_so: impl FnMut(&Self) -> bool) -> bool {
-        let end = self.cluster().now + patience;
+    fn until_within(&mut self, timeout: Millis, mut condition: impl FnMut(&Self) -> bool) -> bool {
+        let end = self.cluster().now + timeout;
         loop {
-            if is_so(self) {
+            if condition(self) {
                 return true;
             }
             if !self.advance(end) {
@@ -320,24 +326,24 @@ impl Replay {
         }
     }
 
-    /// One step, if it is due by `end`.
+    /// Runs the next step if it is due by `end`. Otherwise advances the clock to `end` and returns false.
     fn advance(&mut self, end: SimTime) -> bool {
         if self.cluster().next_due_at().is_none_or(|at| at > end) {
             self.runner.history.advance(&Choice::Wait(end));
             return false;
         }
         let step = self.runner.history.advance(&Choice::Due);
-        if let Happening::Disconnected { told, .. } = step.happening
-            && matches!(told, NodeId::Client(_))
+        if let StepKind::Disconnected { notified, .. } = step.kind
+            && matches!(notified, NodeId::Client(_))
         {
             self.closed += 1;
         }
-        self.note(&step.completed);
+        self.collect_answers(&step.completed);
         self.note_sent(step.number);
         true
     }
 
-    fn note(&mut self, completed: &[Completion]) {
+    fn collect_answers(&mut self, completed: &[Completion]) {
         for completion in completed {
             if let Completion::Answered { tag, answer } = completion {
                 self.answers.insert(*tag, answer.clone());
@@ -352,11 +358,11 @@ impl Replay {
 
     /// Also waits for the groups, transactions and clients that `watched` has facts of.
     fn settle_with(&mut self, watched: &Facts) {
-        let quiet = if watched.is_empty() { QUIET } else { Millis(facts::QUIET_MS.into()) };
-        let state = |replay: &Self| (without_idle_changes(&replay.snapshot()), replay.facts_like(watched));
+        let quiet = if watched.is_empty() { SETTLE_TIME } else { Millis(facts::SETTLE_TIME_MS.into()) };
+        let state = |replay: &Self| (without_idle_changes(&replay.read_state()), replay.facts_like(watched));
         let begin = self.cluster().now;
         let (mut last, mut since) = (state(self), begin);
-        while self.cluster().now < begin + PATIENCE {
+        while self.cluster().now < begin + WAIT_TIMEOUT {
             self.run_for(Millis(20));
             let (current, now) = (state(self), self.cluster().now);
             let is_busy = facts::is_busy(&current.1) && now < begin + Millis(facts::BUSY_MS.into());
@@ -368,14 +374,14 @@ impl Replay {
         }
     }
 
-    fn look(&mut self, kafka: &Look) -> Look {
+    fn snapshot(&mut self, kafka: &Snapshot) -> Snapshot {
         self.settle_with(&kafka.facts);
         self.name_partitions();
         self.last_on_kafka = kafka.quorum.iter().flat_map(|quorum| quorum.on.clone()).collect();
-        Look {
+        Snapshot {
             n: kafka.n,
             line: kafka.line,
-            partitions: self.snapshot(),
+            partitions: self.read_state(),
             renamed_logs: self.renamed_logs(),
             quorum: self.read_quorum(),
             facts: self.facts_like(&kafka.facts),

@@ -1,7 +1,7 @@
 //! Replays a quorum by role.
 //!
 //! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap names
-//! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last look
+//! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last snapshot
 //! found the same changes in their logs and they reach the same nodes. Any other winner is a difference.
 //!
 //! A combined controller cannot swap its name, because its broker has replicas. Then the replay starts again with another seed.

@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, ControllerId};
 use simulation::act::Operation;
 use simulation::raft::Setup;
 
-use super::{Outcome, Replay, Unsupported};
+use super::{Replay, ReplayResult, Unsupported};
 use crate::act::FIRST_CONTROLLER;
 use crate::quorum::{KRAFT_VERSION, PROCESS_ROLES};
 use crate::recording::Header;
@@ -21,11 +21,11 @@ const NOT_MODELLED: &[&str] = &[
     "share.coordinator.state.topic.replication.factor",
 ];
 
-pub fn cluster(replay: &mut Replay, header: &Header) -> Outcome<()> {
+pub fn cluster(replay: &mut Replay, header: &Header) -> ReplayResult<()> {
     let (controller, broker) = configs(header)?;
     replay.controller_config = controller;
     controllers(replay, header)?;
-    replay.declared.suppose("cluster");
+    replay.declared.declare_despite_error("cluster");
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
     }
@@ -40,7 +40,7 @@ pub fn cluster(replay: &mut Replay, header: &Header) -> Outcome<()> {
     Ok(())
 }
 
-fn controllers(replay: &mut Replay, header: &Header) -> Outcome<()> {
+fn controllers(replay: &mut Replay, header: &Header) -> ReplayResult<()> {
     let Some(version) = header.properties.get(KRAFT_VERSION) else {
         let only = ControllerId(FIRST_CONTROLLER);
         replay.controllers = header.controllers.iter().map(|id| (*id, only)).collect();
@@ -59,12 +59,12 @@ fn controllers(replay: &mut Replay, header: &Header) -> Outcome<()> {
     header.controllers.iter().try_for_each(|id| replay.add_controller(*id, ours(id)))
 }
 
-fn configs(header: &Header) -> Outcome<(ControllerConfig, BrokerConfig)> {
+fn configs(header: &Header) -> ReplayResult<(ControllerConfig, BrokerConfig)> {
     let mut controller = ControllerConfig::default();
     let mut broker = BrokerConfig::default();
     for (name, value) in &header.properties {
-        let taken = broker.set(name, value).is_ok() | controller.set(name, value).is_ok();
-        if !taken && name != KRAFT_VERSION && name != PROCESS_ROLES && !NOT_MODELLED.contains(&name.as_str()) {
+        let is_known = broker.set(name, value).is_ok() | controller.set(name, value).is_ok();
+        if !is_known && name != KRAFT_VERSION && name != PROCESS_ROLES && !NOT_MODELLED.contains(&name.as_str()) {
             return Err(Unsupported(format!("{name}={value}")));
         }
     }

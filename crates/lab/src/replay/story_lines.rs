@@ -4,22 +4,22 @@ use std::collections::BTreeMap;
 
 use replication::base::time::Millis;
 use replication::client::admin::API_TIMEOUT;
+use scenario::facts::unmet;
 use scenario::language::command::Command;
-use scenario::language::condition::{Condition, Subject, Wanted};
+use scenario::language::condition::{Condition, ExpectedValue, Subject};
 use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
 use scenario::printed::{Printout, Tool};
-use scenario::reading::unmet;
 use serde_json::Value;
 
-use super::{Outcome, Replay, Unsupported};
+use super::{Replay, ReplayResult, Unsupported};
 use crate::facts::{Facts, is_met};
 
 /// The lab waits for a call to return before it goes on. This is enough for one that is not stuck.
 const CALL: Millis = Millis(500);
 
 impl Replay {
-    pub(super) fn story_line(&mut self, text: &str) -> Outcome<Value> {
+    pub(super) fn story_line(&mut self, text: &str) -> ReplayResult<Value> {
         let unsupported = |error| Unsupported(format!("{text}: {error}"));
         let Some(line) = scenario::language::line(1, text, &mut self.declared).map_err(unsupported)? else {
             return Ok(Value::Null);
@@ -39,7 +39,7 @@ impl Replay {
                 Tool::Answer(name)
             }
             Command::Group(command) if command.command_line().is_some() => {
-                let output = self.runner.done.last().and_then(|done| done.printed.clone()).unwrap_or_default();
+                let output = self.runner.executed.last().and_then(|done| done.printed.clone()).unwrap_or_default();
                 return Ok(self.tool_result(Printout::of(command.command_line().unwrap_or_default(), Ok(output))));
             }
             _ => {
@@ -75,13 +75,16 @@ impl Replay {
         let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
         let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
         // No value lies in an empty range, so `unmet` reports the one it finds.
-        let condition =
-            Condition { subject: parsed, subject_text: subject.into(), facts: vec![(spec, Wanted::Numbers(1, 0))] };
-        let found = unmet(&condition, &self.runner.history, &self.runner.memory).pop()?;
+        let condition = Condition {
+            subject: parsed,
+            subject_text: subject.into(),
+            facts: vec![(spec, ExpectedValue::Numbers(1, 0))],
+        };
+        let found = unmet(&condition, &self.runner.history, &self.runner.context).pop()?;
         Some(found.split_once('=')?.1.into())
     }
 
-    /// The engine's values of the facts that Kafka's look has.
+    /// The engine's values of the facts that Kafka's snapshot has.
     pub(super) fn facts_like(&self, kafka: &Facts) -> Facts {
         let of_subject = |(subject, facts): (&String, &BTreeMap<String, String>)| {
             (subject.clone(), facts.keys().filter_map(|name| Some((name.clone(), self.fact(subject, name)?))).collect())

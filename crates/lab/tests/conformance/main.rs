@@ -6,21 +6,21 @@ mod recordings;
 use std::fs;
 use std::sync::LazyLock;
 
-use lab::conformance::Outcome;
+use lab::conformance::StoryResult;
 use lab::recording::Recording;
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");
 
-static OUTCOMES: LazyLock<Vec<Outcome>> = LazyLock::new(|| outcomes(""));
+static RESULTS: LazyLock<Vec<StoryResult>> = LazyLock::new(|| results(""));
 
 /// Replays the recordings that contain this text.
-fn outcomes(containing: &str) -> Vec<Outcome> {
+fn results(containing: &str) -> Vec<StoryResult> {
     let parsed =
         |(name, text): (String, String)| Recording::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-    recordings().into_iter().filter(|(_, text)| text.contains(containing)).map(parsed).map(Outcome::of).collect()
+    recordings().into_iter().filter(|(_, text)| text.contains(containing)).map(parsed).map(StoryResult::of).collect()
 }
 
-/// By name, in order: name and text.
+/// The name and text of every recording, sorted by name.
 fn recordings() -> Vec<(String, String)> {
     let entries = fs::read_dir(RECORDINGS).expect("there are recordings");
     let paths = entries.map(|entry| entry.expect("a folder can be read").path());

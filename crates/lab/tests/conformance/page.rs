@@ -1,34 +1,34 @@
-//! The conformance page and the README's line are what the recordings say. `BLESS=1` writes them anew.
+//! The conformance page and the README's summary line match the recordings. `BLESS=1` regenerates them.
 
 use std::fs;
 use std::path::Path;
 
-use lab::conformance::{Outcome, page, summary};
+use lab::conformance::{StoryResult, page, summary};
 
-use crate::{OUTCOMES, outcomes};
+use crate::{RESULTS, results};
 
 const LAB: &str = env!("CARGO_MANIFEST_DIR");
 /// Begins the README's line.
 const MARK: &str = "**Compared with Kafka:** ";
 
-fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
+fn check_generated(file: &str, generate: impl Fn(&str) -> String) {
     let path = Path::new(LAB).join("../..").join(file);
     let found = fs::read_to_string(&path).unwrap_or_default();
-    let wanted = as_it_should_be(&found);
+    let wanted = generate(&found);
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &wanted).expect("the file can be written");
     } else {
-        assert!(found == wanted, "{file} is not what the recordings say: BLESS=1 cargo test -p lab --test conformance");
+        assert!(found == wanted, "{file} is out of date: BLESS=1 cargo test -p lab --test conformance");
     }
 }
 
 #[test]
 fn page_and_readme_say_what_the_recordings_say() {
-    is_kept("web/conformance.html", |_| page(&OUTCOMES));
-    is_kept("README.md", |readme| {
+    check_generated("web/conformance.html", |_| page(&RESULTS));
+    check_generated("README.md", |readme| {
         assert!(readme.contains(MARK), "the README has a line that begins with {MARK}");
         let line = |line: &str| match line.strip_prefix(MARK) {
-            Some(_) => format!("{MARK}{} [Story by story](web/conformance.html).", summary(&OUTCOMES)),
+            Some(_) => format!("{MARK}{} [Story by story](web/conformance.html).", summary(&RESULTS)),
             None => line.into(),
         };
         readme.lines().map(|one| line(one) + "\n").collect()
@@ -37,34 +37,34 @@ fn page_and_readme_say_what_the_recordings_say() {
 
 /// A page that could not show a difference would prove nothing.
 #[test]
-fn a_difference_stands_on_the_page_with_both_values() {
-    let mut outcomes = outcomes("the_life_of_a_batch");
-    let comparison = outcomes[0].compared.as_mut().expect("the engine plays it");
+fn a_difference_is_shown_on_the_page_with_both_values() {
+    let mut results = results("the_life_of_a_batch");
+    let comparison = results[0].compared.as_mut().expect("the engine plays it");
     comparison.differences.push(lab::compare::Difference {
         story: "a <story>".into(),
-        point: "look after 3 (line 9)".into(),
+        point: "snapshot after 3 (line 9)".into(),
         line: 9,
         field: "b1 hw".into(),
         kafka: 41.into(),
         ours: 42.into(),
     });
-    let (page, summary) = (page(&outcomes), summary(&outcomes));
-    assert!(page.contains("a &lt;story&gt;, look after 3 (line 9), b1 hw: Kafka has 41, ours is 42"));
+    let (page, summary) = (page(&results), summary(&results));
+    assert!(page.contains("a &lt;story&gt;, snapshot after 3 (line 9), b1 hw: Kafka has 41, ours is 42"));
     assert!(summary.ends_with("1 differ."), "{summary}");
 }
 
-/// What cannot be exact is shown, and not counted as agreeing.
+/// A story that cannot be compared is listed, but does not count as agreeing.
 #[test]
 fn a_story_that_pauses_a_process_is_shown_as_not_compared() {
-    let paused: Vec<Outcome> = outcomes(r#""do":"pause""#)
+    let paused: Vec<StoryResult> = results(r#""do":"pause""#)
         .into_iter()
-        .filter(|outcome| outcome.compared.as_ref().is_ok_and(|comparison| !comparison.is_exact()))
+        .filter(|result| result.compared.as_ref().is_ok_and(|comparison| !comparison.is_exact()))
         .collect();
     assert!(!paused.is_empty(), "a recording has a paused process");
-    for outcome in &paused {
-        assert_eq!(outcome.compared.as_ref().map_or(1, |comparison| comparison.fields()), 0);
+    for result in &paused {
+        assert_eq!(result.compared.as_ref().map_or(1, |comparison| comparison.fields()), 0);
     }
     let page = page(&paused);
-    assert!(page.contains("Not exact, and nothing of it is compared: SIGSTOP leaves what lies in sockets"));
+    assert!(page.contains("Not compared: after SIGSTOP, messages wait in socket buffers"));
     assert!(page.contains("0 fields compared with the engine, 0 agree"));
 }

@@ -2,10 +2,10 @@
 
 use lab::compare::with_engine;
 use lab::races::{is_race, with_other_latencies};
-use lab::recording::{Line, Recording, Wait, Want};
+use lab::recording::{Line, Recording, Wait, WaitCondition};
 use replication::base::rule::Rule;
 
-use crate::{OUTCOMES, recordings};
+use crate::{RESULTS, recordings};
 
 /// Rules whose absence makes a recording differ.
 const NOTICED: &[(&str, Rule)] = &[
@@ -30,9 +30,9 @@ const NOTICED: &[(&str, Rule)] = &[
 #[test]
 fn every_compared_field_agrees() {
     let mut wrong = 0;
-    for outcome in OUTCOMES.iter() {
-        let name = &outcome.recording.header.story;
-        match &outcome.compared {
+    for result in RESULTS.iter() {
+        let name = &result.recording.header.story;
+        match &result.compared {
             Ok(comparison) => {
                 let found = comparison.differences.len();
                 println!("{name}: {} fields compared, {found} differ", comparison.fields());
@@ -98,7 +98,7 @@ fn a_winner_with_the_shorter_log_is_a_difference() {
     let text = include_str!("../../recordings/three_controllers_commit_a_topic_that_timed_out.jsonl");
     let mut recording = Recording::parse(text).expect("a recording");
     let last_winner = recording.lines.iter_mut().rev().find_map(|line| match line {
-        Line::Wait(Wait { want: Want::Quorum { active }, .. }) => Some(active),
+        Line::Wait(Wait { condition: WaitCondition::Quorum { active }, .. }) => Some(active),
         _ => None,
     });
     assert_eq!(last_winner.expect("an election").replace(102), Some(100));
@@ -111,7 +111,7 @@ fn a_difference_is_a_race_only_if_another_run_lacks_it() {
     let agreeing = Recording::parse(include_str!("../../recordings/the_life_of_a_batch.jsonl")).expect("a recording");
     let mut differing = agreeing.clone();
     let partition = differing.lines.iter_mut().rev().find_map(|line| match line {
-        Line::Look(look) => look.partitions.values_mut().next(),
+        Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
         _ => None,
     });
     partition.expect("a partition").leader_epoch += 1;

@@ -4,7 +4,7 @@ use super::{Reader, values};
 use crate::facts::{Form, Quorum, Version};
 
 impl Reader {
-    /// Every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
+    /// Reads every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
     pub(super) fn java_nodes(&mut self, text: &str) -> bool {
         // A client also logs the nodes that it fails to reach, so in a log line an address proves nothing.
         let is_listing = text.contains("replicas") || !super::log::is_entry(text);
@@ -33,7 +33,7 @@ impl Reader {
         found
     }
 
-    /// `3 brokers:`, `broker 1 at kafka-1:9092`, `2 topics:`.
+    /// Reads the lines of `kcat -L` about brokers: `3 brokers:`, `broker 1 at kafka-1:9092`, `2 topics:`.
     pub(super) fn kcat_broker(&mut self, text: &str) -> bool {
         if text.ends_with("brokers:") || text.ends_with("topics:") {
             return values::number::<u32>(text).is_some();
@@ -64,7 +64,7 @@ impl Reader {
         true
     }
 
-    /// One of a complete list of live brokers.
+    /// Records a broker that is part of a complete list of live brokers.
     pub(super) fn live_broker(&mut self, id: i32) {
         self.facts.forms.insert(Form::Brokers);
         self.facts.lists_live_brokers = true;

@@ -1,8 +1,9 @@
-//! Undoes what happened to a text on its way here: colours, escapes, HTML, Markdown, comment signs and line prefixes.
+//! Removes what terminals, chats and log collectors add to a text: colours, escapes, HTML, Markdown, comment signs and
+//! line prefixes.
 
 use super::Line;
 
-/// In order: a doubled backslash goes before the escapes that it hides.
+/// Applied in this order, so that doubly escaped text such as `\\n` is unescaped too.
 const ESCAPES: [(&str, &str); 12] = [
     ("\\\\", "\\"),
     ("\\r\\n", "\n"),
@@ -39,7 +40,7 @@ const MARKUP: [(&str, &str); 14] = [
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     for (index, pasted) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}', '\u{85}']).enumerate() {
-        for part in plain(pasted).split('\n') {
+        for part in strip_markup(pasted).split('\n') {
             let (text, commented) = without_prefixes(part);
             lines.push(Line { number: index + 1, text: text.into(), commented });
         }
@@ -51,7 +52,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
     lines
 }
 
-fn plain(pasted: &str) -> String {
+fn strip_markup(pasted: &str) -> String {
     let is_ordinary = |byte| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\t' | b':' | b',' | b'.' | b'-' | b'_' | b'=');
     if pasted.bytes().all(is_ordinary) {
         return pasted.into();

@@ -28,11 +28,12 @@ pub(super) enum Key {
     Ignored,
 }
 
-/// A blank stands for a blank, a dash, an underscore or nothing. A spelling comes before those that it ends with.
+/// The spellings of each key. A space here matches a space, a dash, an underscore or nothing. A longer spelling must come
+/// before any spelling that is its suffix.
 const SPELLINGS: &[(&str, Key)] = &[
     ("topic name", Key::Topic),
     ("topic", Key::Topic),
-    // A selection that missed the first letter.
+    // The user missed the first letter when selecting the text.
     ("opic", Key::Topic),
     ("name", Key::Name),
     ("partition count", Key::PartitionCount),

@@ -10,9 +10,9 @@ use crate::facts::{Facts, Form};
 use crate::group::{Group, Offsets, Owner, PartitionName, Progress};
 
 /// A row is broken into at most this many lines.
-const MOST_PIECES: usize = 5;
+const MAX_PIECES: usize = 5;
 /// No row is longer, so longer lines are not examined.
-const LONGEST_ROW: usize = 1_500;
+const MAX_ROW_BYTES: usize = 1_500;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Column {
@@ -29,7 +29,7 @@ enum Column {
     Unused,
 }
 
-/// For rows that come without their titles, as from grep.
+/// The default column titles, for rows without a header, as grep prints them.
 const USUAL_TITLES: &str = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
 
 fn column(title: &str) -> Option<Column> {
@@ -89,7 +89,7 @@ struct Row {
 }
 
 impl Table {
-    fn titled(text: &str) -> Option<Table> {
+    fn from_header(text: &str) -> Option<Table> {
         let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
         let mut table = Table { columns: Vec::new(), separators: vec![',', ';', '|', '"'] };
         table.separators.retain(|sign| text.contains(*sign));
@@ -117,7 +117,7 @@ impl Table {
         topic.chars().all(is_name_character).then(|| (topic.into(), number))
     }
 
-    /// A group's name may contain blanks, which makes surplus cells at the start.
+    /// Parses a row. A group's name may contain spaces, which gives extra cells at the start.
     fn row(&self, text: &str) -> Option<Row> {
         let cells = self.cells(text);
         self.row_of(&cells).or_else(|| {
@@ -156,9 +156,9 @@ impl Table {
 }
 
 /// Every way to join the first lines with or without blanks, and how many lines each takes. Shorter ones come first.
-fn joinings<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usize)> {
+fn possible_joins<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usize)> {
     let mut all: Vec<(String, usize)> = Vec::new();
-    for (taken, line) in lines.take(MOST_PIECES).take_while(|line| line.text.len() <= LONGEST_ROW).enumerate() {
+    for (taken, line) in lines.take(MAX_PIECES).take_while(|line| line.text.len() <= MAX_ROW_BYTES).enumerate() {
         let before = all.iter().filter(|(_, count)| *count == taken);
         let longer = before.flat_map(|(text, _)| ["", " "].map(|glue| format!("{text}{glue}{}", line.text)));
         let texts = if taken == 0 { vec![line.text.clone()] } else { longer.collect() };
@@ -177,11 +177,11 @@ struct GroupReader<'a> {
 
 /// Reads what is about groups, and empties those lines.
 pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
-    let usual = Table::titled(USUAL_TITLES).expect("these are the tool's titles");
+    let usual = Table::from_header(USUAL_TITLES).expect("these are the tool's titles");
     let mut reader = GroupReader { facts, table: None, usual, named: UNNAMED_TOPIC.into() };
     for at in 0..lines.len() {
         let text = &lines[at].text;
-        if text.len() <= LONGEST_ROW && text.contains(char::is_alphanumeric) {
+        if text.len() <= MAX_ROW_BYTES && text.contains(char::is_alphanumeric) {
             let taken = reader.read(&lines[at..]).unwrap_or(0);
             lines[at..at + taken].iter_mut().for_each(|line| line.text.clear());
         }
@@ -192,7 +192,7 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
 }
 
 impl GroupReader<'_> {
-    /// How many lines it has understood.
+    /// Reads what starts at the first line, and returns how many lines that took.
     fn read(&mut self, lines: &[Line]) -> Option<usize> {
         let text = lines[0].text.as_str();
         if text.starts_with(DESCRIBE_START) {
@@ -232,7 +232,8 @@ impl GroupReader<'_> {
         };
         first_word(&lines[0]).filter(|word| matches!(word.as_str(), "group" | "topic" | "partition" | "consumer"))?;
         let pieces = lines.iter().take_while(|line| !line.text.contains(|c: char| c.is_ascii_digit()));
-        let tables = joinings(pieces).into_iter().filter_map(|(text, taken)| Some((Table::titled(&text)?, taken)));
+        let tables =
+            possible_joins(pieces).into_iter().filter_map(|(text, taken)| Some((Table::from_header(&text)?, taken)));
         // The titles of a table without rows must not swallow those of the next one.
         let (table, taken) = tables.rev().find(|(table, _)| !table.columns[1..].contains(&table.columns[0]))?;
         self.table = Some(table);
@@ -292,7 +293,7 @@ fn broken_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
     let rest = lines[1..].iter().take_while(|line| table.row(&line.text).is_none());
     let exact =
         |(text, taken): (String, usize)| Some((table.row_of(&table.cells(&text)).filter(|row| row.is_exact)?, taken));
-    let joined = || joinings(lines[..1].iter().chain(rest)).into_iter().find_map(exact);
+    let joined = || possible_joins(lines[..1].iter().chain(rest)).into_iter().find_map(exact);
     let (row, taken) = match table.row(&lines[0].text) {
         Some(row) if row.is_exact => (row, 1),
         alone => joined().or(alone.map(|row| (row, 1)))?,

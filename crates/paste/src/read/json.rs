@@ -89,7 +89,7 @@ impl Reader {
         self.planned.clear();
     }
 
-    /// `host` is the broker whose log directories are being listed.
+    /// Reads a value and everything nested in it. `host` is the broker whose log directories are being listed.
     fn walk(&mut self, value: &Value, host: Option<i32>) {
         let Value::Object(object) = value else {
             return value.as_array().into_iter().flatten().for_each(|item| self.walk(item, host));
@@ -142,7 +142,8 @@ impl Reader {
                 self.facts.invalid_targets.remove(&name);
             }
             let log_dirs = object.get("log_dirs").and_then(Value::as_array);
-            self.facts.plan_names_log_dirs |= log_dirs.is_some_and(|all| all.iter().any(|of| of != "any"));
+            self.facts.plan_names_log_dirs |=
+                log_dirs.is_some_and(|all| all.iter().any(|directory| directory != "any"));
             let row = Row { line: self.line, target: replicas, ..Row::default() };
             self.facts.add_row(topic, partition, row);
             return Some(());

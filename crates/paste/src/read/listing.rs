@@ -9,7 +9,8 @@ use super::{DESCRIBE_START, Filter, Reader, UNNAMED_TOPIC, settings, values};
 use crate::facts::{Form, MIN_ISR, Row, Version};
 
 impl Reader {
-    /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste are, so they skip the other readers.
+    /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste look like this, so they skip
+    /// the other readers.
     pub(super) fn describe_line(&mut self, text: &str) -> bool {
         if !text.starts_with(DESCRIBE_START) || text.as_bytes().contains(&b'(') {
             return false;
@@ -34,7 +35,7 @@ impl Reader {
         // Old versions of kafka-topics print a header without blanks after the colons.
         let is_glued = |key| text.split_once(key).is_some_and(|(_, rest)| rest.starts_with(char::is_numeric));
         if has_partitions && is_glued("PartitionCount:") && is_glued("ReplicationFactor:") {
-            self.facts.note_old_wording();
+            self.facts.note_zookeeper_era_output();
         }
         // One key inside a sentence is prose, as in "the leader: 1 of them".
         if matches!(fields, [only] if text[..only.start].contains(char::is_alphabetic)) {
@@ -123,7 +124,7 @@ impl Reader {
         true
     }
 
-    /// Files the row that was being collected.
+    /// Adds the row that was being collected to the facts.
     pub(super) fn end_row(&mut self) {
         let row = std::mem::take(&mut self.row);
         let has_state = row.leader.is_some() || row.replicas.is_some() || row.isr.is_some();

@@ -39,7 +39,7 @@ impl Reader {
             .any(|read| read(self, text).is_some());
         if understood {
             if ["Number of insync replicas", "LeaderAndIsrInfo", "] -> (Leader:"].iter().any(|old| text.contains(old)) {
-                self.facts.note_old_wording();
+                self.facts.note_zookeeper_era_output();
             }
             self.facts.forms.insert(Form::Log);
         }

@@ -181,7 +181,7 @@ impl Reader {
             [("--at-min-isr-partitions", Filter::AtMinIsr), ("--under-min-isr-partitions", Filter::UnderMinIsr)];
         self.filter = filters.into_iter().find(|(option, _)| has(&[option])).map(|(_, filter)| filter);
         if has(&["--zookeeper"]) {
-            self.facts.note_old_wording();
+            self.facts.note_zookeeper_era_output();
         }
         let listing = &mut self.facts.listing;
         if self.filter.is_some() || has(&["--under-replicated-partitions", "--unavailable-partitions"]) {

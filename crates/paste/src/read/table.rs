@@ -15,7 +15,7 @@ pub(super) struct Table {
 
 impl Reader {
     pub(super) fn table_line(&mut self, text: &str) -> bool {
-        if let Some(table) = Table::titled(text) {
+        if let Some(table) = Table::from_header(text) {
             self.end_row();
             self.facts.forms.insert(table.form);
             if table.form == Form::Quorum {
@@ -34,15 +34,15 @@ impl Reader {
         // Cruise Control puts lines such as "Under Replicated Partitions:" between the rows.
         let is_section = table.form == Form::Partitions && text.ends_with("Partitions:");
         // A row that does not fit the titles is reported. Reading it anyway would put its cells into the wrong columns.
-        let is_misfit = !is_row && table.form == Form::Partitions && is_mostly_numbers(&cells);
-        if is_misfit {
+        let is_malformed_row = !is_row && table.form == Form::Partitions && is_mostly_numbers(&cells);
+        if is_malformed_row {
             self.not_understood(self.line, text, true);
         }
         // Titles may take a second line.
-        if is_row || is_section || is_misfit || text.contains('|') {
+        if is_row || is_section || is_malformed_row || text.contains('|') {
             self.table = Some(table);
         }
-        is_row || is_section || is_misfit
+        is_row || is_section || is_malformed_row
     }
 
     fn table_row(&mut self, table: &mut Table, cells: &[&str]) -> Option<()> {
@@ -113,7 +113,7 @@ fn is_mostly_numbers(cells: &[&str]) -> bool {
 const ID_TITLES: &[&str] = &["partition", "partition id", "id", "nodeid", "node-id", "broker", "broker id"];
 
 impl Table {
-    fn titled(text: &str) -> Option<Table> {
+    fn from_header(text: &str) -> Option<Table> {
         if text.contains(|c: char| c.is_ascii_digit() || matches!(c, ':' | '=' | '.')) {
             return None;
         }

@@ -16,8 +16,8 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
         let before = joined.last_mut().filter(|before| {
             width > 0 && (before.commented == line.commented || last_width >= NARROWEST_TERMINAL && !before.commented)
         });
-        match before.and_then(|before| Some((glue(&before.text, last_width, &line.text)?, before))) {
-            Some((glue, before)) => before.text.extend([glue, &line.text]),
+        match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
+            Some((separator, before)) => before.text.extend([separator, &line.text]),
             None => joined.push(line),
         }
         last_width = width;
@@ -25,8 +25,9 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
     joined
 }
 
-/// What to put between two lines if the second continues the first, whose last piece was `width` long.
-fn glue(before: &str, width: usize, next: &str) -> Option<&'static str> {
+/// The text to put between two lines, or `None` if `next` does not continue `before`. `width` is the length of the last
+/// physical line of `before`.
+fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     if next.starts_with(DESCRIBE_START)
         || next.contains("opic:")
         || log::is_entry(next) && !next.starts_with("Exception:")
@@ -39,7 +40,7 @@ fn glue(before: &str, width: usize, next: &str) -> Option<&'static str> {
         return is_wide.then_some("");
     }
     if tail.contains("opic:") {
-        return glue_in_describe(tail, next);
+        return separator_in_describe(tail, next);
     }
     if is_command(tail) {
         return (is_wide && next.chars().all(values::is_name_character)).then_some("");
@@ -67,7 +68,7 @@ fn ends_partition_name(before: &str, next: &str) -> bool {
         && values::partition_name(next).is_none()
 }
 
-fn glue_in_describe(before: &str, next: &str) -> Option<&'static str> {
+fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     let whole = format!("{before}{next}");
     let (known, all) = (fields(before), fields(&whole));
     let last = known.last()?;

@@ -1,4 +1,4 @@
-//! What the groups of a text add to its cluster.
+//! What consumer groups add to a layout: notes, internal topics, and the topics that they read.
 
 use std::collections::BTreeMap;
 
@@ -8,8 +8,8 @@ use crate::layout::NoteKind::Read;
 use crate::limits;
 use crate::words::count;
 
-/// Partitions. Few enough for the stage, with room for the topics that a person adds.
-const MOST_MADE_UP: usize = 150;
+/// Few enough for the stage, even after the user has added topics.
+const MAX_MADE_UP_PARTITIONS: usize = 150;
 
 impl Resolver<'_> {
     pub(super) fn describe_groups(&mut self) {
@@ -49,10 +49,11 @@ impl Resolver<'_> {
             let size: &mut usize = sizes.entry(topic).or_default();
             *size = (*size).max(*number as usize + 1);
         }
-        let mut room = MOST_MADE_UP;
+        let mut remaining = MAX_MADE_UP_PARTITIONS;
         sizes.retain(|name, size| {
-            let fits = *size <= room && name.len() <= limits::NAME_CHARACTERS && !self.facts.topics.contains_key(*name);
-            room -= if fits { *size } else { 0 };
+            let fits =
+                *size <= remaining && name.len() <= limits::NAME_CHARACTERS && !self.facts.topics.contains_key(*name);
+            remaining -= if fits { *size } else { 0 };
             fits && name.contains(|c| c != '.')
         });
         let header = |size| TopicFacts { partition_count: Some(size), ..TopicFacts::default() };

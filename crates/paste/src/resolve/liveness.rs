@@ -1,4 +1,4 @@
-//! Which brokers are down. Few texts say so, but leaders and ISRs give most of it away.
+//! Which brokers are down. Few texts say so, but it can mostly be inferred from leaders and ISRs.
 
 use std::collections::BTreeMap;
 
@@ -33,21 +33,21 @@ impl Resolver<'_> {
     pub(super) fn decide_liveness(&mut self) {
         let evidence = self.evidence();
         for id in self.ids.clone() {
-            let seen = evidence.get(&id).copied().unwrap_or_default();
-            let (down, reason) = self.is_down(id, seen);
+            let signs = evidence.get(&id).copied().unwrap_or_default();
+            let (down, reason) = self.is_down(id, signs);
             let chosen = self.choices.down.get(&id).copied();
             let guessed = matches!(reason, Some((Guessed | Conflict, _)));
-            let made_up = self.stand_ins.contains(&id);
+            let made_up = self.placeholder_brokers.contains(&id);
             let is_voter = self.layout.quorum.voters.contains(&id);
             let is_reported = self.reported_alive(id).is_some() || self.choices.added_brokers.contains(&id);
-            let is_known = is_reported || seen.in_sync || seen.not_elected || seen.online || seen.offline;
+            let is_known = is_reported || signs.in_sync || signs.not_elected || signs.online || signs.offline;
             let is_observer = self.layout.quorum.observers.iter().flatten().any(|observer| *observer == id);
             if chosen.is_none() && !made_up {
                 reason.into_iter().for_each(|(kind, text)| self.remark(kind, format!("broker {id}"), text));
-                let is_named = seen.has_replica || is_voter || is_observer || self.facts.brokers.contains_key(&id);
-                if seen.planned && !is_named && !self.choices.added_brokers.contains(&id) {
+                let is_named = signs.has_replica || is_voter || is_observer || self.facts.brokers.contains_key(&id);
+                if signs.planned && !is_named && !self.choices.added_brokers.contains(&id) {
                     self.layout.open.planned_brokers.push(id);
-                } else if guessed || !(is_known || is_observer || is_voter && !seen.has_replica) {
+                } else if guessed || !(is_known || is_observer || is_voter && !signs.has_replica) {
                     self.layout.open.brokers.push(id);
                 }
             }
@@ -66,7 +66,7 @@ impl Resolver<'_> {
         self.apply_liveness();
     }
 
-    /// What rows mean once it is known which brokers are down.
+    /// Corrects the partitions now that it is known which brokers are down.
     fn apply_liveness(&mut self) {
         let down = self.layout.down();
         let mut remarks = Vec::new();
@@ -116,41 +116,44 @@ impl Resolver<'_> {
     /// What a list of brokers, a log line or the quorum says.
     fn reported_alive(&self, id: i32) -> Option<bool> {
         let quorum = &self.layout.quorum;
-        let is_ours = self.choices.added_brokers.contains(&id) || self.stand_ins.contains(&id);
+        let is_ours = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
         let all_are_known = quorum.lists_fetches || quorum.has_lagging_voter() == Some(false);
         let fetches = (all_are_known && quorum.voters.contains(&id)).then(|| !quorum.silent.contains(&id));
         let unlisted = (self.facts.lists_live_brokers && !is_ours).then_some(false);
         self.facts.brokers.get(&id).and_then(|broker| broker.alive).or(unlisted).or(fetches)
     }
 
-    fn is_down(&self, id: i32, seen: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
-        let by_rows = (seen.online || seen.offline).then_some(seen.online || seen.in_sync);
+    /// Whether the broker is taken as down, and the note that explains it.
+    fn is_down(&self, id: i32, signs: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
+        let by_rows = (signs.online || signs.offline).then_some(signs.online || signs.in_sync);
         let (down, kind, text) = match self.reported_alive(id).or(by_rows) {
-            Some(false) if seen.in_sync => {
+            Some(false) if signs.in_sync => {
                 (false, Conflict, "reported as down, but in sync somewhere. Taken as running.")
             }
             Some(false) => (true, Read, "down."),
             Some(true) if self.layout.quorum.silent.contains(&id) => {
                 (false, Conflict, "listed as running, but it does not fetch as a voter. It may just have failed.")
             }
-            Some(true) if seen.out_of_sync => (false, Read, "running, but not in sync everywhere."),
+            Some(true) if signs.out_of_sync => (false, Read, "running, but not in sync everywhere."),
             Some(true) => return (false, None),
-            None if seen.not_elected && seen.leads => {
+            None if signs.not_elected && signs.leads => {
                 (false, Conflict, "leads one partition, but was not elected for another. Taken as running.")
             }
-            None if seen.not_elected && seen.in_sync => {
+            None if signs.not_elected && signs.in_sync => {
                 (false, Conflict, "in sync for one partition, but not elected for another. It may just have failed.")
             }
-            None if seen.in_sync => return (false, None),
-            None if seen.none_elected => (
+            None if signs.in_sync => return (false, None),
+            None if signs.none_elected => (
                 true,
                 Guessed,
                 "in an ISR of several that has no leader. Taken as down, but the controller may be stuck.",
             ),
-            None if seen.not_elected => (true, Read, "down, or a partition without a leader would have elected it."),
-            None if seen.copying => (false, Guessed, "in no ISR, but seen copying. Taken as running and late."),
-            None if seen.out_of_sync => (true, Guessed, "missing from every ISR. Taken as down, but may only be late."),
-            None if seen.planned => (false, Guessed, "only named in the plan. Taken as running and empty."),
+            None if signs.not_elected => (true, Read, "down, or a partition without a leader would have elected it."),
+            None if signs.copying => (false, Guessed, "in no ISR, but seen copying. Taken as running and late."),
+            None if signs.out_of_sync => {
+                (true, Guessed, "missing from every ISR. Taken as down, but may only be late.")
+            }
+            None if signs.planned => (false, Guessed, "only named in the plan. Taken as running and empty."),
             None => return (false, None),
         };
         (down, Some((kind, text)))
@@ -163,21 +166,21 @@ impl Resolver<'_> {
             for partition in &topic.partitions {
                 let row = &rows[&partition.number];
                 for id in &partition.replicas {
-                    let seen = evidence.entry(*id).or_default();
-                    seen.has_replica = true;
+                    let signs = evidence.entry(*id).or_default();
+                    signs.has_replica = true;
                     if topic.marked_for_deletion {
                         continue;
                     }
                     let (in_isr, has_leader) = (partition.isr.contains(id), partition.leader.is_some());
                     let is_offline = partition.offline.contains(id);
-                    seen.leads |= partition.leader == Some(*id);
-                    seen.in_sync |= in_isr && has_leader && row.isr.is_some() || row.leader == Some(Some(*id));
-                    seen.not_elected |= !has_leader && (in_isr || partition.elr.contains(id));
-                    seen.none_elected |= !has_leader && in_isr && partition.isr.len() > 1;
-                    seen.out_of_sync |= !in_isr && !partition.observers.contains(id);
-                    seen.copying |= partition.adding.contains(id) || partition.backlog.contains_key(id);
-                    seen.offline |= is_offline;
-                    seen.online |= row.offline.is_some() && !is_offline;
+                    signs.leads |= partition.leader == Some(*id);
+                    signs.in_sync |= in_isr && has_leader && row.isr.is_some() || row.leader == Some(Some(*id));
+                    signs.not_elected |= !has_leader && (in_isr || partition.elr.contains(id));
+                    signs.none_elected |= !has_leader && in_isr && partition.isr.len() > 1;
+                    signs.out_of_sync |= !in_isr && !partition.observers.contains(id);
+                    signs.copying |= partition.adding.contains(id) || partition.backlog.contains_key(id);
+                    signs.offline |= is_offline;
+                    signs.online |= row.offline.is_some() && !is_offline;
                 }
                 for id in partition.target.iter().flatten().filter(|_| !partition.only_planned) {
                     evidence.entry(*id).or_default().planned = true;

@@ -8,7 +8,7 @@ use crate::layout::NoteKind::{Conflict, Missing, Read};
 use crate::layout::Partition;
 
 /// A value above the number of copies acts like that number until copies are added, and advice adds them up to three.
-const LEAST_UPPER_BOUND: usize = 3;
+const MIN_UPPER_BOUND: usize = 3;
 
 impl Resolver<'_> {
     pub(super) fn min_isr(&mut self, name: &str, partitions: &[Partition]) -> RangeInclusive<usize> {
@@ -47,6 +47,6 @@ impl Resolver<'_> {
         self.layout.min_isr_unknown = true;
         self.remark(Missing, name, "no min.insync.replicas. Every possible value is tried.");
         let copies = partitions.iter().map(|partition| partition.replicas.len());
-        least..=copies.fold(least.max(LEAST_UPPER_BOUND), usize::max)
+        least..=copies.fold(least.max(MIN_UPPER_BOUND), usize::max)
     }
 }

@@ -1,4 +1,4 @@
-//! From facts to a complete cluster. Whatever is filled in here leaves a note.
+//! Completes the facts of a paste to a cluster layout. Every gap that is filled in gets a note.
 
 mod group;
 mod liveness;
@@ -18,7 +18,7 @@ use crate::limits;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
 use crate::words::{self, agree, count, list};
 
-/// Lines that are quoted as not understood. The rest are counted.
+/// At most this many lines are quoted in notes. The rest are only counted.
 const QUOTED_LINES: usize = 20;
 
 struct Resolver<'a> {
@@ -31,7 +31,7 @@ struct Resolver<'a> {
     known_brokers: BTreeSet<i32>,
     topic_names: BTreeSet<String>,
     /// Brokers that must exist although the text does not name them.
-    stand_ins: Vec<i32>,
+    placeholder_brokers: Vec<i32>,
     /// Notes that may apply to many topics or partitions, with the names of those.
     remarks: BTreeMap<(NoteKind, &'static str), Vec<String>>,
 }
@@ -70,7 +70,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
         ids: BTreeSet::new(),
         known_brokers: BTreeSet::new(),
         topic_names: BTreeSet::new(),
-        stand_ins: Vec::new(),
+        placeholder_brokers: Vec::new(),
         remarks: BTreeMap::new(),
     };
     resolver.collect_brokers();
@@ -85,7 +85,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     Ok(resolver.finish())
 }
 
-fn within(found: usize, most: usize, noun: &str) -> Result<(), String> {
+fn check_limit(found: usize, most: usize, noun: &str) -> Result<(), String> {
     if found <= most {
         return Ok(());
     }
@@ -103,7 +103,8 @@ impl Resolver<'_> {
 
     fn collect_brokers(&mut self) {
         let rows = self.facts.topics.values().flat_map(|topic| topic.rows.values());
-        self.ids.extend(rows.flat_map(|row| row.holders().into_iter().chain(row.target.iter().flatten().copied())));
+        self.ids
+            .extend(rows.flat_map(|row| row.replica_brokers().into_iter().chain(row.target.iter().flatten().copied())));
         self.ids.extend(self.facts.brokers.keys().chain(&self.choices.added_brokers).filter(|id| **id >= 0));
         // Brokers observe the quorum. If nobody does, the voters are the brokers, unless the text has quite other ones.
         let quorum = &self.layout.quorum;
@@ -115,15 +116,15 @@ impl Resolver<'_> {
         }
     }
 
-    /// The n-th broker that the text does not name.
-    fn stand_in(&mut self, n: usize) -> i32 {
-        while self.stand_ins.len() <= n {
+    /// The id of the n-th broker that must exist but that the text does not name. It is invented on first use.
+    fn placeholder_broker(&mut self, n: usize) -> i32 {
+        while self.placeholder_brokers.len() <= n {
             let first = self.ids.first().copied().unwrap_or(1);
             let id = (first..i32::MAX).chain(0..).find(|id| !self.ids.contains(id)).unwrap_or_default();
             self.ids.insert(id);
-            self.stand_ins.push(id);
+            self.placeholder_brokers.push(id);
         }
-        self.stand_ins[n]
+        self.placeholder_brokers[n]
     }
 
     fn topics_and_brokers(&mut self) -> Result<(), String> {
@@ -133,9 +134,9 @@ impl Resolver<'_> {
         let examples = self.example_topics();
         let placed: Vec<_> = examples.iter().chain(&choices.added_topics).collect();
         let sizes = listed.iter().map(|(_, topic)| topic.rows.len()).chain(placed.iter().map(|topic| topic.partitions));
-        within(sizes.fold(0, usize::saturating_add), limits::PARTITIONS, "partitions")?;
-        within(listed.len() + placed.len(), limits::TOPICS, "topics")?;
-        within(self.ids.len(), limits::BROKERS, "brokers")?;
+        check_limit(sizes.fold(0, usize::saturating_add), limits::PARTITIONS, "partitions")?;
+        check_limit(listed.len() + placed.len(), limits::TOPICS, "topics")?;
+        check_limit(self.ids.len(), limits::BROKERS, "brokers")?;
         for (name, topic) in listed {
             let min_isr = positive(&topic.settings, MIN_ISR).unwrap_or(1);
             let rows = topic.rows.iter().filter_map(|(number, row)| self.partition(name, *number, row, min_isr));
@@ -147,9 +148,9 @@ impl Resolver<'_> {
         }
         let down = facts.brokers.values().filter(|broker| broker.alive == Some(false)).count();
         let needed = examples.iter().map(|topic| topic.copies.saturating_add(down)).fold(self.ids.len(), usize::max);
-        within(needed, limits::BROKERS, "brokers")?;
+        check_limit(needed, limits::BROKERS, "brokers")?;
         while self.ids.len() < needed {
-            self.stand_in(self.stand_ins.len());
+            self.placeholder_broker(self.placeholder_brokers.len());
         }
         self.decide_liveness();
         for topic in placed {
@@ -160,7 +161,7 @@ impl Resolver<'_> {
         Ok(())
     }
 
-    /// A text without any partition still shows what its headers and defaults lead to.
+    /// For a text without partition rows: example topics made from its headers and defaults.
     fn example_topics(&mut self) -> Vec<NewTopic> {
         let facts = self.facts;
         let default_copies = positive(&facts.settings, "default.replication.factor");
@@ -320,12 +321,12 @@ impl Resolver<'_> {
     }
 
     fn finish(self) -> Layout {
-        let Resolver { facts, mut layout, stand_ins, remarks, .. } = self;
+        let Resolver { facts, mut layout, placeholder_brokers, remarks, .. } = self;
         for ((kind, text), subjects) in remarks {
             layout.note(kind, format!("{}: {text}", list(subjects)));
         }
-        if !stand_ins.is_empty() {
-            let (brokers, is) = (words::brokers(&stand_ins), agree(stand_ins.len(), "is", "are"));
+        if !placeholder_brokers.is_empty() {
+            let (brokers, is) = (words::brokers(&placeholder_brokers), agree(placeholder_brokers.len(), "is", "are"));
             layout.note(Guessed, format!("The text needs more brokers than it names, so {brokers} {is} made up."));
         }
         if layout.topics.is_empty() {

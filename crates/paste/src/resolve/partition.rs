@@ -11,7 +11,7 @@ use crate::words::list;
 
 impl Row {
     /// Every broker that the row shows to hold a replica, in the order of the assignment if that is known.
-    pub(super) fn holders(&self) -> Vec<i32> {
+    pub(super) fn replica_brokers(&self) -> Vec<i32> {
         let assigned = self.replicas.as_ref().unwrap_or(&self.mentioned);
         let lists = [&self.isr, &self.elr, &self.last_known_elr, &self.adding, &self.removing];
         let others = lists.into_iter().flatten().flatten().copied().chain(self.leader.flatten());
@@ -32,7 +32,7 @@ impl Resolver<'_> {
             return None;
         }
         let target = row.target.clone().filter(|target| !target.is_empty());
-        let mut replicas = row.holders();
+        let mut replicas = row.replica_brokers();
         let only_planned = replicas.is_empty() && target.is_some();
         let leads_outside_isr = row.leader.flatten().zip(row.isr.as_ref()).is_some_and(|(id, isr)| !isr.contains(&id));
         if !row.listed || leads_outside_isr || row.replicas.as_ref() != Some(&replicas) {
@@ -45,7 +45,7 @@ impl Resolver<'_> {
             // A broker refuses writes only if the partition has as many replicas as it asks for.
             let copies = row.replica_count.unwrap_or(min_isr.max(row.isr_size.unwrap_or(0)));
             for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
-                replicas.push(self.stand_in(n));
+                replicas.push(self.placeholder_broker(n));
             }
             self.remark(Missing, &name, "no list of replicas, so there may be more copies than shown.");
         } else if row.replicas.as_ref() != Some(&replicas) {
@@ -93,12 +93,13 @@ impl Resolver<'_> {
                 _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is taken to be."),
             }
         }
-        let said = self
+        let choice = self
             .choices
             .caught_up
             .iter()
-            .filter(|said| said.partition.as_ref().is_none_or(|of| *of == name.to_string()));
-        let caught_up = distinct(said.map(|said| said.broker).filter(|id| replicas.contains(id) && !isr.contains(id)));
+            .filter(|choice| choice.partition.as_ref().is_none_or(|chosen| *chosen == name.to_string()));
+        let caught_up =
+            distinct(choice.map(|choice| choice.broker).filter(|id| replicas.contains(id) && !isr.contains(id)));
         observers.retain(|id| replicas.contains(id) && !isr.contains(id));
         if !observers.is_empty() {
             self.remark(Read, &name, "with observers, which stay outside the ISR by design.");

@@ -1,4 +1,4 @@
-//! Places the replicas of a topic that was not pasted: leaders in turn, followers in other racks first.
+//! Places the replicas of a topic that was not pasted: leaders round-robin, and followers preferably in other racks.
 //!
 //! Differs: Kafka's placer starts at a random broker. Here the same choices always give the same cluster.
 

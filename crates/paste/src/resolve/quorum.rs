@@ -1,4 +1,4 @@
-//! The controllers of a cluster.
+//! Decides which controllers the cluster has, which one is active, and which may be down.
 
 use super::Resolver;
 use crate::choices::Controllers;
@@ -24,7 +24,7 @@ pub(super) fn latest(facts: &Facts) -> Quorum {
 }
 
 impl Resolver<'_> {
-    /// Afterwards a quorum with voters has a leader among them, and `silent` has only voters that are no brokers.
+    /// Afterwards a quorum with voters has a leader among them, and `silent` has only voters that are not brokers.
     pub(super) fn decide_quorum(&mut self) {
         let down = self.layout.down();
         let mut quorum = std::mem::take(&mut self.layout.quorum);
@@ -38,7 +38,7 @@ impl Resolver<'_> {
         quorum.voters.sort_unstable();
         quorum.voters.dedup();
         if quorum.voters.len() > limits::VOTERS {
-            // Those that can make an answer worse are kept.
+            // Keep the voters that can make an answer worse: those that are down, then those that are brokers.
             quorum.voters.sort_by_key(|id| (!down.contains(id) && !quorum.silent.contains(id), !self.ids.contains(id)));
             let dropped = list(quorum.voters.split_off(limits::VOTERS));
             quorum.voters.sort_unstable();

@@ -1,8 +1,8 @@
-//! The texts in `tests/forms`, as they are and as they look after a journey.
+//! The texts in `tests/forms`, both unchanged and distorted by terminals, chats and log collectors.
 
 use serde_json::{Map, Value, json};
 
-use crate::{JOURNEYS, layout, notes, partitions};
+use crate::{DISTORTIONS, layout, notes, partitions};
 
 fn form(file: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/forms/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -17,8 +17,8 @@ fn check(text: &str, reading: &Value) {
     let (notes, brokers) = (notes(&layout), Vec::from_iter(layout.brokers.iter().map(|broker| broker.id)));
     assert_eq!(json!(partitions(&layout)), reading["partitions"], "{text}\n{notes}");
     assert_eq!(json!([brokers, layout.down()]), json!([reading["brokers"], reading["down"]]), "{text}");
-    for said in reading["says"].as_array().unwrap() {
-        assert!(notes.contains(said.as_str().unwrap()), "{said}\n{text}\n{notes}");
+    for expected_note in reading["says"].as_array().unwrap() {
+        assert!(notes.contains(expected_note.as_str().unwrap()), "{expected_note}\n{text}\n{notes}");
     }
 }
 
@@ -33,7 +33,7 @@ fn every_form_is_read_correctly_and_completely() {
 #[test]
 fn line_ends_blanks_prefixes_and_escapes_change_nothing() {
     for (file, reading) in readings() {
-        JOURNEYS.iter().for_each(|journey| check(&journey(&form(&file)), &reading));
+        DISTORTIONS.iter().for_each(|distort| check(&distort(&form(&file)), &reading));
     }
 }
 

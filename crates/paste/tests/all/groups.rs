@@ -2,7 +2,7 @@
 
 use paste::group::{Offsets, Owner};
 
-use crate::{JOURNEYS, layout, notes};
+use crate::{DISTORTIONS, layout, notes};
 
 const DESCRIBED: &str = "
 GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID                                             HOST            CLIENT-ID
@@ -15,7 +15,10 @@ billing         refunds         0          17              12              -5   
 fn offsets_and_owners_are_read_and_the_topics_made_up() {
     let read = layout(DESCRIBED);
     let group = &read.groups["billing"];
-    assert_eq!(Vec::from_iter(group.partitions.values().map(|of| of.now.lag())), [Some(101), None, Some(-5)]);
+    assert_eq!(
+        Vec::from_iter(group.partitions.values().map(|progress| progress.now.lag())),
+        [Some(101), None, Some(-5)]
+    );
     assert_eq!(group.partitions[&("refunds".into(), 0)].owner, Owner::Nobody);
     assert_eq!(read.summary(), "3 brokers, 2 topics, 14 partitions, 1 group");
     assert!(notes(&read).contains("Group billing: 3 partitions, read by 1 member, total lag 101."));
@@ -32,7 +35,7 @@ fn it_reads_the_same_however_it_was_saved_or_broken() {
         String::from_iter(DESCRIBED.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(sign) + "\n"))
     });
     let without_titles = DESCRIBED[DESCRIBED.find("billing").unwrap()..].to_string();
-    let saved = JOURNEYS.map(|journey| journey(DESCRIBED));
+    let saved = DISTORTIONS.map(|distort| distort(DESCRIBED));
     for text in broken.chain(separated).chain(saved).chain([without_titles, DESCRIBED.to_lowercase()]) {
         assert_eq!(paste::read(&text), paste::read(DESCRIBED), "{text}");
     }

@@ -30,7 +30,7 @@ fn prefixed(prefix: &str, text: &str) -> String {
 }
 
 /// What happens to a text on its way into the paste field.
-const JOURNEYS: [fn(&str) -> String; 15] = [
+const DISTORTIONS: [fn(&str) -> String; 15] = [
     |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
     |text| text.replace('\n', "\r"),
     |text| text.replace('\n', "  \n\n"),

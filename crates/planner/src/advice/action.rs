@@ -1,35 +1,38 @@
-//! What an operator can be told to do, and what it does to the cluster.
+//! The actions that advice consists of, and their execution on the model of the cluster.
 
 use paste::layout::Layout;
 use replication::message::admin::ElectionType;
 
 use crate::model::cluster::{Cluster, Status};
-use crate::model::sample::{Ending, Event, State};
+use crate::model::sample::{Event, State, StopKind};
 
-/// Partitions are given by their position in `Layout::partitions`, and topics by theirs in the layout.
+/// Partitions are indexes into `Layout::partitions`, and topics are indexes into `Layout::topics`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// A broker or controller, with its disk. Nothing happens if it runs.
+    /// Starts a broker or controller with its disk intact. Nothing happens if it is running.
     Start(i32),
     /// A controlled shutdown of these brokers.
     Stop(Vec<i32>),
     /// Starts an empty broker with the id of one that is gone.
     Replace(i32),
-    /// Of a broker that is stopped.
+    /// Repairs the failed log directory of a stopped broker.
     RepairLogDirectory(i32),
+    /// Waits until the broker is in the ISR of these partitions.
     AwaitIsr {
         broker: i32,
         partitions: Vec<usize>,
     },
-    /// Until this voter has caught up with the active controller.
+    /// Waits until this voter has caught up with the active controller.
     AwaitVoter(i32),
     ElectUnclean(Vec<usize>),
     /// `None` means all partitions.
     ElectPreferred(Option<Vec<usize>>),
+    /// `kafka-reassign-partitions --execute`, with or without `--additional`.
     Reassign {
         moves: Vec<Move>,
         additional: bool,
     },
+    /// Repeats `kafka-reassign-partitions --verify` until the moves are complete.
     AwaitMoves(Vec<Move>),
     CancelMoves(Vec<Move>),
     Unregister(i32),
@@ -38,10 +41,11 @@ pub enum Action {
         value: usize,
     },
     DisableUncleanElection(Vec<usize>),
-    /// Changes nothing.
+    /// Runs a read-only command.
     Check(Check),
 }
 
+/// The reassignment of one partition to the replicas in `target`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Move {
     pub partition: usize,
@@ -49,24 +53,25 @@ pub struct Move {
 }
 
 impl Move {
+    /// The target brokers of the moves, sorted and without duplicates.
     pub(crate) fn brokers(moves: &[Move]) -> Vec<i32> {
-        let mut brokers = Vec::from_iter(moves.iter().flat_map(|of| of.target.iter().copied()));
+        let mut brokers = Vec::from_iter(moves.iter().flat_map(|planned| planned.target.iter().copied()));
         brokers.sort_unstable();
         brokers.dedup();
         brokers
     }
 }
 
+/// What a read-only step checks.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Check {
-    /// These brokers are about to be stopped.
+    /// No partition would fall below its min ISR if these brokers stopped.
     SpareReplicas(Vec<i32>),
+    /// Which partitions are offline or below their min ISR.
     Outages,
     /// Every partition of these brokers has a leader, except those of which no copy is left.
-    Leaders {
-        brokers: Vec<i32>,
-        wiped: Vec<usize>,
-    },
+    Leaders { brokers: Vec<i32>, wiped: Vec<usize> },
+    /// All voters have caught up.
     Quorum,
 }
 
@@ -75,6 +80,7 @@ fn require(holds: bool, otherwise: &str) -> Result<(), String> {
 }
 
 impl Action {
+    /// The node that this action starts, if any.
     pub(super) fn started(&self) -> Option<i32> {
         if let Action::Start(id) | Action::Replace(id) = self { Some(*id) } else { None }
     }
@@ -109,7 +115,7 @@ impl Action {
             },
             Action::Stop(ids) => {
                 require(ids.iter().all(|id| cluster.runs(*id)), "It does not run.")?;
-                cluster.end(Ending::Shutdown, ids)
+                cluster.stop_nodes(StopKind::Shutdown, ids)
             }
             Action::Replace(id) => {
                 require(cluster.status(*id) == Some(Status::Gone), "It still has its disk.")?;
@@ -136,21 +142,21 @@ impl Action {
                 if let Some(refusal) = cluster.refuses_another_reassignment().filter(|_| !additional) {
                     return Err(refusal);
                 }
-                moves.iter().try_for_each(|of| {
-                    let has_observers = !cluster.partition(of.partition).state.observers.is_empty();
+                moves.iter().try_for_each(|planned| {
+                    let has_observers = !cluster.partition(planned.partition).state.observers.is_empty();
                     require(!has_observers, "Kafka's tool cannot place Confluent's observers.")?;
-                    cluster.reassign(of.partition, &of.target)
+                    cluster.reassign(planned.partition, &planned.target)
                 })
             }
-            Action::AwaitMoves(moves) => moves.iter().try_for_each(|of| {
+            Action::AwaitMoves(moves) => moves.iter().try_for_each(|planned| {
                 // --verify removes the throttles from every broker of the plan, and times out on one that is down.
-                require(of.target.iter().all(|id| cluster.runs(*id)), "A broker of the plan is down.")?;
-                copy_to_new_replicas(cluster, of.partition, &[])?;
-                let partition = cluster.partition(of.partition);
-                require(!partition.state.is_moving() && partition.replicas() == of.target, "The move never ends.")
+                require(planned.target.iter().all(|id| cluster.runs(*id)), "A broker of the plan is down.")?;
+                copy_to_new_replicas(cluster, planned.partition, &[])?;
+                let partition = cluster.partition(planned.partition);
+                require(!partition.state.is_moving() && partition.replicas() == planned.target, "The move never ends.")
             }),
             Action::CancelMoves(moves) => {
-                moves.iter().try_for_each(|of| cluster.apply(of.partition, Event::CancelReassignment))
+                moves.iter().try_for_each(|planned| cluster.apply(planned.partition, Event::CancelReassignment))
             }
             Action::Unregister(id) => {
                 require(cluster.hosted_by(&[*id]).is_empty(), "It still has replicas.")?;

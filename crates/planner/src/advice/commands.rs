@@ -21,6 +21,7 @@ fn lines(lines: impl IntoIterator<Item = String>) -> String {
 }
 
 impl Planner {
+    /// The command line `kafka-TOOL.sh`, with the pasted address and `--command-config`.
     pub(crate) fn tool(&self, tool: &str, options: &str) -> String {
         let server = self.layout.bootstrap_server.as_deref().unwrap_or("localhost:9092");
         // kafka-cluster wants its subcommand before all options.
@@ -30,7 +31,7 @@ impl Planner {
         format!("kafka-{tool} --bootstrap-server {server}{config} {options}")
     }
 
-    /// Unlike a topic's name, a group's may contain any character.
+    /// A `kafka-consumer-groups` command. The group's name is quoted if necessary, because it may contain any character.
     pub(crate) fn group_tool(&self, group: &str, options: &str) -> String {
         let is_plain = group.chars().all(paste::is_name_character);
         let word = if is_plain { group.into() } else { format!("'{}'", group.replace('\'', r"'\''")) };
@@ -49,7 +50,7 @@ impl Planner {
         self.tool("broker-api-versions", "| grep 'id:'")
     }
 
-    /// `None` for work on a machine.
+    /// The shell commands for an action, or `None` if it is manual work on a machine.
     pub(super) fn command(&self, action: &Action) -> Option<String> {
         Some(match action {
             Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
@@ -84,10 +85,12 @@ impl Planner {
             Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),
             Action::DisableUncleanElection(topics) => self.configure(topics, &format!("{UNCLEAN_ELECTION}=false")),
             Action::Check(Check::SpareReplicas(_)) => {
-                lines(["at-min-isr", "under-min-isr"].map(|of| self.describe(of)))
+                lines(["at-min-isr", "under-min-isr"].map(|filter| self.describe(filter)))
             }
             Action::Check(Check::Leaders { .. }) => self.describe("unavailable"),
-            Action::Check(Check::Outages) => lines(["unavailable", "under-min-isr"].map(|of| self.describe(of))),
+            Action::Check(Check::Outages) => {
+                lines(["unavailable", "under-min-isr"].map(|filter| self.describe(filter)))
+            }
         })
     }
 
@@ -117,8 +120,9 @@ impl Planner {
     /// Writes the moves to a file and runs the tool on it. `options` is told whether this is the first such file.
     fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> &'static str) -> String {
         lines(moves.chunks(PARTITIONS_PER_REQUEST).enumerate().map(|(number, chunk)| {
-            let entry =
-                |of: &Move| format!(r#"{{{},"replicas":[{}]}}"#, self.json_fields(of.partition), commas(&of.target));
+            let entry = |planned: &Move| {
+                format!(r#"{{{},"replicas":[{}]}}"#, self.json_fields(planned.partition), commas(&planned.target))
+            };
             let options = format!("--reassignment-json-file highwater-plan.json {}", options(number == 0));
             let (entries, run) = (commas(chunk.iter().map(entry)), self.tool("reassign-partitions", &options));
             format!("echo '{{\"version\":1,\"partitions\":[{entries}]}}' > highwater-plan.json\n{run}")

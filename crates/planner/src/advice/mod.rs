@@ -10,5 +10,5 @@ mod wording;
 
 pub(crate) use action::copy_to_new_replicas;
 pub use action::{Action, Check, Move};
-pub(crate) use plan::{Executed, Plan};
-pub(crate) use recovery::Lagging;
+pub(crate) use plan::{ExecutedStep, Plan};
+pub(crate) use recovery::LaggingReplicas;

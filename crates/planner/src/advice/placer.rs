@@ -1,4 +1,4 @@
-//! Chooses brokers for new replicas: in turn, and from racks that the partition lacks first.
+//! Chooses brokers for new replicas round-robin, preferring racks in which the partition has no replica yet.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +10,18 @@ pub(crate) struct Placer<'a> {
     layout: &'a Layout,
     candidates: Vec<i32>,
     racks: BTreeSet<&'a str>,
+    /// The index in `candidates` at which the next search starts.
     next: usize,
 }
 
 impl<'a> Placer<'a> {
-    /// Takes running brokers whose existence is certain.
+    /// The candidates are the running brokers that certainly exist, except those in `avoided`.
     pub fn new(layout: &'a Layout, cluster: &Cluster, avoided: &[i32]) -> Placer<'a> {
         let is_excluded = |id: &i32| avoided.contains(id) || layout.open.planned_brokers.contains(id);
-        let usable = layout.brokers.iter().filter(|of| cluster.runs(of.id) && !of.made_up && !is_excluded(&of.id));
+        let usable = layout
+            .brokers
+            .iter()
+            .filter(|broker| cluster.runs(broker.id) && !broker.made_up && !is_excluded(&broker.id));
         let racks = usable.clone().filter_map(|broker| broker.rack.as_deref()).collect();
         Placer { layout, candidates: usable.map(|broker| broker.id).collect(), racks, next: 0 }
     }
@@ -26,6 +30,7 @@ impl<'a> Placer<'a> {
         self.layout.broker(id)?.rack.as_deref()
     }
 
+    /// Adds brokers to `replicas` until it has `copies` entries.
     pub fn fill(&mut self, replicas: Vec<i32>, copies: usize) -> Result<Vec<i32>, String> {
         self.fill_avoiding(replicas, copies, &[])
     }

@@ -1,4 +1,4 @@
-//! Actions that have been executed one after another, and the cluster that they lead to.
+//! A plan: actions that were executed in order on a clone of the cluster, and the resulting cluster.
 
 use std::rc::Rc;
 
@@ -7,25 +7,25 @@ use paste::layout::Layout;
 use super::Action;
 use crate::model::cluster::Cluster;
 use crate::model::impact::Impact;
-use crate::model::sample::Ending;
+use crate::model::sample::StopKind;
 
 #[derive(Debug)]
-pub(crate) struct Executed {
+pub(crate) struct ExecutedStep {
     pub action: Action,
     pub impact: Impact,
-    /// The broker that the action starts, if it is then unfenced. Without a controller, none can be waited for.
+    /// The broker that the action starts, if it is unfenced afterwards. That needs an active controller.
     pub joined: Option<i32>,
-    /// It starts a broker while no controller is active.
+    /// The action starts a broker while no controller is active.
     pub cannot_register: bool,
 }
 
-/// The only way to add a step is to execute it.
+/// A step can only be added by executing it, so every plan is known to work on the model.
 #[derive(Clone, Debug)]
 pub(crate) struct Plan<'a> {
     pub layout: &'a Layout,
     /// The failure that the plan responds to.
-    failure: Option<(Ending, Vec<i32>)>,
-    steps: Vec<Rc<Executed>>,
+    failure: Option<(StopKind, Vec<i32>)>,
+    steps: Vec<Rc<ExecutedStep>>,
     cluster: Cluster,
 }
 
@@ -34,9 +34,14 @@ impl<'a> Plan<'a> {
         Plan { layout, failure: None, steps: Vec::new(), cluster: cluster.clone() }
     }
 
-    pub fn after_failure(layout: &'a Layout, cluster: &Cluster, ending: Ending, nodes: &[i32]) -> Result<Self, String> {
-        let mut plan = Plan { failure: Some((ending, nodes.to_vec())), ..Plan::new(layout, cluster) };
-        plan.cluster.end(ending, nodes)?;
+    pub fn after_failure(
+        layout: &'a Layout,
+        cluster: &Cluster,
+        stop_kind: StopKind,
+        nodes: &[i32],
+    ) -> Result<Self, String> {
+        let mut plan = Plan { failure: Some((stop_kind, nodes.to_vec())), ..Plan::new(layout, cluster) };
+        plan.cluster.stop_nodes(stop_kind, nodes)?;
         Ok(plan)
     }
 
@@ -44,7 +49,7 @@ impl<'a> Plan<'a> {
         &self.cluster
     }
 
-    pub fn steps(&self) -> &[Rc<Executed>] {
+    pub fn steps(&self) -> &[Rc<ExecutedStep>] {
         &self.steps
     }
 
@@ -64,12 +69,12 @@ impl<'a> Plan<'a> {
         let joined = started.filter(|_| after.has_controller());
         let cannot_register = started.is_some() && joined.is_none();
         self.cluster = after;
-        self.steps.push(Rc::new(Executed { action, impact, joined, cannot_register }));
+        self.steps.push(Rc::new(ExecutedStep { action, impact, joined, cannot_register }));
         Ok(&self.steps[self.steps.len() - 1].impact)
     }
 
     /// When a controller returns, the brokers that have waited for it register in any order. These are the partitions in which
-    /// an unclean election takes a stale replica if that one is first.
+    /// an unclean election takes a stale replica if that replica registers first.
     fn raced_elections(&self, action: &Action, after: &Cluster) -> Vec<usize> {
         let actions = self.steps.iter().map(|step| &step.action).chain([action]);
         let waiting = Vec::from_iter(actions.filter_map(Action::started));
@@ -84,14 +89,14 @@ impl<'a> Plan<'a> {
         raced
     }
 
-    /// A clone with more steps, if they all succeed.
+    /// Returns a clone of this plan with the steps that `more` adds. Fails if one of them fails.
     pub fn then(&self, more: impl FnOnce(&mut Plan<'a>) -> Result<(), String>) -> Result<Plan<'a>, String> {
         let mut plan = self.clone();
         more(&mut plan)?;
         Ok(plan)
     }
 
-    /// Whether no step from this one on does any harm.
+    /// Whether all steps from index `first` on are harmless.
     pub fn is_harmless_from(&self, first: usize) -> bool {
         self.steps[first..].iter().all(|step| step.impact.is_harmless())
     }
@@ -101,35 +106,35 @@ impl<'a> Plan<'a> {
         self.cluster.partitions().map(|partition| partition.state.end).sum()
     }
 
-    /// Whether the same steps work on another reading of the paste: each is accepted and does no harm that it does not
+    /// Whether the same steps work on another interpretation of the paste: each is accepted and does no harm that it does not
     /// announce, and the partitions and the quorum that the plan makes healthy are healthy there too.
-    pub fn holds_for(&self, other: &Cluster) -> bool {
+    pub fn works_for(&self, other: &Cluster) -> bool {
         let start = match &self.failure {
-            Some((ending, nodes)) => Plan::after_failure(self.layout, other, *ending, nodes),
+            Some((stop_kind, nodes)) => Plan::after_failure(self.layout, other, *stop_kind, nodes),
             None => Ok(Plan::new(self.layout, other)),
         };
         let Ok(mut replay) = start else { return false };
-        let mut is_as_announced = |step: &Rc<Executed>| {
+        let mut is_as_announced = |step: &Rc<ExecutedStep>| {
             replay.run(step.action.clone()).is_ok_and(|impact| impact.is_within(&step.impact))
                 && (step.joined.is_none() || replay.cluster.has_controller())
         };
         if !self.steps.iter().all(&mut is_as_announced) {
             return false;
         }
-        let mends_quorum = self.steps.iter().any(|step| matches!(step.action, Action::AwaitVoter(_)));
-        if mends_quorum && replay.cluster.voters_down().iter().any(|id| self.cluster.runs(*id)) {
+        let repairs_quorum = self.steps.iter().any(|step| matches!(step.action, Action::AwaitVoter(_)));
+        if repairs_quorum && replay.cluster.voters_down().iter().any(|id| self.cluster.runs(*id)) {
             return false;
         }
-        self.touched().into_iter().all(|index| {
+        self.awaited_partitions().into_iter().all(|index| {
             !self.cluster.partition(index).state.is_healthy() || replay.cluster.partition(index).state.is_healthy()
         })
     }
 
     /// The partitions that a step waits for or moves.
-    fn touched(&self) -> Vec<usize> {
-        let of_step = |step: &Rc<Executed>| match &step.action {
+    fn awaited_partitions(&self) -> Vec<usize> {
+        let of_step = |step: &Rc<ExecutedStep>| match &step.action {
             Action::AwaitIsr { partitions, .. } | Action::ElectUnclean(partitions) => partitions.clone(),
-            Action::AwaitMoves(moves) => moves.iter().map(|of| of.partition).collect(),
+            Action::AwaitMoves(moves) => moves.iter().map(|planned| planned.partition).collect(),
             _ => Vec::new(),
         };
         self.steps.iter().flat_map(of_step).collect()

@@ -1,4 +1,4 @@
-//! Sequences of steps that several answers share. Each looks at the cluster as the steps before it have left it.
+//! Sequences of steps that several answers share. Each works on the cluster that the earlier steps have left.
 
 use std::collections::BTreeMap;
 
@@ -10,14 +10,14 @@ use super::{Action, Move, Plan};
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::State;
 
-/// By broker, the partitions in which it is out of sync.
+/// Maps each broker to the partitions in which it is out of sync.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Lagging(pub BTreeMap<i32, Vec<usize>>);
+pub(crate) struct LaggingReplicas(pub BTreeMap<i32, Vec<usize>>);
 
-impl Lagging {
-    /// Brokers that are gone are left out.
-    pub fn of(cluster: &Cluster, partitions: &[usize]) -> Lagging {
-        let mut lagging = Lagging::default();
+impl LaggingReplicas {
+    /// The out-of-sync replicas of these partitions, except on brokers that have lost their disk.
+    pub fn of(cluster: &Cluster, partitions: &[usize]) -> LaggingReplicas {
+        let mut lagging = LaggingReplicas::default();
         for &index in partitions {
             for id in cluster.partition(index).out_of_sync() {
                 lagging.0.entry(id).or_default().push(index);
@@ -27,14 +27,15 @@ impl Lagging {
         lagging
     }
 
-    pub fn with_voters(mut self, cluster: &Cluster) -> Lagging {
+    /// Adds the voters that are down and can be started.
+    pub fn with_voters(mut self, cluster: &Cluster) -> LaggingReplicas {
         for id in cluster.voters_down().into_iter().filter(|id| cluster.status(*id) == Some(Status::Down)) {
             self.0.entry(id).or_default();
         }
         self
     }
 
-    pub fn retain(mut self, keep: impl Fn(i32, usize) -> bool) -> Lagging {
+    pub fn retain(mut self, keep: impl Fn(i32, usize) -> bool) -> LaggingReplicas {
         self.0.retain(|id, partitions| {
             partitions.retain(|index| keep(*id, *index));
             !partitions.is_empty()
@@ -46,7 +47,7 @@ impl Lagging {
         self.0.keys().copied().collect()
     }
 
-    /// "broker 3 is down and broker 1 has not caught up". Made-up brokers are not named.
+    /// Explains the lag, as in "broker 3 is down and broker 1 has not caught up". Made-up brokers are not named.
     pub fn cause(&self, cluster: &Cluster, layout: &Layout) -> String {
         let [mut down, mut guessed, mut late, mut failed] = [const { Vec::new() }; 4];
         let mut others = Vec::new();
@@ -109,7 +110,7 @@ impl Plan<'_> {
         self.await_isr_where(broker, partitions, &|_| false)
     }
 
-    /// Also waits in the partitions that pass the test, although the broker is in their ISR.
+    /// Like `await_isr`, but also waits in the partitions for which `also` is true, even if the broker is in their ISR.
     fn await_isr_where(
         &mut self,
         broker: i32,
@@ -138,13 +139,14 @@ impl Plan<'_> {
         brokers.iter().try_for_each(|id| self.await_isr(*id, &self.cluster().hosted_by(&[*id])))
     }
 
-    /// Starts the lagging brokers and waits for them. It elects nobody.
-    pub fn heal(&mut self, lagging: &Lagging) -> Result<(), String> {
+    /// Starts the lagging brokers and waits for them. It forces no election.
+    pub fn heal(&mut self, lagging: &LaggingReplicas) -> Result<(), String> {
         let before = self.cluster().clone();
         self.start(&lagging.nodes())?;
         for (&id, partitions) in &lagging.0 {
-            // Where a start ends an outage, it is a race which replica an unclean election takes. So one that was late is
-            // waited for even if the model has elected it, unless a move removes it and it may never join.
+            // When a start ends an outage, an unclean election may take any replica. So the plan waits for a lagging
+            // replica even if the model has elected it. The exception is one that a move removes, which may never join
+            // the ISR.
             let may_be_behind = |index| {
                 let partition = before.partition(index);
                 before.runs(id) && partition.leader().is_none() && !partition.has(&partition.state.removing, id)
@@ -184,10 +186,10 @@ impl Plan<'_> {
 
     /// Brings back every replica of these partitions that is not gone. An election is forced only after all have started.
     pub fn recover(&mut self, partitions: &[usize]) -> Result<(), String> {
-        let lagging = Lagging::of(self.cluster(), partitions).with_voters(self.cluster());
+        let lagging = LaggingReplicas::of(self.cluster(), partitions).with_voters(self.cluster());
         self.heal(&lagging)?;
         self.elect_missing_leaders(partitions)?;
-        self.heal(&Lagging::of(self.cluster(), partitions))
+        self.heal(&LaggingReplicas::of(self.cluster(), partitions))
     }
 
     pub fn begin_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
@@ -231,11 +233,12 @@ impl Plan<'_> {
         self.reassign(moves)
     }
 
-    /// For all partitions if the tool then reports no error, else for those whose preferred replica is in sync.
+    /// Elects preferred leaders for all partitions or, if the tool would report an error, for those whose preferred
+    /// replica is in sync.
     pub fn elect_preferred_leaders(&mut self) -> Result<(), String> {
-        let displaced = self.cluster().select(&State::is_displaced);
-        if !displaced.is_empty() && self.run(Action::ElectPreferred(None)).is_err() {
-            self.run(Action::ElectPreferred(Some(displaced)))?;
+        let not_preferred = self.cluster().select(&State::can_elect_preferred);
+        if !not_preferred.is_empty() && self.run(Action::ElectPreferred(None)).is_err() {
+            self.run(Action::ElectPreferred(Some(not_preferred)))?;
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use paste::layout::Backlog;
 use paste::words::{self, agree, count, list};
 
-use super::{Action, Check, Executed, Move, Plan};
+use super::{Action, Check, ExecutedStep, Move, Plan};
 use crate::Planner;
 use crate::answer::Step;
 
@@ -25,7 +25,7 @@ impl Planner {
         steps
     }
 
-    pub(crate) fn step(&self, Executed { action, impact, joined, cannot_register }: &Executed) -> Step {
+    pub(crate) fn step(&self, ExecutedStep { action, impact, joined, cannot_register }: &ExecutedStep) -> Step {
         let (mut text, mut command) = (self.instruction(action), self.command(action));
         // The next step was executed on a broker that had finished starting.
         if let Some((id, command)) = joined.zip(command.as_mut()) {
@@ -45,7 +45,7 @@ impl Planner {
                 self.list(&impact.lost)
             );
         } else if !impact.is_harmless() {
-            text += &format!(" {}", self.harm(impact));
+            text += &format!(" {}", self.describe_impact(impact));
         }
         Step {
             text,
@@ -57,7 +57,7 @@ impl Planner {
     }
 
     fn instruction(&self, action: &Action) -> String {
-        let moved = |moves: &[Move]| self.list(&Vec::from_iter(moves.iter().map(|of| of.partition)));
+        let moved = |moves: &[Move]| self.list(&Vec::from_iter(moves.iter().map(|planned| planned.partition)));
         let named = |topics: &[usize]| list(topics.iter().map(|topic| &self.layout.topics[*topic].name));
         match action {
             Action::Start(id) => {

@@ -16,7 +16,7 @@ impl Planner {
         if cluster.voters().is_empty() {
             return Err("The text names no controllers. Add kafka-metadata-quorum describe --replication.".into());
         }
-        let mut answer = Answer::to("How many controllers can fail?");
+        let mut answer = Answer::new("How many controllers can fail?");
         let mut scenes = vec![Scene::Question];
         let crashes = cluster.crashes_until_no_majority()?;
         for crash in 1..=crashes {

@@ -1,4 +1,4 @@
-//! What happens if a broker or a rack crashes or goes for good, and how to recover.
+//! What happens if a broker or a rack crashes or is lost permanently, and how to recover.
 
 use paste::words::{self, agree, list};
 
@@ -7,14 +7,15 @@ use crate::advice::{Action, Check, Move, Plan};
 use crate::answer::{Answer, Target, Tone};
 use crate::model::cluster::{Cluster, Status};
 use crate::model::impact::Impact;
-use crate::model::sample::Ending;
+use crate::model::sample::StopKind;
 use crate::verdict::Draft;
 
 impl Planner {
+    /// The verdict and findings that a crash and a permanent loss share.
     fn failure(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32]) -> Answer {
         let mut answer = Answer::default();
         let verdict = self.headline(impact).unwrap_or("The other brokers carry on".into());
-        answer.conclude(impact.tone(), verdict + ".", self.harm(impact));
+        answer.conclude(impact.tone(), verdict + ".", self.describe_impact(impact));
         self.add_findings(&mut answer, impact);
         let mut led = cluster.hosted_by(brokers);
         led.retain(|index| cluster.partition(*index).leader().is_some_and(|id| brokers.contains(&id)));
@@ -23,7 +24,7 @@ impl Planner {
                 answer.conclude(
                     Tone::Warning,
                     format!("Records sent with acks={acks} can be lost."),
-                    self.harm(impact),
+                    self.describe_impact(impact),
                 );
             }
             answer.add_sentence(format!("The pasted producer does not wait for copies of {}.", self.list(&led)));
@@ -32,7 +33,7 @@ impl Planner {
     }
 
     pub(super) fn crash(&self, cluster: &Cluster, target: &Target, brokers: &[i32]) -> Result<Draft<'_>, String> {
-        let (_, impact) = cluster.without(Ending::PowerLoss, brokers)?;
+        let (_, impact) = cluster.without(StopKind::PowerLoss, brokers)?;
         let mut answer = self.failure(cluster, &impact, brokers);
         if !impact.loses_quorum {
             answer.add_sentence(format!(
@@ -40,9 +41,9 @@ impl Planner {
                 cluster.session_timeout_seconds()
             ));
         }
-        // The steps are for a disk that has kept its records. The model's power loss takes all of them, a real one the
-        // last seconds, which is no reason to elect a replica that may be hours behind.
-        let killed = Plan::after_failure(&self.layout, cluster, Ending::Kill, brokers)?;
+        // The steps assume that the disk has kept its records. A power loss in the model loses all of them, but a real
+        // one only the last seconds, which does not justify electing a replica that may be hours behind.
+        let killed = Plan::after_failure(&self.layout, cluster, StopKind::Kill, brokers)?;
         if impact.lost.iter().any(|index| killed.cluster().partition(*index).leader().is_none()) {
             answer.add_sentence("If only the process died, its records are all there; if the machine did, those not yet flushed are gone when it starts.");
         }
@@ -51,7 +52,7 @@ impl Planner {
         let hosted = cluster.hosted_by(&members);
         let plan = killed.then(|plan| {
             if plan.cluster().has_controller() && !impact.is_harmless() {
-                // With no broker left, there is nobody to ask.
+                // With no broker left, the check fails and is left out.
                 plan.run(Action::Check(Check::Outages)).ok();
             }
             plan.recover(&hosted)?;
@@ -61,7 +62,7 @@ impl Planner {
     }
 
     pub(super) fn gone(&self, cluster: &Cluster, brokers: &[i32]) -> Result<Draft<'_>, String> {
-        let (after, impact) = cluster.without(Ending::DiskLoss, brokers)?;
+        let (after, impact) = cluster.without(StopKind::DiskLoss, brokers)?;
         let mut answer = self.failure(cluster, &impact, brokers);
         let hosted = after.hosted_by(brokers);
         let (wiped, short): (Vec<usize>, Vec<usize>) =
@@ -69,10 +70,10 @@ impl Planner {
         if !wiped.is_empty() {
             answer.add_sentence(format!("No copy at all is left of {}.", self.list(&wiped)));
         }
-        answer.find(Tone::Bad, "No copy left", self.names(&wiped));
-        answer.find(Tone::Good, "Short of copies until replaced", self.names(&short));
+        answer.add_finding(Tone::Bad, "No copy left", self.names(&wiped));
+        answer.add_finding(Tone::Good, "Short of copies until replaced", self.names(&short));
 
-        let failed = Plan::after_failure(&self.layout, cluster, Ending::DiskLoss, brokers)?;
+        let failed = Plan::after_failure(&self.layout, cluster, StopKind::DiskLoss, brokers)?;
         let voters =
             Vec::from_iter(after.voters().iter().copied().filter(|id| after.status(*id) == Some(Status::Gone)));
         if 2 * voters.len() >= after.voters().len() && !voters.is_empty() {
@@ -103,7 +104,7 @@ impl Planner {
     }
 }
 
-/// Kafka does not replace copies by itself.
+/// Moves the replicas off these brokers and unregisters them. Kafka does not replace lost replicas by itself.
 fn reassign_away(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize]) -> Result<(), String> {
     plan.move_away(brokers, hosted)?;
     // What is left are moves that were taking the replica away anyway.
@@ -121,6 +122,7 @@ fn reassign_away(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize]) -> Resu
     brokers.iter().try_for_each(|id| plan.run(Action::Unregister(*id)).map(drop))
 }
 
+/// Starts empty brokers with the ids of the lost ones. `wiped` are the partitions of which no copy is left.
 fn replace(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize], wiped: &[usize]) -> Result<(), String> {
     // The check also guards partitions that the paste does not show. It is left out where it cannot pass.
     plan.run(Action::Check(Check::Leaders { brokers: brokers.to_vec(), wiped: wiped.to_vec() })).ok();

@@ -1,11 +1,11 @@
-//! What is wrong now, and what brings it back.
+//! The health question: which partitions are offline, refuse writes or are under-replicated, and how to repair them.
 
 use paste::facts::Version;
 use paste::words::{agree, count, list};
 
 use super::controllers::WITHOUT_MAJORITY;
 use crate::Planner;
-use crate::advice::{Lagging, Plan};
+use crate::advice::{LaggingReplicas, Plan};
 use crate::answer::{Answer, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::sample::State;
@@ -14,25 +14,25 @@ use crate::verdict::Draft;
 
 impl Planner {
     pub(crate) fn health(&self, cluster: &Cluster) -> Draft<'_> {
-        let mut answer = Answer::to("Does everything work?");
+        let mut answer = Answer::new("Does everything work?");
         let problems = [
             (
                 Tone::Bad,
-                self.lasting(cluster, &|state| state.leader.is_none()),
+                self.select_undeleted(cluster, &|state| state.leader.is_none()),
                 "No leader",
                 ["is offline", "are offline"],
                 "can be neither written nor read",
             ),
             (
                 Tone::Bad,
-                self.lasting(cluster, &|state| state.refuses),
+                self.select_undeleted(cluster, &|state| state.refuses),
                 "Refuse acks=all",
                 ["refuses writes", "refuse writes"],
                 "cannot be written with acks=all (NOT_ENOUGH_REPLICAS)",
             ),
             (
                 Tone::Warning,
-                self.lasting(cluster, &|state| state.is_writable() && state.is_under_replicated()),
+                self.select_undeleted(cluster, &|state| state.is_writable() && state.is_under_replicated()),
                 "Under-replicated",
                 ["lacks a copy", "lack a copy"],
                 "can be written and read, with fewer copies in sync than planned",
@@ -59,18 +59,19 @@ impl Planner {
         }
         let mut unhealthy = Vec::new();
         for (tone, partitions, label, ..) in problems {
-            answer.find(tone, label, self.names(&partitions));
+            answer.add_finding(tone, label, self.names(&partitions));
             unhealthy.extend(partitions);
         }
         unhealthy.sort_unstable();
-        let displaced = self.lasting(cluster, &State::is_displaced);
-        answer.find(Tone::Good, "Not led by the preferred replica", self.names(&displaced));
+        let not_preferred = self.select_undeleted(cluster, &State::can_elect_preferred);
+        answer.add_finding(Tone::Good, "Not led by the preferred replica", self.names(&not_preferred));
 
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.recover(&unhealthy)?;
             plan.elect_preferred_leaders()
         });
-        let is_repaired = |plan: &Plan<'_>| unhealthy.iter().all(|of| plan.cluster().partition(*of).state.is_healthy());
+        let is_repaired =
+            |plan: &Plan<'_>| unhealthy.iter().all(|index| plan.cluster().partition(*index).state.is_healthy());
         let plan = plan.ok().filter(is_repaired);
         let mut scenes = Vec::new();
         if let Some(plan) = plan.as_ref().filter(|_| !unhealthy.is_empty()) {
@@ -85,8 +86,8 @@ impl Planner {
         Draft { scenes, ..Draft::with_plan(answer, plan) }
     }
 
-    /// Leaves out the topics that are being deleted.
-    fn lasting(&self, cluster: &Cluster, test: &dyn Fn(&State) -> bool) -> Vec<usize> {
+    /// The partitions whose state passes the test, except those of topics that are being deleted.
+    fn select_undeleted(&self, cluster: &Cluster, test: &dyn Fn(&State) -> bool) -> Vec<usize> {
         let mut partitions = cluster.select(test);
         partitions.retain(|index| !self.topic_of(*index).marked_for_deletion);
         partitions
@@ -97,7 +98,7 @@ impl Planner {
         let is_overdue = |state: &State| state.leader.is_none() && state.isr.iter().any(|slot| state.runs(*slot));
         let mut explained = partitions.to_vec();
         explained.retain(|index| !is_overdue(&cluster.partition(*index).state));
-        match Lagging::of(cluster, &explained) {
+        match LaggingReplicas::of(cluster, &explained) {
             none if none.0.is_empty() && explained.is_empty() => {
                 "an in-sync replica was not elected, so its broker may just have failed".into()
             }
@@ -106,9 +107,10 @@ impl Planner {
         }
     }
 
-    /// For the first late broker whose backlog the text shows. The steps give it for all, but may be a long way down.
+    /// Adds the catch-up time of the first lagging broker whose backlog is known. The steps give it for every broker.
     fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
-        let mut late = Lagging::of(cluster, partitions).0.into_iter().filter(|(broker, _)| cluster.runs(*broker));
+        let mut late =
+            LaggingReplicas::of(cluster, partitions).0.into_iter().filter(|(broker, _)| cluster.runs(*broker));
         if let Some(estimate) = late.find_map(|(broker, partitions)| self.estimate(broker, &partitions)) {
             answer.add_sentence(estimate.trim_start());
         }
@@ -131,7 +133,7 @@ impl Planner {
     /// The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr). Before
     /// 3.7, such a partition refused every acks=all write.
     fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
-        let mut above = self.lasting(cluster, &|state| state.settings.min_isr > state.replicas.len());
+        let mut above = self.select_undeleted(cluster, &|state| state.settings.min_isr > state.replicas.len());
         above.retain(|index| self.topic_of(*index).min_isr > self.pasted(*index).replicas.len());
         if above.is_empty() || self.layout.version == Version::Since3_7 {
             return;
@@ -153,7 +155,7 @@ impl Planner {
                     reason,
                 ),
             }
-            answer.find(Tone::Bad, "min.insync.replicas above the copies", self.names(&above));
+            answer.add_finding(Tone::Bad, "min.insync.replicas above the copies", self.names(&above));
         } else if answer.tone == Tone::Good {
             answer.conclude_unknown(format!("{reason}, and the text does not show the version."));
             answer.lookup("Add the output of this command to the paste.", self.tool("features", "describe"));

@@ -1,9 +1,9 @@
-//! One file for each kind of question. Each drafts its answer for one reading of the paste.
+//! One file for each kind of question. Each drafts its answer for one interpretation of the paste.
 
 mod controllers;
 mod failure;
-mod harm;
 mod health;
+mod impact_text;
 mod lag;
 mod reassignment;
 mod restart;
@@ -13,7 +13,7 @@ mod weak_spots;
 use crate::Planner;
 use crate::answer::{Answer, Fault, Target, Tone};
 use crate::model::cluster::Cluster;
-use crate::model::sample::Ending;
+use crate::model::sample::StopKind;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
@@ -22,15 +22,15 @@ impl Planner {
         let members = self.members(target);
         let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));
         let (mut draft, scene) = match fault {
-            Fault::Gone => (self.gone(cluster, &members)?, Scene::End(Ending::DiskLoss, members)),
+            Fault::Gone => (self.gone(cluster, &members)?, Scene::Stop(StopKind::DiskLoss, members)),
             Fault::Crash if running.is_empty() && !self.is_down(target) => {
                 let mut answer = Answer::default();
                 answer.conclude(Tone::Good, "It is down already.", "Nothing would change.");
-                (Draft::new(answer), Scene::End(Ending::PowerLoss, running))
+                (Draft::new(answer), Scene::Stop(StopKind::PowerLoss, running))
             }
             _ if running.is_empty() => (self.start(cluster, &members), Scene::Start(members)),
-            Fault::Stop => (self.restart(cluster, &running)?, Scene::End(Ending::Shutdown, running)),
-            Fault::Crash => (self.crash(cluster, target, &running)?, Scene::End(Ending::PowerLoss, running)),
+            Fault::Stop => (self.restart(cluster, &running)?, Scene::Stop(StopKind::Shutdown, running)),
+            Fault::Crash => (self.crash(cluster, target, &running)?, Scene::Stop(StopKind::PowerLoss, running)),
         };
         draft.answer.question = match fault {
             Fault::Gone => format!("What if {target} is gone for good?"),

@@ -4,7 +4,7 @@ use paste::layout::Partition;
 use paste::words::{self, agree, commas, list};
 
 use crate::Planner;
-use crate::advice::{Action, Lagging, Move, Plan, copy_to_new_replicas};
+use crate::advice::{Action, LaggingReplicas, Move, Plan, copy_to_new_replicas};
 use crate::answer::{Answer, Tone};
 use crate::model::cluster::Cluster;
 use crate::story::Scene;
@@ -23,7 +23,7 @@ impl Planner {
     }
 
     pub(crate) fn reassignment(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
-        let mut answer = Answer::to("Will the reassignment finish?");
+        let mut answer = Answer::new("Will the reassignment finish?");
         if !self.layout.invalid_targets.is_empty() {
             let names = list(&self.layout.invalid_targets);
             let reason =
@@ -38,7 +38,9 @@ impl Planner {
         if moves.is_empty() {
             return Err("The text has no reassignment. Add a plan, or kafka-reassign-partitions --list.".into());
         }
-        let unknown = Vec::from_iter(moves.iter().map(|of| of.partition).filter(|of| self.pasted(*of).only_planned));
+        let unknown = Vec::from_iter(
+            moves.iter().map(|planned| planned.partition).filter(|index| self.pasted(*index).only_planned),
+        );
         if !unknown.is_empty() {
             answer.conclude_unknown(format!(
                 "The text has the plan for {}, but not the present replicas.",
@@ -47,7 +49,7 @@ impl Planner {
             return Ok(Draft::new(answer));
         }
         let mut new = moves.clone();
-        new.retain(|of| cluster.partition(of.partition).target() != of.target);
+        new.retain(|planned| cluster.partition(planned.partition).target() != planned.target);
         if let Some(id) = Move::brokers(&new).into_iter().find(|id| cluster.status(*id).is_none()) {
             answer.conclude(Tone::Bad, "No.", format!("The tool refuses the plan: Unknown broker id {id}."));
             return Ok(Draft::new(answer));
@@ -55,10 +57,10 @@ impl Planner {
 
         let mut plan = Plan::new(&self.layout, cluster);
         // The tool needs a controller, and refuses a plan that names a broker that is down.
-        let mut causes = Lagging::default();
-        for of in &new {
-            for id in of.target.iter().filter(|id| !cluster.runs(**id)) {
-                causes.0.entry(*id).or_default().push(of.partition);
+        let mut causes = LaggingReplicas::default();
+        for planned in &new {
+            for id in planned.target.iter().filter(|id| !cluster.runs(**id)) {
+                causes.0.entry(*id).or_default().push(planned.partition);
             }
         }
         if !cluster.has_controller() {
@@ -104,7 +106,7 @@ impl Planner {
             }
         }
         for (id, partitions) in &causes.0 {
-            answer.find(Tone::Warning, &format!("Waiting for broker {id}"), self.names(partitions));
+            answer.add_finding(Tone::Warning, &format!("Waiting for broker {id}"), self.names(partitions));
         }
         if finished.is_err() {
             return Ok(Draft::new(answer));
@@ -115,12 +117,12 @@ impl Planner {
                  give the tool your own file.",
             );
         }
-        let moved = Vec::from_iter(moves.iter().map(|of| of.partition));
+        let moved = Vec::from_iter(moves.iter().map(|planned| planned.partition));
         self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved);
-        answer.find(
+        answer.add_finding(
             Tone::Good,
             "Finishes",
-            moved.iter().filter(|of| waiting.binary_search(of).is_err()).map(|of| self.name(*of)),
+            moved.iter().filter(|index| waiting.binary_search(index).is_err()).map(|index| self.name(*index)),
         );
         if let Some(started) = started {
             self.add_cancellation(&mut answer, started, &moves);
@@ -139,18 +141,21 @@ impl Planner {
         Ok(Draft { answer, plan: Some(plan), scenes, rack_doubt })
     }
 
-    /// Heals what the moves wait for, and no more, and adds that to `causes`: first the replicas that are being added, and
+    /// Heals only the replicas that the moves wait for, and adds them to `causes`: first the replicas that are being added, and
     /// then, for moves that still do not end, those that stay.
-    fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], causes: &mut Lagging) -> Result<(), String> {
+    fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], causes: &mut LaggingReplicas) -> Result<(), String> {
         for only_added in [true, false] {
             // A replica that the pasted plan adds has no reason to be late.
             let mut copied = plan.cluster().clone();
-            for of in moves {
-                copy_to_new_replicas(&mut copied, of.partition, &self.pasted(of.partition).replicas)?;
+            for planned in moves {
+                copy_to_new_replicas(&mut copied, planned.partition, &self.pasted(planned.partition).replicas)?;
             }
-            let waiting = moves.iter().map(|of| of.partition).filter(|of| copied.partition(*of).state.is_moving());
+            let waiting = moves
+                .iter()
+                .map(|planned| planned.partition)
+                .filter(|index| copied.partition(*index).state.is_moving());
             let waiting = Vec::from_iter(waiting);
-            let lagging = Lagging::of(&copied, &waiting).retain(|id, index| {
+            let lagging = LaggingReplicas::of(&copied, &waiting).retain(|id, index| {
                 let partition = copied.partition(index);
                 let is_needed = partition.leader().is_none() || partition.has(&partition.state.adding, id);
                 self.pasted(index).replicas.contains(&id) && (is_needed || !only_added)
@@ -165,16 +170,22 @@ impl Planner {
         plan.await_moves(moves.to_vec())
     }
 
-    /// The alternative to waiting, for the moves that Kafka lets go back without harm.
+    /// Offers cancelling as an alternative to waiting, if the running moves can be cancelled without harm.
     fn add_cancellation(&self, answer: &mut Answer, mut started: Plan<'_>, moves: &[Move]) {
         let mut running = moves.to_vec();
-        running.retain(|of| started.cluster().partition(of.partition).state.is_moving());
-        if running.is_empty() || !started.run(Action::CancelMoves(running.clone())).is_ok_and(|of| of.is_harmless()) {
+        running.retain(|planned| started.cluster().partition(planned.partition).state.is_moving());
+        if running.is_empty()
+            || !started.run(Action::CancelMoves(running.clone())).is_ok_and(|impact| impact.is_harmless())
+        {
             return;
         }
         let mut step = self.step(&started.steps()[started.steps().len() - 1]);
-        let place = |of: &Move| {
-            format!("{} on {}", self.name(of.partition), commas(started.cluster().partition(of.partition).replicas()))
+        let place = |planned: &Move| {
+            format!(
+                "{} on {}",
+                self.name(planned.partition),
+                commas(started.cluster().partition(planned.partition).replicas())
+            )
         };
         step.text +=
             &format!(" That leaves {}. Moves that have finished are not undone.", list(running.iter().map(place)));

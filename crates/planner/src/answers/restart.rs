@@ -4,7 +4,7 @@ use paste::words::{self, count};
 
 use crate::Planner;
 use crate::advice::placer::Placer;
-use crate::advice::{Action, Check, Lagging, Move, Plan};
+use crate::advice::{Action, Check, LaggingReplicas, Move, Plan};
 use crate::answer::{Answer, Outcome, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::impact::Impact;
@@ -12,14 +12,14 @@ use crate::verdict::Draft;
 
 /// Replicas that should catch up before a stop, the plan in which they have, and the stop's impact then.
 pub(super) struct Mitigation<'a> {
-    pub lagging: Lagging,
+    pub lagging: LaggingReplicas,
     pub plan: Plan<'a>,
     pub remaining: Impact,
 }
 
 /// `None` unless starting and waiting for other brokers makes the stop less harmful.
 pub(super) fn mitigate<'a>(plan: &Plan<'a>, stopped: &[i32], impact: &Impact) -> Option<Mitigation<'a>> {
-    let mut lagging = Lagging::of(plan.cluster(), &impact.harmed());
+    let mut lagging = LaggingReplicas::of(plan.cluster(), &impact.harmed());
     if impact.loses_quorum {
         lagging = lagging.with_voters(plan.cluster());
     }
@@ -38,13 +38,13 @@ impl Planner {
         let mut answer = Answer::default();
         self.add_findings(&mut answer, &impact);
         let (mut reason, mut plan, mut remaining) =
-            (self.harm(&impact), Plan::new(&self.layout, cluster), impact.clone());
+            (self.describe_impact(&impact), Plan::new(&self.layout, cluster), impact.clone());
         if let Some(mitigation) = mitigate(&plan, brokers, &impact) {
             let partly = if mitigation.remaining.is_harmless() { "" } else { "partly " };
             reason += &format!(" That is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
             (plan, remaining) = (mitigation.plan, mitigation.remaining);
         }
-        let weakened = Lagging::of(cluster, &impact.single_copy).retain(|id, _| !brokers.contains(&id));
+        let weakened = LaggingReplicas::of(cluster, &impact.single_copy).retain(|id, _| !brokers.contains(&id));
         let verdict = if !remaining.is_harmless() {
             match plan.then(|plan| self.add_copies(plan, &remaining, brokers)) {
                 Ok(with_copies) => {
@@ -74,7 +74,7 @@ impl Planner {
             plan.run(Action::Check(Check::SpareReplicas(brokers.to_vec())))?;
             plan.restart(brokers, None)
         });
-        // An outage is the operator's to accept, but a restart is never worth records.
+        // The operator may accept an outage, but steps that lose records are never offered for a restart.
         let plan = plan.ok().filter(|plan| plan.steps().iter().all(|step| step.impact.lost.is_empty()));
         Ok(Draft::with_plan(answer, plan))
     }
@@ -95,6 +95,7 @@ impl Planner {
         plan.cluster().impact_of_stop(brokers)?.is_harmless().then_some(()).ok_or("The stop still does harm.".into())
     }
 
+    /// The answer to "What if I start these brokers?".
     pub(super) fn start(&self, cluster: &Cluster, brokers: &[i32]) -> Draft<'_> {
         let mut answer = Answer::default();
         let hosted = cluster.hosted_by(brokers);
@@ -112,7 +113,7 @@ impl Planner {
         let (after, mut unsolved, mut leads) = (alone.cluster(), Vec::new(), 0);
         // A start makes the controller try every pending election, also in partitions that the broker has no part in.
         let lost = Impact::between(cluster, after).lost;
-        answer.find(Tone::Bad, "May lose acknowledged records", self.names(&lost));
+        answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&lost));
         for &index in hosted.iter().filter(|index| lost.binary_search(index).is_err()) {
             let (old, new) = (cluster.partition(index).state, after.partition(index).state);
             let (tone, label) = match new.leader {
@@ -121,12 +122,13 @@ impl Planner {
                 Some(_) if old.is_writable() => (Tone::Good, "One more copy in sync"),
                 Some(_) => (Tone::Good, "Writable again"),
             };
-            answer.find(tone, label, [self.name(index)]);
+            answer.add_finding(tone, label, [self.name(index)]);
             unsolved.extend((tone != Tone::Good).then_some(index));
             leads += usize::from(old.leader.is_none() && new.leader.is_some());
         }
         let tone = answer.findings.first().map_or(Tone::Good, |finding| finding.tone);
-        let findings = answer.findings.iter().map(|of| format!("{}: {}. ", of.label, words::list(&of.partitions)));
+        let findings =
+            answer.findings.iter().map(|finding| format!("{}: {}. ", finding.label, words::list(&finding.partitions)));
         let reason = String::from_iter(findings) + "Its disk is taken to be intact.";
         match tone {
             _ if !after.has_controller() => {
@@ -142,7 +144,7 @@ impl Planner {
         if answer.outcome == Outcome::Ok {
             return Draft { plan: Some(alone), ..Draft::new(answer) };
         }
-        let missing = Lagging::of(after, &unsolved).retain(|id, _| !brokers.contains(&id)).with_voters(after);
+        let missing = LaggingReplicas::of(after, &unsolved).retain(|id, _| !brokers.contains(&id)).with_voters(after);
         if !missing.0.is_empty() {
             answer.add_sentence(format!("That is because {}.", missing.cause(after, &self.layout)));
         }

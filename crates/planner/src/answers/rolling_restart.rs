@@ -4,7 +4,7 @@ use paste::words::{self, list};
 
 use super::restart::mitigate;
 use crate::Planner;
-use crate::advice::{Action, Lagging, Plan};
+use crate::advice::{Action, LaggingReplicas, Plan};
 use crate::answer::{Answer, Target, Tone};
 use crate::model::cluster::Cluster;
 use crate::story::Scene;
@@ -12,10 +12,10 @@ use crate::verdict::Draft;
 
 impl Planner {
     pub(crate) fn rolling_restart(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
-        let mut answer = Answer::to("Can I restart all brokers in turn?");
+        let mut answer = Answer::new("Can I restart all brokers in turn?");
         let order = self.restart_order(cluster)?;
-        let mut down = Lagging::of(cluster, &cluster.select(&|state| !state.is_healthy()));
-        // A broker that is taken as down comes first also in a reading in which it is only late.
+        let mut down = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
+        // A broker that is taken as down comes first also in an interpretation in which it is only late.
         down = down
             .retain(|id, index| {
                 (!cluster.runs(id) || self.is_down(&Target::Broker(id))) && !self.topic_of(index).marked_for_deletion
@@ -43,9 +43,9 @@ impl Planner {
             scenes.push(Scene::Do(step.action.clone()));
             let Action::Stop(ids) = &step.action else { continue };
             let (id, impact) = (ids[0], &step.impact);
-            scenes.push(Scene::Stopped(id, self.harm(impact)));
+            scenes.push(Scene::Stopped(id, self.describe_impact(impact)));
             harmful.extend((!impact.is_harmless()).then_some(id));
-            answer.find(
+            answer.add_finding(
                 impact.tone(),
                 &format!("Interrupted while broker {id} is down"),
                 self.names(&impact.interrupted()),

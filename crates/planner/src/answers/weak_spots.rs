@@ -1,4 +1,4 @@
-//! Risks that are in the placement and the settings, before anything fails.
+//! Risks in the replica placement and the settings, which exist before anything fails.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use paste::words::{self, agree, count, list};
 
 use crate::Planner;
 use crate::advice::placer::Placer;
-use crate::advice::{Action, Lagging, Move, Plan};
+use crate::advice::{Action, LaggingReplicas, Move, Plan};
 use crate::answer::{Answer, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::partition::Partition;
@@ -24,7 +24,7 @@ enum WeakSpot {
 }
 use WeakSpot::*;
 
-/// With label and consequence, the gravest first.
+/// Each weak spot with its label and consequence, the most severe first.
 const WEAK_SPOTS: [(WeakSpot, &str, &str); 7] = [
     (SingleCopy, "A single copy", "offline at every restart, and lost with one disk"),
     (
@@ -43,10 +43,12 @@ const SAFE_MIN_ISR: usize = 2;
 
 impl Planner {
     pub(crate) fn weak_spots(&self, cluster: &Cluster) -> Draft<'_> {
-        let mut answer = Answer::to("Are there weak spots?");
+        let mut answer = Answer::new("Are there weak spots?");
         let (mut reasons, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
         for (spot, label, consequence) in WEAK_SPOTS {
-            let found = Vec::from_iter(cluster.partitions().filter(|of| self.has(of, spot)).map(|of| of.index));
+            let found = Vec::from_iter(
+                cluster.partitions().filter(|partition| self.has(partition, spot)).map(|partition| partition.index),
+            );
             if found.is_empty() {
                 continue;
             }
@@ -59,7 +61,7 @@ impl Planner {
                 None => reason += " Three copies on running brokers, with min.insync.replicas=2, would be safe.",
             }
             reasons.push(reason);
-            answer.find(Tone::Warning, label, self.names(&found));
+            answer.add_finding(Tone::Warning, label, self.names(&found));
         }
         if let Some(acks) = self.weak_acks() {
             reasons.push(format!(
@@ -94,7 +96,7 @@ impl Planner {
         moved: &[usize],
     ) {
         for (spot, label, consequence) in WEAK_SPOTS {
-            // Whatever a single copy turns into is no worse, and a move does not change min.insync.replicas.
+            // No move makes a single copy worse, and a move does not change min.insync.replicas.
             let is_new = |index: &usize| {
                 let was_weak = [spot, SingleCopy].iter().any(|spot| self.has(&before.partition(*index), *spot));
                 !was_weak && spot != MinIsrOne && self.has(&after.partition(*index), spot)
@@ -107,11 +109,11 @@ impl Planner {
                 answer.conclude(Tone::Warning, "It finishes, but leaves weak spots.", answer.reason.clone());
             }
             answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
-            answer.find(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
+            answer.add_finding(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
         }
     }
 
-    /// A move that only adds replicas cannot bring them into one rack.
+    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot put them all into one rack.
     pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
         let drops_a_replica = |index: &&usize| {
             let (old, kept) = (before.partition(**index), after.partition(**index).target());
@@ -147,7 +149,7 @@ impl Planner {
         racks.next().is_some_and(|first| first.is_some() && racks.all(|rack| rack == first))
     }
 
-    /// A partition that is moving is judged by where it ends.
+    /// Whether the partition has the weak spot. A partition that is being reassigned is judged by its target replicas.
     fn has(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
         let state = &partition.state;
         let (min_isr, copies) = (state.settings.min_isr, state.staying().count());
@@ -183,7 +185,7 @@ impl Planner {
             if spot == UncleanElection {
                 return plan.run(Action::DisableUncleanElection(self.topics_of(&found))).map(drop);
             }
-            plan.heal(&Lagging::of(plan.cluster(), &found))?;
+            plan.heal(&LaggingReplicas::of(plan.cluster(), &found))?;
             match spot {
                 NoneToSpareNow => Ok(()),
                 OneRack => self.add_replicas(plan, &found, 1, 0),

@@ -30,17 +30,17 @@ pub(super) struct Configuration {
 }
 
 impl Configuration {
-    /// One for each kind of partition.
+    /// The configurations in a running cluster, one for each kind of partition.
     pub fn of_cluster(world: &World, acks: Option<&str>, is_pasted: bool) -> Vec<Configuration> {
         let cluster = &world.cluster;
         let Some(image) = cluster.metadata() else { return Vec::new() };
         let controller = cluster.controllers().next().and_then(|id| cluster.slot(NodeId::Controller(id)));
-        let controller_settings =
-            controller.map(|slot| changed(ControllerConfig::SETTINGS, |name| slot.config.controller().get(name)));
+        let controller_settings = controller
+            .map(|slot| non_default_settings(ControllerConfig::SETTINGS, |name| slot.config.controller().get(name)));
         let is_combined = cluster.quorum.as_ref().is_some_and(|quorum| quorum.setup.combined);
         let voters = Vec::from_iter(cluster.voters().into_iter().map(|id| id.0).filter(|_| is_combined));
         let mut senders = Vec::from_iter(producers(cluster).into_iter().map(|(id, config)| {
-            let mut settings = changed(ProducerConfig::SETTINGS, |name| config.get(name));
+            let mut settings = non_default_settings(ProducerConfig::SETTINGS, |name| config.get(name));
             settings.remove("transactional.id");
             (cluster.clients[usize::from(id.0)].to_string(), settings)
         }));
@@ -54,14 +54,14 @@ impl Configuration {
             let registration = cluster.registration(partition)?;
             let staying = registration.replicas.iter().filter(|id| !registration.removing_replicas.contains(id));
             let broker = cluster.slot(NodeId::Broker(*registration.replicas.first()?))?.config.broker();
-            let mut cluster_settings = changed(BrokerConfig::SETTINGS, |name| broker.get(name));
+            let mut cluster_settings = non_default_settings(BrokerConfig::SETTINGS, |name| broker.get(name));
             cluster_settings.remove("broker.rack");
             cluster_settings.extend(controller_settings.clone()?);
             let config = image.topic_config(partition.topic);
             Some(Configuration {
                 topic: topic.into(),
                 replicas: staying.map(|id| id.0).collect(),
-                topic_settings: changed(TopicConfig::SETTINGS, |name| config.get(name)),
+                topic_settings: non_default_settings(TopicConfig::SETTINGS, |name| config.get(name)),
                 cluster_settings,
                 combined_controllers: voters.clone(),
                 rules_off: cluster.rules.off().map(|rule| rule.name()).collect(),
@@ -71,7 +71,7 @@ impl Configuration {
         }))
     }
 
-    /// One for each kind of partition. What had to be assumed is added to `notes`.
+    /// The configurations in a paste, one for each kind of partition. What had to be assumed is added to `notes`.
     pub fn of_paste(text: &str, acks: Option<&str>, notes: &mut Vec<String>) -> Result<Vec<Configuration>, String> {
         let layout = read(text, notes)?;
         let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
@@ -108,7 +108,7 @@ impl Configuration {
         })))
     }
 
-    /// The lines of a story that set it up.
+    /// The story lines that create this cluster.
     pub fn set_up(&self) -> String {
         let Configuration { topic, combined_controllers: voters, .. } = self;
         let brokers = commas(std::collections::BTreeSet::from_iter(self.replicas.iter().chain(voters)));
@@ -167,7 +167,7 @@ fn read(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     Ok(layout)
 }
 
-/// Keeps the first of those that differ only in their names and brokers.
+/// Removes configurations that differ from an earlier one only in topic name and broker ids.
 fn distinct(all: impl Iterator<Item = Configuration>) -> Vec<Configuration> {
     let mut seen = std::collections::BTreeSet::new();
     all.filter(|one| {
@@ -184,7 +184,7 @@ fn default_producer(acks: Option<&str>) -> (String, Settings) {
 }
 
 /// The settings that do not have their default value.
-fn changed(settings: &[Setting], value_of: impl Fn(&str) -> Option<String>) -> Settings {
+fn non_default_settings(settings: &[Setting], value_of: impl Fn(&str) -> Option<String>) -> Settings {
     let values = settings.iter().filter_map(|setting| Some((setting, value_of(setting.name)?)));
     values
         .filter(|(setting, value)| value != setting.default)

@@ -48,7 +48,7 @@ impl FaultKind {
     }
 }
 
-/// What the text of a search is.
+/// How the input text of a search is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
@@ -101,7 +101,8 @@ pub enum LossOutcome {
     Searching { faults: usize, done: usize, total: usize },
     /// `case` is an index into the report's cases.
     Lost { case: usize, faults: Vec<InjectedFault>, story: String },
-    /// These are indexes into the report's cases. Settings that refuse a record cannot lose it, so the user has to know.
+    /// Both lists are indexes into the report's cases. They are reported because settings that refuse a record trivially
+    /// never lose it.
     NotFound { never_acknowledged: Vec<usize>, refusing_with_one_down: Vec<usize> },
 }
 
@@ -168,7 +169,7 @@ impl LossSearch {
         Ok(search)
     }
 
-    /// Goes on for about this many steps of the engine, or to the end of the search.
+    /// Continues for about this many steps of the engine, or to the end of the search.
     pub fn advance(&mut self, steps: u64) -> Result<LossReport, String> {
         let mut spent = 0;
         while self.result.is_none() && spent < steps {

@@ -20,9 +20,9 @@ use super::trial::{Case, Trial};
 use super::{LossCase, LossRequest, LossSource};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
-/// The number of states grows steeply with it.
+/// The largest replication factor that is searched. The number of states grows steeply with it.
 pub const MAX_COPIES: usize = 6;
-/// Kinds of partition times kinds of producer.
+/// The limit on combinations of a kind of partition and a kind of producer.
 const MAX_CASES: usize = 24;
 /// Each fault waits for a session to end, and a story lasts an hour at most.
 const MAX_SESSION_TIMEOUT_MS: i64 = 60_000;
@@ -48,7 +48,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
                 (set_up, world) = run_set_up(&format!("{set_up}producer {}\n", name.unwrap_or_default()))?;
             }
             let is_small = world.cluster.partitions().len() <= MAX_PARTITIONS_OF_A_SET_UP;
-            if is_small && world.cluster.feeds.is_empty() && is_calm(&world) {
+            if is_small && world.cluster.feeds.is_empty() && is_idle_enough(&world) {
                 add_trials(&set_up.into(), &world, &mut trials)?;
                 Vec::new()
             } else {
@@ -68,7 +68,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         check_copies(&configuration.topic, configuration.replicas.len())?;
         let (set_up, world) = run_set_up(&configuration.set_up())
             .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
-        if !is_calm(&world) {
+        if !is_idle_enough(&world) {
             return Err(format!(
                 "With these settings an idle cluster takes over {MAX_IDLE_STEPS} steps a second, which is the most that the \
                  search takes. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer controllers."
@@ -87,8 +87,8 @@ fn run_set_up(text: &str) -> Result<(String, World), String> {
     let mut story = Story::parse(text).map_err(|error| error.to_string())?;
     let begin = story.lines.iter().position(|line| line.command == Command::Begin);
     story.lines.truncate(begin.unwrap_or(usize::MAX));
-    let is_for_a_reader = |group| matches!(group, Group::Narration | Group::Questions | Group::Challenges);
-    story.lines.retain(|line| !is_for_a_reader(line.group) || matches!(line.command, Command::Label(_)));
+    let is_presentation = |group| matches!(group, Group::Narration | Group::Questions | Group::Challenges);
+    story.lines.retain(|line| !is_presentation(line.group) || matches!(line.command, Command::Label(_)));
     let runner = run(&story).map_err(|error| error.to_string())?;
     Ok((story.lines.iter().map(|line| format!("{}\n", line.text)).collect(), runner.history.world().clone()))
 }
@@ -102,13 +102,14 @@ fn run_to(text: &str, position: u64) -> Result<World, String> {
     Ok(if is_ready { world } else { history.world().clone() })
 }
 
-fn is_calm(world: &World) -> bool {
+/// Whether one second without any action takes fewer than `MAX_IDLE_STEPS` steps.
+fn is_idle_enough(world: &World) -> bool {
     let mut probe = world.clone();
     let end = probe.cluster.now + Micros(1_000_000);
     (0..MAX_IDLE_STEPS).any(|_| probe.act(&Act::Due).at >= end || probe.cluster.next_due().is_none())
 }
 
-/// With the names of their topics. Kafka's own topics are left out.
+/// The partitions with their topic names, except those of Kafka's internal topics.
 pub(super) fn user_partitions(cluster: &Cluster) -> impl Iterator<Item = (TopicPartition, &str)> {
     let named = cluster.metadata().into_iter().flat_map(|image| {
         image.partitions.keys().filter_map(|partition| Some((*partition, &**image.topic_name(partition.topic)?)))

@@ -4,17 +4,17 @@
 use paste::words::{agree, brokers, commas, count};
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId};
+use scenario::facts::all_facts;
 use scenario::language::command::Command;
-use scenario::language::declared::Declared;
+use scenario::language::declared::Declarations;
 use scenario::language::error::StoryError;
 use scenario::language::limits;
 use scenario::language::token::in_quotes;
 use scenario::language::value::print_duration;
-use scenario::reading::all_facts;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::ghost::BatchGhost;
-use simulation::ledger::loss::{Cause, Lost, Setting};
+use simulation::ground_truth::BatchTruth;
+use simulation::ledger::loss::{Cause, LossExplanation, Setting};
 use simulation::ledger::{Fate, Ledger};
 
 use super::FaultKind;
@@ -23,7 +23,7 @@ use super::trial::{Case, Event, KEY, Trial};
 struct Writer<'a> {
     case: &'a Case,
     runner: Runner,
-    declared: Declared,
+    declared: Declarations,
     text: String,
     producer: String,
     partition: String,
@@ -32,12 +32,13 @@ struct Writer<'a> {
     /// The faults of the whole story, and those written so far.
     all_faults: usize,
     faults: usize,
-    has_told_loss: bool,
+    has_narrated_loss: bool,
 }
 
 pub(super) fn write(trial: &Trial) -> Result<String, String> {
-    let failed =
-        |cause: String| format!("The search found a loss, but by a mistake of ours its story does not replay: {cause}");
+    let failed = |cause: String| {
+        format!("The search found a loss, but its story does not replay, which is a bug in Highwater: {cause}")
+    };
     let mut writer = Writer::new(trial).map_err(|error| failed(error.to_string()))?;
     writer.write_all(&trial.repaired().events).map_err(|error| failed(error.to_string()))?;
     writer.loss().map(|_| writer.text.clone()).ok_or_else(|| failed("the record is kept".into()))
@@ -60,7 +61,7 @@ impl<'a> Writer<'a> {
             leader: None,
             all_faults,
             faults: 0,
-            has_told_loss: false,
+            has_narrated_loss: false,
         })
     }
 
@@ -73,8 +74,8 @@ impl<'a> Writer<'a> {
         self.say(&headline, &format!("{settings} The search found no way with fewer faults."))?;
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
-            // The ending tells the state after the last wait.
-            if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_told_loss) {
+            // The ending describes the state after the last wait.
+            if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_narrated_loss) {
                 self.write_reaction()?;
             }
         }
@@ -101,7 +102,7 @@ impl<'a> Writer<'a> {
                 self.say(&format!("Broker {id} continues."), "It still has what it had when it was paused.")
             }
             Event::Heal(BrokerId(id), links) => {
-                let name = |node: NodeId| scenario::reading::node_name(&self.runner.history.world().cluster, node);
+                let name = |node: NodeId| scenario::facts::node_name(&self.runner.history.world().cluster, node);
                 let lines = match links {
                     None => vec![format!("heal b{id}")],
                     Some(links) => {
@@ -133,9 +134,9 @@ impl<'a> Writer<'a> {
         let deadline = probe.world().cluster.now + self.case.linger + self.case.reaction_timeout;
         probe.run_until(|world| {
             world.cluster.now > deadline
-                || world.ghosts.record(self.case.record).and_then(|(_, batch)| batch?.told).is_some()
+                || world.truth.record(self.case.record).and_then(|(_, batch)| batch?.result).is_some()
         });
-        let acknowledged = probe.world().ghosts.senders[&self.case.record.producer].acknowledged;
+        let acknowledged = probe.world().truth.senders[&self.case.record.producer].acknowledged;
         let waited = probe.world().cluster.now.0 - self.runner.mark().time;
         let max =
             if waited > limits::DEFAULT_WAIT { format!(" max={}", print_duration(waited)) } else { String::new() };
@@ -147,7 +148,7 @@ impl<'a> Writer<'a> {
         };
         self.say(
             &format!("The producer reports record {KEY} as a success."),
-            &format!("{promise} {}", self.whereabouts()),
+            &format!("{promise} {}", self.record_location()),
         )
     }
 
@@ -155,8 +156,8 @@ impl<'a> Writer<'a> {
     fn write_reaction(&mut self) -> Result<(), StoryError> {
         let partition = self.partition.clone();
         self.expect(&partition, "leader=none", &["leader", "isr"])?;
-        if let Some(loss) = self.loss().filter(|_| !self.has_told_loss) {
-            self.has_told_loss = true;
+        if let Some(loss) = self.loss().filter(|_| !self.has_narrated_loss) {
+            self.has_narrated_loss = true;
             return self.say("The acknowledged record is lost.", &cause(&loss.cause));
         }
         let Some(registration) = self.runner.history.world().cluster.registration(self.case.partition) else {
@@ -172,7 +173,7 @@ impl<'a> Writer<'a> {
         if !registration.elr.is_empty() {
             text += &format!("; the ELR, whose members may lead once the ISR is empty, is {}", ids(&registration.elr));
         }
-        self.say(&headline, format!("{text}. {}", self.whereabouts()).trim_end())
+        self.say(&headline, format!("{text}. {}", self.record_location()).trim_end())
     }
 
     fn write_ending(&mut self) -> Result<(), StoryError> {
@@ -183,31 +184,31 @@ impl<'a> Writer<'a> {
             true => "The ledger knows no setting that would have prevented this.".into(),
             false => format!("This run would have ended otherwise with {}.", ways.join(", or with ")),
         };
-        self.say("The faults are over, and the record stays lost.", &format!("{} {remedy}", self.whereabouts()))?;
+        self.say("The faults are over, and the record stays lost.", &format!("{} {remedy}", self.record_location()))?;
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
         self.expect(&producer, "sent=0", &["acknowledged", "lost"])?;
         self.expect(&partition, "leader=none", &["leader", "leo"])?;
         // A switched-off rule breaks invariants, and a story has to list those.
-        let findings = self.runner.history.track().findings().iter().map(|(_, finding)| finding.invariant);
+        let findings = self.runner.history.track().violations().iter().map(|(_, finding)| finding.invariant);
         let findings = Vec::from_iter(std::collections::BTreeSet::from_iter(findings));
         if findings.is_empty() { Ok(()) } else { self.line(&format!("expect finding {}", findings.join(" "))) }
     }
 
-    fn batch(&self) -> Option<BatchGhost> {
-        Some(self.runner.history.world().ghosts.record(self.case.record)?.1?.into_owned())
+    fn batch(&self) -> Option<BatchTruth> {
+        Some(self.runner.history.world().truth.record(self.case.record)?.1?.into_owned())
     }
 
     fn ledger(&self) -> Ledger<'_> {
         Ledger::new(self.runner.history.world(), self.runner.history.track())
     }
 
-    fn loss(&self) -> Option<Lost> {
+    fn loss(&self) -> Option<LossExplanation> {
         let (batch, ledger) = (self.batch()?, self.ledger());
-        (ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost).then(|| ledger.lost(&batch))
+        (ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost).then(|| ledger.explain_loss(&batch))
     }
 
     /// A sentence on the logs that have the record. Empty before the send.
-    fn whereabouts(&self) -> String {
+    fn record_location(&self) -> String {
         let Some(batch) = self.batch() else { return String::new() };
         let holders = Vec::from_iter(self.ledger().holders(&batch).map(|(broker, ..)| broker.0));
         match holders.len() {
@@ -227,7 +228,7 @@ impl<'a> Writer<'a> {
     fn expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
         let probe = scenario::language::line(1, &format!("expect {subject} {any_fact}"), &mut self.declared.clone())?;
         let Some(Command::Expect(condition)) = probe.map(|line| line.command) else { return Ok(()) };
-        let mut facts = all_facts(&condition, &self.runner.history, &self.runner.memory);
+        let mut facts = all_facts(&condition, &self.runner.history, &self.runner.context);
         facts.retain(|fact| {
             fact.split_once('=').is_some_and(|(name, value)| names.contains(&name) && (name, value) != ("leo", "none"))
         });

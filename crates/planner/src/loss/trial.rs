@@ -1,6 +1,6 @@
-//! One run of the search: a clone of the cluster, the moves that can be made on it, and its state in the abstract.
+//! One run of the search: a clone of the cluster, the moves that can be made on it, and a summary of its state.
 //!
-//! Each event does to the world what its line in `story` does to a story's, so the story is the same run.
+//! Each event has exactly the effect of the line that `story.rs` writes for it, so the story replays the same run.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -14,12 +14,12 @@ use replication::message::{Connection, Purpose};
 use simulation::act::{Act, Direction, Links, Operation};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
-use simulation::ghost::BatchGhost;
+use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
 use simulation::network::Path;
 use simulation::queries::{Role, image_of, is_running};
+use simulation::recorder::StepNotes;
 use simulation::track::Track;
-use simulation::watch::Notes;
 use simulation::world::World;
 
 use super::{FaultKind, InjectedFault, LossCase};
@@ -60,11 +60,11 @@ pub(super) enum Move {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum AfterFault {
-    /// Until the cluster has reacted.
+    /// Wait until the cluster has reacted.
     Wait,
-    /// Before anybody has noticed the fault.
+    /// Send the record before any process has noticed the fault.
     Send,
-    /// Before the broker's session has ended.
+    /// Restart the broker before its session has ended.
     Restart,
 }
 
@@ -126,12 +126,13 @@ impl Trial {
         })
     }
 
-    /// Orders runs with equally many faults.
+    /// The severity of all faults once `next` is made. It orders runs with equally many faults.
     pub fn severity_after(&self, next: Move) -> u32 {
         let added = if let Move::Fault(kind, ..) = next { Some(kind) } else { None };
         self.faults().map(|fault| fault.kind).chain(added).map(|kind| 1 << (2 * kind as u32)).sum()
     }
 
+    /// The possible next moves that add no fault.
     pub fn free_moves(&self) -> Vec<Move> {
         let mut moves = Vec::new();
         if !self.is_acknowledged() {
@@ -149,17 +150,17 @@ impl Trial {
         let has_rule_off = self.world.cluster.rules.off().next().is_some();
         let may_send = !self.is_acknowledged() && (has_rule_off || self.case.acks != Acks::All);
         let may_restart = has_rule_off && kind != FaultKind::Isolate;
-        let sequels = [(AfterFault::Send, may_send), (AfterFault::Wait, true), (AfterFault::Restart, may_restart)];
+        let follow_ups = [(AfterFault::Send, may_send), (AfterFault::Wait, true), (AfterFault::Restart, may_restart)];
         let mut moves = Vec::new();
         for broker in self.distinct_replicas(|health| health == Health::Healthy) {
             moves.extend(
-                sequels.iter().filter(|(_, applies)| *applies).map(|(then, _)| Move::Fault(kind, broker, *then)),
+                follow_ups.iter().filter(|(_, applies)| *applies).map(|(then, _)| Move::Fault(kind, broker, *then)),
             );
         }
         moves
     }
 
-    /// Returns false if the move's record was not acknowledged. Such a run has nothing to lose.
+    /// Makes a move. Returns false if the move's record was not acknowledged. Such a run has nothing to lose.
     pub fn make(&mut self, next: Move) -> bool {
         match next {
             Move::Fault(kind, broker, then) => {
@@ -239,7 +240,7 @@ impl Trial {
         let (cluster, partition, node) = (&self.world.cluster, self.case.partition, NodeId::Broker(broker));
         let Some(registration) = cluster.registration(partition) else { return 0 };
         let health = self.health(broker);
-        let ended = self.world.ghosts.ends.iter().rev().find(|ended| ended.node == node && health == Health::Down);
+        let ended = self.world.truth.ends.iter().rev().find(|ended| ended.node == node && health == Health::Down);
         let log = cluster.log(broker, partition);
         let copy = log.and_then(|log| {
             log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record))
@@ -264,7 +265,7 @@ impl Trial {
         facts.into_iter().fold(health as u32, |bits, fact| bits << 1 | u32::from(fact))
     }
 
-    /// Of replicas in the same state, only the first.
+    /// The replicas whose health is wanted. Of several in the same state, only the first is returned.
     fn distinct_replicas(&self, is_wanted: impl Fn(Health) -> bool) -> Vec<BrokerId> {
         let mut seen = std::collections::BTreeSet::new();
         let wanted = self.case.replicas.iter().copied().filter(|broker| is_wanted(self.health(*broker)));
@@ -295,8 +296,8 @@ impl Trial {
         followers.find(|id| registration.isr.contains(id))
     }
 
-    fn batch(&self) -> Option<BatchGhost> {
-        Some(self.world.ghosts.record(self.case.record)?.1?.into_owned())
+    fn batch(&self) -> Option<BatchTruth> {
+        Some(self.world.truth.record(self.case.record)?.1?.into_owned())
     }
 
     fn is_lost(&self) -> bool {
@@ -394,7 +395,7 @@ impl Trial {
         self.events.push(Event::Send);
         self.operate(Operation::Command { client: id.producer, command });
         self.run_until(self.world.cluster.now + self.case.linger + timeout, |world| {
-            world.ghosts.record(id).and_then(|(_, batch)| batch?.told).is_some()
+            world.truth.record(id).and_then(|(_, batch)| batch?.result).is_some()
         });
         self.is_acknowledged()
     }
@@ -440,7 +441,7 @@ impl Trial {
     }
 
     fn run_until(&mut self, end: SimTime, is_done: impl Fn(&World) -> bool) {
-        let (mut decide, mut notes) = (by_seed(self.world.cluster.seed), Notes::default());
+        let (mut decide, mut notes) = (by_seed(self.world.cluster.seed), StepNotes::default());
         while !is_done(&self.world) && self.world.cluster.next_due_at().is_some_and(|due| due <= end) {
             self.world.apply(&Act::Due, &mut decide, &mut notes);
         }

@@ -1,4 +1,5 @@
-//! The whole cluster at one moment. A clone costs four bytes for each partition.
+//! The state of the whole pasted cluster. Each partition refers to a shared sample (see `sample.rs`), whose brokers are
+//! numbered by *slot*: their position in the partition's assignment. A clone costs four bytes for each partition.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -8,18 +9,18 @@ use replication::base::id::NodeId;
 use simulation::act::Operation;
 use simulation::raft::DiskFault;
 
+use super::interpretation::Interpretation;
 use super::partition::Partition;
 use super::quorum::Quorum;
-use super::reading::Reading;
-use super::sample::{Ending, Event, GivenReplica, Kind, SampleId, Samples, Slot, State, TopicSettings};
+use super::sample::{Event, GivenReplica, PartitionKind, SampleId, Samples, Slot, State, StopKind, TopicSettings};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 /// Which broker fills which slot. A reassignment adds slots and removes none.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Placement {
-    /// By partition, then by slot.
+    /// The broker id, indexed by partition and then by slot.
     brokers: Vec<Vec<i32>>,
-    /// By broker, the partitions in which it has a slot.
+    /// For each broker, the partitions in which it has a slot.
     partitions: BTreeMap<i32, Vec<usize>>,
 }
 
@@ -35,11 +36,11 @@ pub(crate) enum Status {
 pub(crate) struct Cluster {
     samples: Rc<Samples>,
     placement: Rc<Placement>,
-    /// By partition.
+    /// The current sample of each partition.
     current: Vec<SampleId>,
     /// Brokers and controllers.
     nodes: BTreeMap<i32, Status>,
-    /// The nodes that are no brokers.
+    /// The nodes that are only controllers.
     controllers: Vec<i32>,
     /// Replicas on a failed log directory, as broker and partition. In its sample, such a replica's broker is down.
     offline: Rc<BTreeSet<(i32, usize)>>,
@@ -63,22 +64,23 @@ impl Placement {
     }
 }
 
-fn topic_settings(topic: &Topic, reading: &Reading) -> TopicSettings {
+fn topic_settings(topic: &Topic, interpretation: &Interpretation) -> TopicSettings {
     TopicSettings {
-        min_isr: reading.min_isr_of(topic),
+        min_isr: interpretation.min_isr_of(topic),
         unclean_election: topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
         flush_messages: topic.settings.get(FLUSH_MESSAGES).and_then(|value| value.parse().ok()).filter(|n| *n <= 3),
     }
 }
 
-fn given_replica(partition: &layout::Partition, id: &i32, reading: &Reading, down: bool) -> GivenReplica {
+fn given_replica(partition: &layout::Partition, id: &i32, interpretation: &Interpretation, down: bool) -> GivenReplica {
     let leads = partition.leader == Some(*id);
-    let is_doubted = reading.only_leaders_in_sync && partition.isr_unknown && partition.leader.is_some() && !leads;
+    let is_doubted =
+        interpretation.only_leaders_in_sync && partition.isr_unknown && partition.leader.is_some() && !leads;
     GivenReplica {
         leads,
         in_isr: partition.isr.contains(id) && !is_doubted,
         in_elr: partition.elr.contains(id),
-        led_last: partition.last_known_elr.contains(id),
+        in_last_known_elr: partition.last_known_elr.contains(id),
         adding: partition.adding.contains(id),
         removing: partition.removing.contains(id),
         observer: partition.observers.contains(id),
@@ -88,23 +90,24 @@ fn given_replica(partition: &layout::Partition, id: &i32, reading: &Reading, dow
 }
 
 impl Cluster {
-    /// The pasted state under one reading.
+    /// The pasted state under one interpretation.
     pub fn restore(
         layout: &Layout,
-        reading: &Reading,
+        interpretation: &Interpretation,
         samples: Rc<Samples>,
         placement: Rc<Placement>,
     ) -> Result<Cluster, String> {
-        let down = reading.nodes_down(layout);
-        let (mut kinds, mut numbers, mut kind) = (Vec::new(), BTreeMap::new(), Kind::default());
+        let down = interpretation.nodes_down(layout);
+        let (mut kinds, mut numbers, mut kind) = (Vec::new(), BTreeMap::new(), PartitionKind::default());
         let (mut kind_of, mut offline) = (Vec::new(), BTreeSet::new());
         for topic in &layout.topics {
-            kind.settings = topic_settings(topic, reading);
+            kind.settings = topic_settings(topic, interpretation);
             for partition in &topic.partitions {
                 offline.extend(partition.offline.iter().map(|id| (*id, kind_of.len())));
                 kind.replicas.clear();
                 let replicas = partition.replicas.iter();
-                kind.replicas.extend(replicas.map(|id| given_replica(partition, id, reading, down.contains(id))));
+                kind.replicas
+                    .extend(replicas.map(|id| given_replica(partition, id, interpretation, down.contains(id))));
                 kind_of.push(numbers.get(&kind).copied().unwrap_or_else(|| {
                     numbers.insert(kind.clone(), kinds.len() as SampleId);
                     kinds.push(kind.clone());
@@ -114,7 +117,8 @@ impl Cluster {
         }
         let restored = samples.restore(&kinds)?;
         let ids = layout.brokers.iter().map(|broker| broker.id).chain(layout.quorum.voters.iter().copied());
-        let existing = ids.filter(|id| !(reading.planned_brokers_absent && layout.open.planned_brokers.contains(id)));
+        let existing =
+            ids.filter(|id| !(interpretation.planned_brokers_absent && layout.open.planned_brokers.contains(id)));
         let mut cluster = Cluster {
             samples,
             placement,
@@ -133,7 +137,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// The first voter is the active controller.
+    /// Starts a quorum of these voters. The first one is the active controller.
     pub fn set_voters(&mut self, voters: Vec<i32>) -> Result<(), String> {
         let down = Vec::from_iter(voters.iter().copied().filter(|id| !self.runs(*id)));
         self.quorum = Some(Quorum::start(voters, &self.samples.controller)?);
@@ -214,7 +218,7 @@ impl Cluster {
         down
     }
 
-    /// Also true of a node that is no voter.
+    /// True also if the node is not a voter.
     pub fn has_caught_up_as_voter(&self, node: i32) -> bool {
         self.quorum.as_ref().is_none_or(|quorum| !quorum.voters.contains(&node) || quorum.has_caught_up(node))
     }
@@ -248,24 +252,24 @@ impl Cluster {
         Ok(())
     }
 
-    /// Ends these nodes at once.
-    pub fn end(&mut self, ending: Ending, nodes: &[i32]) -> Result<(), String> {
+    /// Stops these nodes simultaneously.
+    pub fn stop_nodes(&mut self, stop_kind: StopKind, nodes: &[i32]) -> Result<(), String> {
         // A combined node shuts its broker down while its controller still votes. A failure takes both at once.
-        match ending {
-            Ending::Shutdown => {}
-            Ending::Kill | Ending::PowerLoss => self.operate_voters(nodes, Operation::Crash)?,
-            Ending::DiskLoss => self.operate_voters(nodes, |node| Operation::on_disk(node, DiskFault::Lost))?,
+        match stop_kind {
+            StopKind::Shutdown => {}
+            StopKind::Kill | StopKind::PowerLoss => self.operate_voters(nodes, Operation::Crash)?,
+            StopKind::DiskLoss => self.operate_voters(nodes, |node| Operation::on_disk(node, DiskFault::Lost))?,
         }
         for index in self.with_slot_for(nodes) {
             let slots = (0..).zip(&self.placement.brokers[index]).filter(|(_, id)| nodes.contains(id));
-            self.apply(index, Event::End(ending, slots.map(|(slot, _)| slot).collect()))?;
+            self.apply(index, Event::Stop(stop_kind, slots.map(|(slot, _)| slot).collect()))?;
         }
         for (_, status) in self.nodes.iter_mut().filter(|(id, _)| nodes.contains(id)) {
-            *status = if ending == Ending::DiskLoss { Status::Gone } else { Status::Down };
+            *status = if stop_kind == StopKind::DiskLoss { Status::Gone } else { Status::Down };
         }
-        match ending {
-            Ending::Shutdown => self.operate_voters(nodes, Operation::Stop),
-            Ending::DiskLoss => {
+        match stop_kind {
+            StopKind::Shutdown => self.operate_voters(nodes, Operation::Stop),
+            StopKind::DiskLoss => {
                 nodes.iter().for_each(|id| self.repair_log_directory(*id));
                 Ok(())
             }
@@ -302,7 +306,7 @@ impl Cluster {
         self.placement.slot(partition, broker).map_or(Ok(()), |slot| self.apply(partition, Event::CatchUp(slot)))
     }
 
-    /// What `kafka-reassign-partitions --execute` says without `--additional`.
+    /// The error of `kafka-reassign-partitions --execute` without `--additional`, if a reassignment is running.
     pub fn refuses_another_reassignment(&self) -> Option<String> {
         let moving = *self.select(&State::is_moving).first()?;
         self.samples.refuses_another_reassignment(self.current[moving])

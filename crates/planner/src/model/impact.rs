@@ -1,7 +1,7 @@
-//! What got worse between two moments.
+//! The impact of an action or failure: what got worse between two states of the cluster.
 
 use super::cluster::Cluster;
-use super::sample::Ending;
+use super::sample::StopKind;
 use crate::answer::Tone;
 
 /// Partitions are given by their index, in ascending order.
@@ -10,26 +10,26 @@ pub(crate) struct Impact {
     /// Acknowledged records are missing from the new leader, or from every disk.
     pub lost: Vec<usize>,
     pub leaderless: Vec<usize>,
-    /// Includes partitions that refused before and now have even fewer replicas in sync.
+    /// The leader refuses acks=all. Includes partitions that refused before and now have even fewer replicas in sync.
     pub refusing: Vec<usize>,
     /// They take writes, and their ISR has shrunk to one replica.
     pub single_copy: Vec<usize>,
-    /// With the new leader.
+    /// Partitions whose leader has changed, each with its new leader.
     pub moved: Vec<(usize, i32)>,
     pub loses_quorum: bool,
 }
 
 impl Cluster {
-    /// A clone in which these nodes have ended, and the harm that does.
-    pub fn without(&self, ending: Ending, nodes: &[i32]) -> Result<(Cluster, Impact), String> {
+    /// A clone in which these nodes have stopped, and the impact of that.
+    pub fn without(&self, stop_kind: StopKind, nodes: &[i32]) -> Result<(Cluster, Impact), String> {
         let mut after = self.clone();
-        after.end(ending, nodes)?;
+        after.stop_nodes(stop_kind, nodes)?;
         let impact = Impact { loses_quorum: !after.has_controller(), ..Impact::between(self, &after) };
         Ok((after, impact))
     }
 
     pub fn impact_of_stop(&self, brokers: &[i32]) -> Result<Impact, String> {
-        Ok(self.without(Ending::Shutdown, brokers)?.1)
+        Ok(self.without(StopKind::Shutdown, brokers)?.1)
     }
 }
 
@@ -88,7 +88,7 @@ impl Impact {
         }
     }
 
-    /// Orders impacts from harmless to grave.
+    /// A sort key that orders impacts from harmless to severe.
     pub fn severity(&self) -> (usize, bool, usize, usize) {
         (self.lost.len(), self.loses_quorum, self.leaderless.len(), self.refusing.len())
     }

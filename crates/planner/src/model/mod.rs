@@ -5,9 +5,10 @@
 //! [`quorum`], and a [`cluster::Cluster`] maps real brokers onto them.
 
 pub(crate) mod cluster;
+mod engine_run;
 pub(crate) mod impact;
+pub(crate) mod interpretation;
 pub(crate) mod partition;
 mod quorum;
-pub(crate) mod reading;
+
 pub(crate) mod sample;
-mod trial;

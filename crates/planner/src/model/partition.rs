@@ -1,4 +1,4 @@
-//! One partition at one moment: its sample's state, with the real brokers in place of the slots.
+//! A view of one partition: the state of its sample, with slots translated to real broker ids.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ pub(crate) struct Partition<'a> {
     /// Its position among all partitions of the layout.
     pub index: usize,
     pub state: Rc<State>,
-    /// By slot.
+    /// The broker id of each slot.
     pub(super) brokers: &'a [i32],
 }
 
@@ -49,12 +49,13 @@ impl State {
         !self.adding.is_empty() || !self.removing.is_empty()
     }
 
+    /// The replicas that no reassignment is removing.
     pub fn staying(&self) -> impl Iterator<Item = Slot> {
         self.replicas.iter().copied().filter(|slot| !self.removing.contains(slot))
     }
 
     pub fn runs(&self, slot: Slot) -> bool {
-        self.endings[slot as usize].is_none()
+        self.stopped_by[slot as usize].is_none()
     }
 
     /// The replicas worth waiting for. An observer never joins the ISR, and one that is being removed may go before it does.
@@ -76,8 +77,8 @@ impl State {
         self.is_writable() && self.out_of_sync().next().is_none()
     }
 
-    /// The preferred replica is in sync, but another one leads.
-    pub fn is_displaced(&self) -> bool {
+    /// Whether the preferred replica is in sync while another replica leads.
+    pub fn can_elect_preferred(&self) -> bool {
         self.isr.contains(&self.replicas[0]) && self.leader.is_some_and(|leader| leader != self.replicas[0])
     }
 }

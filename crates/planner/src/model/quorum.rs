@@ -1,4 +1,4 @@
-//! The controllers, run apart from the brokers. All that partitions depend on is whether one of them is active.
+//! The controller quorum, in an engine run of its own. Partitions depend only on whether some controller is active.
 
 use replication::base::config::ControllerConfig;
 use replication::base::epoch::LeaderEpoch;
@@ -6,21 +6,21 @@ use replication::base::id::{ControllerId, NodeId};
 use simulation::act::Operation;
 use simulation::raft::Setup;
 
-use super::trial::Trial;
+use super::engine_run::EngineRun;
 
 #[derive(Clone, Debug)]
 pub(super) struct Quorum {
-    /// Real ids. In the trial a voter's id is its position here, so that one trial serves for any ids.
+    /// The real node ids. In the engine a voter's id is its index here, so one run serves for any ids.
     pub voters: Vec<i32>,
-    trial: Trial,
+    engine: EngineRun,
 }
 
 impl Quorum {
-    /// The first voter leads.
+    /// Starts a quorum that the first voter leads.
     pub fn start(voters: Vec<i32>, config: &ControllerConfig) -> Result<Quorum, String> {
         let ids = Vec::from_iter((0..voters.len() as i32).map(ControllerId));
-        let mut trial = Trial::new();
-        trial.operate(Operation::FormatQuorum(Box::new(Setup {
+        let mut engine = EngineRun::new();
+        engine.operate(Operation::FormatQuorum(Box::new(Setup {
             voters: ids.clone(),
             first_leader: ControllerId(0),
             first_epoch: LeaderEpoch(1),
@@ -28,10 +28,10 @@ impl Quorum {
             combined: false,
         })));
         for id in ids {
-            trial.operate(Operation::AddController { id, config: config.clone() });
+            engine.operate(Operation::AddController { id, config: config.clone() });
         }
-        trial.settle()?;
-        Ok(Quorum { voters, trial })
+        engine.settle()?;
+        Ok(Quorum { voters, engine })
     }
 
     fn node(&self, voter: i32) -> Option<NodeId> {
@@ -42,20 +42,20 @@ impl Quorum {
     /// Applies the operation to those of the nodes that are voters.
     pub fn operate(&mut self, nodes: &[i32], operation: fn(NodeId) -> Operation) -> Result<(), String> {
         for node in Vec::from_iter(nodes.iter().filter_map(|id| self.node(*id))) {
-            self.trial.operate(operation(node));
+            self.engine.operate(operation(node));
         }
-        self.trial.settle()
+        self.engine.settle()
     }
 
     pub fn runs(&self, voter: i32) -> bool {
-        self.node(voter).is_some_and(|node| self.trial.cluster().node(node).is_some())
+        self.node(voter).is_some_and(|node| self.engine.cluster().node(node).is_some())
     }
 
     pub fn has_caught_up(&self, voter: i32) -> bool {
-        self.runs(voter) && self.node(voter).is_some_and(|node| self.trial.cluster().has_rejoined_quorum(node))
+        self.runs(voter) && self.node(voter).is_some_and(|node| self.engine.cluster().has_rejoined_quorum(node))
     }
 
     pub fn active(&self) -> Option<i32> {
-        self.trial.cluster().working_controller().map(|id| self.voters[id.0 as usize])
+        self.engine.cluster().working_controller().map(|id| self.voters[id.0 as usize])
     }
 }

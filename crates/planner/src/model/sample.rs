@@ -1,4 +1,5 @@
-//! One partition on a cluster that has only its brokers. The brokers are numbered by their position in the assignment, so
+//! A sample is an engine run of one partition, on a cluster that has only its brokers. The brokers are numbered by their
+//! position in the assignment, so
 //! partitions that are the same up to renaming brokers share a sample, and each event is run once for all of them.
 //!
 //! A replica that is out of sync does not fetch until [`Event::CatchUp`]. Advice that forgets a wait therefore fails.
@@ -20,11 +21,11 @@ use simulation::act::Operation;
 use simulation::restore::{GivenPartition, GivenTopic, phases};
 use tools::printed::reassignment::refused;
 
-use super::trial::Trial;
+use super::engine_run::EngineRun;
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
-/// Each kind costs runs of the engine. Real clusters have dozens, whatever their size.
-const MOST_KINDS: usize = 2_000;
+/// Each kind of partition costs runs of the engine. Real clusters have dozens of kinds, whatever their size.
+const MAX_KINDS: usize = 2_000;
 const TOPIC: &str = "sample";
 const CONTROLLER: ControllerId = ControllerId(0);
 /// Brokers that hold no replica get ids from here on.
@@ -50,7 +51,7 @@ pub(super) struct GivenReplica {
     pub leads: bool,
     pub in_isr: bool,
     pub in_elr: bool,
-    pub led_last: bool,
+    pub in_last_known_elr: bool,
     pub adding: bool,
     pub removing: bool,
     pub observer: bool,
@@ -58,16 +59,16 @@ pub(super) struct GivenReplica {
     pub caught_up: bool,
 }
 
-/// A partition without its names.
+/// A partition without its topic name and broker ids. Partitions of one kind share a sample.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub(super) struct Kind {
+pub(super) struct PartitionKind {
     pub settings: TopicSettings,
     pub replicas: Vec<GivenReplica>,
 }
 
-/// The ways in which a broker ends.
+/// The ways in which a broker stops, in rising order of damage.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Ending {
+pub(crate) enum StopKind {
     Shutdown,
     /// The process dies, and the page cache survives.
     Kill,
@@ -75,9 +76,10 @@ pub(crate) enum Ending {
     DiskLoss,
 }
 
+/// A change that is applied to a sample.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Event {
-    End(Ending, Vec<Slot>),
+    Stop(StopKind, Vec<Slot>),
     Start(Slot),
     /// A broker without a replica is unfenced, which makes the controller try the pending election again.
     BystanderStarts,
@@ -108,8 +110,8 @@ pub(crate) struct State {
     pub refuses: bool,
     /// The end of the leader's log or, without a leader, of the longest log on any disk.
     pub end: i64,
-    /// By slot; `None` while it runs.
-    pub endings: Vec<Option<Ending>>,
+    /// How the broker of each slot was stopped; `None` while it runs.
+    pub stopped_by: Vec<Option<StopKind>>,
     last_known_elr: Vec<Slot>,
     in_lost_directory: Vec<Slot>,
     /// By slot: the log's end, and whether the broker is registered.
@@ -119,7 +121,7 @@ pub(crate) struct State {
 
 #[derive(Clone, Debug)]
 struct Sample {
-    trial: Trial,
+    engine: EngineRun,
     state: Rc<State>,
     /// No broker has flushed since the restore. `State` does not show that, so such a sample is never merged.
     is_fresh: bool,
@@ -129,8 +131,8 @@ struct Sample {
 struct Cache {
     samples: Vec<Sample>,
     /// Clusters without topics, by their number of brokers.
-    empty: BTreeMap<usize, Trial>,
-    by_kind: BTreeMap<Kind, SampleId>,
+    empty: BTreeMap<usize, EngineRun>,
+    by_kind: BTreeMap<PartitionKind, SampleId>,
     by_state: BTreeMap<Rc<State>, SampleId>,
     results: BTreeMap<(SampleId, Event), Result<SampleId, String>>,
 }
@@ -165,54 +167,54 @@ impl Samples {
         self.cache.borrow().samples.iter().map(|sample| test(&sample.state)).collect()
     }
 
-    pub(super) fn restore(&self, kinds: &[Kind]) -> Result<Vec<SampleId>, String> {
-        if kinds.len() > MOST_KINDS {
+    pub(super) fn restore(&self, kinds: &[PartitionKind]) -> Result<Vec<SampleId>, String> {
+        if kinds.len() > MAX_KINDS {
             return Err(format!(
                 "This cluster has {} kinds of partition that differ in more than their brokers' ids; Highwater takes at \
-                 most {MOST_KINDS}.",
+                 most {MAX_KINDS}.",
                 kinds.len()
             ));
         }
         kinds.iter().map(|kind| self.restore_one(kind)).collect()
     }
 
-    fn restore_one(&self, kind: &Kind) -> Result<SampleId, String> {
+    fn restore_one(&self, kind: &PartitionKind) -> Result<SampleId, String> {
         let cache = &mut *self.cache.borrow_mut();
         if let Some(id) = cache.by_kind.get(kind) {
             return Ok(*id);
         }
         let size = kind.replicas.len();
-        let mut trial = cache.empty.get(&size).cloned().map_or_else(|| self.empty_cluster(size), Ok)?;
-        cache.empty.insert(size, trial.clone());
+        let mut engine = cache.empty.get(&size).cloned().map_or_else(|| self.empty_cluster(size), Ok)?;
+        cache.empty.insert(size, engine.clone());
         let down = kind.brokers(|replica| replica.down);
-        for phase in phases(trial.cluster(), &[kind.topic()], &down) {
-            phase.into_iter().for_each(|operation| trial.operate(operation));
-            trial.settle()?;
+        for phase in phases(engine.cluster(), &[kind.topic()], &down) {
+            phase.into_iter().for_each(|operation| engine.operate(operation));
+            engine.settle()?;
         }
-        kind.brokers(|replica| replica.caught_up).iter().for_each(|broker| hold(&mut trial, broker.0, false));
+        kind.brokers(|replica| replica.caught_up).iter().for_each(|broker| hold(&mut engine, broker.0, false));
         let state = State {
             settings: kind.settings,
             observers: slots(&kind.brokers(|replica| replica.observer)),
-            endings: kind.replicas.iter().map(|replica| replica.down.then_some(Ending::Shutdown)).collect(),
+            stopped_by: kind.replicas.iter().map(|replica| replica.down.then_some(StopKind::Shutdown)).collect(),
             ..State::default()
         };
-        let state = come_to_rest(&mut trial, state)?;
-        cache.samples.push(Sample { trial, state, is_fresh: true });
+        let state = settle_and_read_state(&mut engine, state)?;
+        cache.samples.push(Sample { engine, state, is_fresh: true });
         let id = cache.samples.len() as SampleId - 1;
         cache.by_kind.insert(kind.clone(), id);
         Ok(id)
     }
 
-    fn empty_cluster(&self, brokers: usize) -> Result<Trial, String> {
-        let mut trial = Trial::new();
-        trial.operate(Operation::AddController { id: CONTROLLER, config: self.controller.clone() });
-        (0..brokers as Slot).for_each(|slot| self.add_broker(&mut trial, slot));
-        trial.settle()?;
-        Ok(trial)
+    fn empty_cluster(&self, brokers: usize) -> Result<EngineRun, String> {
+        let mut engine = EngineRun::new();
+        engine.operate(Operation::AddController { id: CONTROLLER, config: self.controller.clone() });
+        (0..brokers as Slot).for_each(|slot| self.add_broker(&mut engine, slot));
+        engine.settle()?;
+        Ok(engine)
     }
 
-    fn add_broker(&self, trial: &mut Trial, slot: Slot) {
-        trial.operate(Operation::AddBroker { id: BrokerId(slot), config: self.broker.clone() });
+    fn add_broker(&self, engine: &mut EngineRun, slot: Slot) {
+        engine.operate(Operation::AddBroker { id: BrokerId(slot), config: self.broker.clone() });
     }
 
     /// The sample after the event. Fails if Kafka refuses it.
@@ -234,10 +236,10 @@ impl Samples {
 
     /// The check that `kafka-reassign-partitions --execute` makes without `--additional`.
     pub fn refuses_another_reassignment(&self, id: SampleId) -> Option<String> {
-        refused(self.cache.borrow().samples[id as usize].trial.cluster(), [], false)
+        refused(self.cache.borrow().samples[id as usize].engine.cluster(), [], false)
     }
 
-    fn run(&self, Sample { mut trial, state, is_fresh }: Sample, event: &Event) -> Result<Sample, String> {
+    fn run(&self, Sample { mut engine, state, is_fresh }: Sample, event: &Event) -> Result<Sample, String> {
         let mut state = State::clone(&state);
         let named = || NamedPartition { topic: TOPIC.into(), partition: 0 };
         let reassign = |replicas| {
@@ -251,61 +253,61 @@ impl Samples {
             Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Topic(TOPIC.into()), configs })
         };
         match *event {
-            Event::End(ending, ref ended) => {
+            Event::Stop(stop_kind, ref ended) => {
                 for &slot in ended {
-                    trial.operate(match ending {
-                        Ending::Shutdown => Operation::Stop(node(slot)),
-                        Ending::Kill => Operation::Crash(node(slot)),
-                        Ending::PowerLoss => Operation::PowerLoss(BrokerId(slot)),
-                        Ending::DiskLoss => Operation::LoseDisk(BrokerId(slot)),
+                    engine.operate(match stop_kind {
+                        StopKind::Shutdown => Operation::Stop(node(slot)),
+                        StopKind::Kill => Operation::Crash(node(slot)),
+                        StopKind::PowerLoss => Operation::PowerLoss(BrokerId(slot)),
+                        StopKind::DiskLoss => Operation::LoseDisk(BrokerId(slot)),
                     });
-                    state.endings[slot as usize] = state.endings[slot as usize].max(Some(ending));
+                    state.stopped_by[slot as usize] = state.stopped_by[slot as usize].max(Some(stop_kind));
                 }
             }
             Event::Start(slot) => {
-                trial.operate(Operation::Start(node(slot)));
-                if state.endings[slot as usize].take() == Some(Ending::DiskLoss) {
-                    trial.settle()?;
-                    trial.run_for(DIRECTORY_REPORT);
+                engine.operate(Operation::Start(node(slot)));
+                if state.stopped_by[slot as usize].take() == Some(StopKind::DiskLoss) {
+                    engine.settle()?;
+                    engine.run_for(DIRECTORY_REPORT);
                 }
             }
             Event::BystanderStarts => {
-                let id = FIRST_BYSTANDER + trial.cluster().brokers().count() as i32;
-                self.add_broker(&mut trial, id);
+                let id = FIRST_BYSTANDER + engine.cluster().brokers().count() as i32;
+                self.add_broker(&mut engine, id);
             }
-            Event::CatchUp(slot) => hold(&mut trial, slot, false),
-            Event::ControllerActive(true) => trial.operate(Operation::Start(NodeId::Controller(CONTROLLER))),
-            Event::ControllerActive(false) => trial.operate(Operation::Crash(NodeId::Controller(CONTROLLER))),
-            Event::Elect(election) => trial
+            Event::CatchUp(slot) => hold(&mut engine, slot, false),
+            Event::ControllerActive(true) => engine.operate(Operation::Start(NodeId::Controller(CONTROLLER))),
+            Event::ControllerActive(false) => engine.operate(Operation::Crash(NodeId::Controller(CONTROLLER))),
+            Event::Elect(election) => engine
                 .request(Request::ElectLeaders(ElectLeadersRequest { election, partitions: Some(vec![named()]) }))?,
             Event::Reassign(ref target) => {
-                for slot in state.endings.len() as Slot..=target.iter().copied().max().unwrap_or(0) {
-                    self.add_broker(&mut trial, slot);
-                    hold(&mut trial, slot, true);
-                    state.endings.push(None);
+                for slot in state.stopped_by.len() as Slot..=target.iter().copied().max().unwrap_or(0) {
+                    self.add_broker(&mut engine, slot);
+                    hold(&mut engine, slot, true);
+                    state.stopped_by.push(None);
                 }
-                trial.settle()?;
+                engine.settle()?;
                 let target = Vec::from_iter(target.iter().copied().map(BrokerId));
-                if let Some(refusal) = refused(trial.cluster(), target.clone(), true) {
+                if let Some(refusal) = refused(engine.cluster(), target.clone(), true) {
                     return Err(refusal);
                 }
-                trial.request(reassign(Some(target)))?;
+                engine.request(reassign(Some(target)))?;
             }
-            Event::CancelReassignment => trial.request(reassign(None))?,
+            Event::CancelReassignment => engine.request(reassign(None))?,
             Event::Unregister(slot) => {
-                trial.request(Request::UnregisterBroker(UnregisterBrokerRequest { broker: BrokerId(slot) }))?
+                engine.request(Request::UnregisterBroker(UnregisterBrokerRequest { broker: BrokerId(slot) }))?
             }
             Event::SetMinIsr(min_isr) => {
-                trial.request(configure(MIN_ISR, min_isr.to_string()))?;
+                engine.request(configure(MIN_ISR, min_isr.to_string()))?;
                 state.settings.min_isr = min_isr;
             }
             Event::DisableUncleanElection => {
-                trial.request(configure(UNCLEAN_ELECTION, "false".into()))?;
+                engine.request(configure(UNCLEAN_ELECTION, "false".into()))?;
                 state.settings.unclean_election = false;
             }
         }
-        let state = come_to_rest(&mut trial, state)?;
-        Ok(Sample { trial, state, is_fresh: is_fresh && *event == Event::ControllerActive(false) })
+        let state = settle_and_read_state(&mut engine, state)?;
+        Ok(Sample { engine, state, is_fresh: is_fresh && *event == Event::ControllerActive(false) })
     }
 }
 
@@ -313,46 +315,46 @@ fn slots(brokers: &[BrokerId]) -> Vec<Slot> {
     brokers.iter().map(|id| id.0).collect()
 }
 
-fn hold(trial: &mut Trial, slot: Slot, held: bool) {
-    trial.operate(Operation::HoldReplicas { broker: BrokerId(slot), partitions: vec![partition()], held });
+fn hold(engine: &mut EngineRun, slot: Slot, held: bool) {
+    engine.operate(Operation::HoldReplicas { broker: BrokerId(slot), partitions: vec![partition()], held });
 }
 
-/// Lets the trial settle, reads its state, and holds back every replica that is not in sync.
-fn come_to_rest(trial: &mut Trial, known: State) -> Result<Rc<State>, String> {
-    trial.settle()?;
-    let cluster = trial.cluster();
+/// Lets the engine settle, reads its state, and holds back every replica that is not in sync.
+fn settle_and_read_state(engine: &mut EngineRun, known: State) -> Result<Rc<State>, String> {
+    engine.settle()?;
+    let cluster = engine.cluster();
     let image = cluster.metadata().expect("the sample was restored");
-    let of = cluster.registration(partition()).expect("the sample has its partition");
+    let registration = cluster.registration(partition()).expect("the sample has its partition");
     let sorted = |brokers: &[BrokerId]| {
         let mut slots = slots(brokers);
         slots.sort_unstable();
         slots
     };
     let end_on = |broker: &BrokerId| cluster.log(*broker, partition()).map_or(0, |log| log.log_end_offset().0);
-    let leader = of.leader.filter(|leader| cluster.node(node(leader.0)).is_some());
-    let brokers = (0..known.endings.len() as Slot).map(BrokerId);
+    let leader = registration.leader.filter(|leader| cluster.node(node(leader.0)).is_some());
+    let brokers = (0..known.stopped_by.len() as Slot).map(BrokerId);
     let state = State {
         leader: leader.map(|leader| leader.0),
-        replicas: slots(&of.replicas),
-        isr: sorted(&of.isr),
-        elr: sorted(&of.elr),
-        adding: sorted(&of.adding_replicas),
-        removing: sorted(&of.removing_replicas),
-        last_known_elr: sorted(&of.last_known_elr),
-        in_lost_directory: sorted(&of.in_lost_directory),
+        replicas: slots(&registration.replicas),
+        isr: sorted(&registration.isr),
+        elr: sorted(&registration.elr),
+        adding: sorted(&registration.adding_replicas),
+        removing: sorted(&registration.removing_replicas),
+        last_known_elr: sorted(&registration.last_known_elr),
+        in_lost_directory: sorted(&registration.in_lost_directory),
         refuses: leader.and_then(|id| cluster.leading(id, partition())).is_some_and(|leading| leading.under_min_isr),
-        end: leader.as_ref().map(end_on).or(of.replicas.iter().map(end_on).max()).unwrap_or(0),
+        end: leader.as_ref().map(end_on).or(registration.replicas.iter().map(end_on).max()).unwrap_or(0),
         disks: brokers.map(|id| (end_on(&id), image.brokers.get(&id).is_some())).collect(),
         has_controller: cluster.controller_is_up(),
         ..known
     };
-    for (slot, ending) in (0..).zip(&state.endings) {
-        hold(trial, slot, ending.is_some() || !state.isr.contains(&slot));
+    for (slot, stop_kind) in (0..).zip(&state.stopped_by) {
+        hold(engine, slot, stop_kind.is_some() || !state.isr.contains(&slot));
     }
     Ok(Rc::new(state))
 }
 
-impl Kind {
+impl PartitionKind {
     fn brokers(&self, test: fn(&GivenReplica) -> bool) -> Vec<BrokerId> {
         (0..).zip(&self.replicas).filter(|(_, replica)| test(replica)).map(|(slot, _)| BrokerId(slot)).collect()
     }
@@ -368,7 +370,7 @@ impl Kind {
             leader: self.brokers(|replica| replica.leads).pop(),
             isr: self.brokers(|replica| replica.in_isr),
             elr: self.brokers(|replica| replica.in_elr),
-            last_known_elr: self.brokers(|replica| replica.led_last),
+            last_known_elr: self.brokers(|replica| replica.in_last_known_elr),
             adding: self.brokers(|replica| replica.adding),
             removing: self.brokers(|replica| replica.removing),
         };

@@ -1,4 +1,4 @@
-//! Withdraws or limits a verdict where the paste lacks something that no reading can stand in for.
+//! Withdraws or limits a verdict where the paste lacks something that no interpretation can stand in for.
 
 use paste::layout::{Gap, Scope};
 use paste::words::{count, list};
@@ -6,7 +6,7 @@ use paste::words::{count, list};
 use crate::Planner;
 use crate::answer::{Answer, Outcome, Question};
 
-const REST_IS_UNSEEN: &str = "The rest of the cluster was not looked at.";
+const REST_NOT_CHECKED: &str = "The rest of the cluster was not looked at.";
 
 impl Planner {
     /// Why the paste cannot support a good verdict about partitions.
@@ -40,7 +40,7 @@ impl Planner {
         if answer.outcome != Outcome::Ok {
             let is_partial = matches!(layout.scope, Scope::SomeTopics | Scope::SomePartitions);
             if is_partial && answer.outcome == Outcome::Harmful && *question != Question::Reassignment {
-                answer.add_sentence(REST_IS_UNSEEN);
+                answer.add_sentence(REST_NOT_CHECKED);
             }
             return (has_made_up_brokers || answer.outcome == Outcome::Unknown && self.gap().is_some())
                 .then_some(describe);
@@ -72,12 +72,12 @@ impl Planner {
             Scope::SomePartitions => format!("the {} shown", count(layout.partition_count(), "partition")),
         };
         answer.verdict = format!("{}, for {covered} only.", answer.verdict.trim_end_matches('.'));
-        answer.add_sentence(REST_IS_UNSEEN);
+        answer.add_sentence(REST_NOT_CHECKED);
         Some(describe)
     }
 
     /// Returns the command that lists the racks, if the verdict is unknown.
-    pub(super) fn doubt_racks(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
+    pub(super) fn apply_rack_doubt(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
         let doubt = doubt?;
         match answer.outcome {
             Outcome::Ok => answer.conclude_unknown(format!("{doubt} If not: {} {}", answer.verdict, answer.reason)),

@@ -1,6 +1,7 @@
-//! Combines the answers for all readings of a paste into one.
+//! Combines the answers for all interpretations of a paste into one.
 //!
-//! A verdict stands only if every reading has the same outcome. Steps are shown only if they work on every reading. A good
+//! A verdict stands only if every interpretation has the same outcome. Steps are shown only if they work on every
+//! interpretation. A good
 //! verdict also needs a paste without gaps, and says which topics it covers.
 
 mod comparison;
@@ -16,10 +17,10 @@ use crate::Planner;
 use crate::advice::Plan;
 use crate::answer::{Answer, Outcome, Question, Step, Target, Tone};
 use crate::model::cluster::Cluster;
-use crate::model::reading::{Reading, Unknown};
+use crate::model::interpretation::{Interpretation, MissingFact};
 use crate::story::{Excerpt, Scene};
 
-/// The answer for one reading. The steps of its `answer` follow those of its plan.
+/// The answer for one interpretation. The steps of its `answer` follow those of its plan.
 #[derive(Clone)]
 pub(crate) struct Draft<'a> {
     pub answer: Answer,
@@ -44,16 +45,17 @@ impl<'a> Draft<'a> {
     }
 }
 
-type Readings<'a> = Vec<Cow<'a, (Reading, Cluster)>>;
+/// Each interpretation with the cluster that it leads to. The most likely one comes first.
+type Interpretations<'a> = Vec<Cow<'a, (Interpretation, Cluster)>>;
 
 /// Only the extremes of an unknown ISR are tried. What does no harm in both can do harm in between: a stop takes nothing from
 /// a partition that is fully in sync, nor from one that refuses writes already.
-fn lacks_isr(readings: &Readings<'_>) -> bool {
-    readings.iter().any(|of| of.0.only_leaders_in_sync)
+fn lacks_isr(interpretations: &Interpretations<'_>) -> bool {
+    interpretations.iter().any(|case| case.0.only_leaders_in_sync)
 }
 
 impl Planner {
-    /// Fails if the cluster lacks what the question is about, or if a trial does not come to rest, which extreme settings
+    /// Fails if the cluster lacks what the question is about, or if the model does not settle, which extreme settings
     /// can cause.
     pub fn answer(&self, question: &Question) -> Result<Answer, String> {
         let brokers = if let Question::WhatIf { target, .. } = question { self.members(target) } else { Vec::new() };
@@ -84,22 +86,24 @@ impl Planner {
         }
     }
 
-    /// Where the text names no controllers, the brokers may be the voters. That makes one more reading if two voters can be
+    /// Where the text names no controllers, the brokers may be the voters. That makes one more interpretation if two voters can be
     /// away at once: one that is down and one of `brokers`, or two of `brokers`.
-    fn readings_without(&self, brokers: &[i32]) -> Result<Readings<'_>, String> {
-        let mut readings = Vec::from_iter(self.readings.iter().map(Cow::Borrowed));
+    fn interpretations_without(&self, brokers: &[i32]) -> Result<Interpretations<'_>, String> {
+        let mut interpretations = Vec::from_iter(self.interpretations.iter().map(Cow::Borrowed));
         if !self.layout.quorum.voters.is_empty() || self.layout.uses_zookeeper {
-            return Ok(readings);
+            return Ok(interpretations);
         }
         let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
         let with_one_down = self
-            .readings
+            .interpretations
             .iter()
-            .find_map(|of| Some((of, ids.clone().find(|id| !of.1.runs(*id) && of.1.status(*id).is_some())?)));
-        let (reading, cluster) = with_one_down.map_or(&self.readings[0], |(of, _)| of);
+            .find_map(|case| Some((case, ids.clone().find(|id| !case.1.runs(*id) && case.1.status(*id).is_some())?)));
+        let (interpretation, cluster) = with_one_down.map_or(&self.interpretations[0], |(case, _)| case);
         let mut leaving = brokers.iter().copied().filter(|id| cluster.runs(*id));
-        let Some(first) = leaving.next() else { return Ok(readings) };
-        let Some(second) = with_one_down.map(|(_, down)| down).or_else(|| leaving.next()) else { return Ok(readings) };
+        let Some(first) = leaving.next() else { return Ok(interpretations) };
+        let Some(second) = with_one_down.map(|(_, down)| down).or_else(|| leaving.next()) else {
+            return Ok(interpretations);
+        };
         if let Some(other) = ids.clone().find(|id| cluster.runs(*id) && ![first, second].contains(id)) {
             let voters = vec![other, first, second];
             let with_quorum = || {
@@ -108,20 +112,21 @@ impl Planner {
             };
             let mut cluster = self.combined.get_or_init(with_quorum).clone()?;
             cluster.rename_voters(voters.clone());
-            readings.push(Cow::Owned((Reading { combined: voters, ..reading.clone() }, cluster)));
+            interpretations.push(Cow::Owned((Interpretation { combined: voters, ..interpretation.clone() }, cluster)));
         }
-        Ok(readings)
+        Ok(interpretations)
     }
 
     fn combine(&self, question: &Question, brokers: &[i32]) -> Result<Draft<'_>, String> {
-        let readings = self.readings_without(brokers)?;
-        let drafts = readings.iter().map(|of| self.draft(question, &of.1)).collect::<Result<Vec<_>, _>>()?;
-        let comparison = Comparison { layout: &self.layout, question, readings: &readings, drafts: &drafts };
+        let interpretations = self.interpretations_without(brokers)?;
+        let drafts = interpretations.iter().map(|case| self.draft(question, &case.1)).collect::<Result<Vec<_>, _>>()?;
+        let comparison =
+            Comparison { layout: &self.layout, question, interpretations: &interpretations, drafts: &drafts };
         let likely = &drafts[0];
 
         let (mut answer, mut missing) = comparison.verdict();
         let mut lookups = Vec::from_iter(self.qualify(question, &mut answer, brokers));
-        lookups.extend(self.doubt_racks(&mut answer, likely.rack_doubt.as_deref()));
+        lookups.extend(self.apply_rack_doubt(&mut answer, likely.rack_doubt.as_deref()));
         let chosen = comparison.choose_plan(&mut answer, &mut missing);
         lookups.extend(missing.into_iter().map(|fact| self.command_that_settles(fact)));
 
@@ -133,8 +138,8 @@ impl Planner {
         Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })
     }
 
-    /// The stage plays the likely reading, so it gets that draft's words. They also name no topic without a partition number,
-    /// which sharing would not replace.
+    /// The stage plays the likely interpretation, so the caption is taken from that draft. Its text names topics only as
+    /// part of a partition name, which matters because sharing anonymises only those.
     fn scenes(&self, likely: &Draft<'_>, outcome: Outcome) -> Vec<Scene> {
         // The story is that of the layout, in which no doubtful voter is down.
         if self.layout.open.has_dead_voter {
@@ -159,18 +164,18 @@ impl Planner {
         (!commands.is_empty()).then_some(step)
     }
 
-    fn command_that_settles(&self, fact: Unknown) -> String {
+    fn command_that_settles(&self, fact: MissingFact) -> String {
         match fact {
-            Unknown::MinIsr if self.layout.version == Version::Before3_7 => {
+            MissingFact::MinIsr if self.layout.version == Version::Before3_7 => {
                 self.tool("configs", "--describe --all --entity-type topics")
             }
-            Unknown::MinIsr | Unknown::Isr => self.tool("topics", "--describe"),
-            Unknown::BrokerState | Unknown::BrokerExistence => self.list_brokers(),
-            Unknown::VoterState | Unknown::Roles => self.describe_quorum(),
+            MissingFact::MinIsr | MissingFact::Isr => self.tool("topics", "--describe"),
+            MissingFact::BrokerState | MissingFact::BrokerExistence => self.list_brokers(),
+            MissingFact::VoterState | MissingFact::Roles => self.describe_quorum(),
         }
     }
 
-    /// What a restart would do, in a few words.
+    /// A short label for what restarting this broker would do.
     pub(crate) fn restart_label(&self, broker: &Broker) -> Result<(Tone, String), String> {
         if broker.made_up {
             return Ok((Tone::Warning, "made up".into()));
@@ -178,9 +183,9 @@ impl Planner {
         if broker.down {
             return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));
         }
-        let readings = self.readings_without(&self.members(&Target::Broker(broker.id)))?;
+        let interpretations = self.interpretations_without(&self.members(&Target::Broker(broker.id)))?;
         let mut impacts = Vec::new();
-        for (_, cluster) in readings.iter().map(AsRef::as_ref) {
+        for (_, cluster) in interpretations.iter().map(AsRef::as_ref) {
             impacts.push(if cluster.runs(broker.id) {
                 cluster.impact_of_stop(&[broker.id])?
             } else {
@@ -190,7 +195,7 @@ impl Planner {
         let harmless = impacts.iter().filter(|impact| impact.is_harmless()).count();
         Ok(match self.headline(&impacts[0]) {
             Some(harm) if harmless == 0 => (impacts[0].tone(), harm),
-            _ if harmless < impacts.len() || self.gap().is_some() || lacks_isr(&readings) => {
+            _ if harmless < impacts.len() || self.gap().is_some() || lacks_isr(&interpretations) => {
                 (Tone::Warning, "unknown".into())
             }
             _ if matches!(self.layout.scope, Scope::SomeTopics | Scope::SomePartitions) => {

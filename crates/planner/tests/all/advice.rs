@@ -6,7 +6,7 @@ use planner::answer::Outcome::{Harmful, Ok as Yes, Unknown};
 use planner::answer::{Answer, Fault, Outcome, Question};
 
 use crate::follow::Operator;
-use crate::{found, planner, says, setup, what_if};
+use crate::{assert_mentions, found, planner, setup, what_if};
 
 pub fn input(name: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/advice/{name}.txt", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -25,32 +25,40 @@ fn restart(name: &str, broker: i32) -> Answer {
 }
 
 #[track_caller]
-fn is(answer: &Answer, outcome: Outcome, verdict: &str) {
+fn assert_verdict(answer: &Answer, outcome: Outcome, verdict: &str) {
     assert_eq!((answer.outcome, answer.verdict.as_str()), (outcome, verdict), "{answer:#}");
 }
 
 /// The steps that change something or wait for something.
 fn actions(answer: &Answer) -> Vec<Action> {
-    answer.steps.iter().filter_map(|step| step.action.clone()).filter(|of| !matches!(of, Action::Check(_))).collect()
+    answer
+        .steps
+        .iter()
+        .filter_map(|step| step.action.clone())
+        .filter(|action| !matches!(action, Action::Check(_)))
+        .collect()
 }
 
 fn rows(name: &str) -> Vec<String> {
     let pasted = pasted(name);
     let columns = pasted.columns(&Answer::default(), "", 10).shown;
-    columns.iter().map(|of| format!("{} {}", of.name, of.description.split(" Elr").next().unwrap())).collect()
+    columns
+        .iter()
+        .map(|column| format!("{} {}", column.name, column.description.split(" Elr").next().unwrap()))
+        .collect()
 }
 
 #[test]
 fn a_second_broker_may_not_simply_go_down() {
     let answer = restart("01-second-broker-down", 1);
-    is(&answer, Unknown, "Unknown.");
-    says(&answer, "what min.insync.replicas is for invoices");
-    says(&answer, "If min.insync.replicas is 2: Not yet.");
-    says(&answer, "kafka-topics.sh --bootstrap-server localhost:9092 --describe\n");
+    assert_verdict(&answer, Unknown, "Unknown.");
+    assert_mentions(&answer, "what min.insync.replicas is for invoices");
+    assert_mentions(&answer, "If min.insync.replicas is 2: Not yet.");
+    assert_mentions(&answer, "kafka-topics.sh --bootstrap-server localhost:9092 --describe\n");
     assert_eq!(actions(&answer), []);
-    is(&ask("01-second-broker-down", Question::RollingRestart), Harmful, "Not yet.");
+    assert_verdict(&ask("01-second-broker-down", Question::RollingRestart), Harmful, "Not yet.");
     let with_minimum = planner(&(input("01-second-broker-down") + "min.insync.replicas=1"));
-    says(&what_if(&with_minimum, 1, Fault::Stop), "one copy would be left");
+    assert_mentions(&what_if(&with_minimum, 1, Fault::Stop), "one copy would be left");
 }
 
 /// TopicCommand's filter compares the ISR's size with the setting. A dynamic default overrides server.properties
@@ -65,7 +73,7 @@ fn the_minimum_comes_from_the_filter_the_owner_and_the_precedence() {
     ] {
         for broker in [1, 2] {
             let answer = restart(name, broker);
-            is(&answer, Harmful, "Not yet.");
+            assert_verdict(&answer, Harmful, "Not yet.");
             assert!(found(&answer, "Refuse acks=all").iter().all(|name| name.starts_with("invoices")), "{answer}");
         }
     }
@@ -84,13 +92,13 @@ fn the_minimum_comes_from_the_filter_the_owner_and_the_precedence() {
 #[test]
 fn a_voter_that_does_not_fetch_is_down() {
     for name in ["03-quorum-status-dead-voter", "04-quorum-last-fetch"] {
-        is(&ask(name, Question::Controllers), Harmful, "None.");
+        assert_verdict(&ask(name, Question::Controllers), Harmful, "None.");
         let answer = restart(name, 2);
-        is(&answer, Harmful, "Not yet.");
-        says(&answer, "no majority");
+        assert_verdict(&answer, Harmful, "Not yet.");
+        assert_mentions(&answer, "no majority");
     }
-    says(&ask("03-quorum-status-dead-voter", Question::Controllers), "describe --replication");
-    is(&restart("03-quorum-status-dead-voter", 3), Unknown, "Unknown.");
+    assert_mentions(&ask("03-quorum-status-dead-voter", Question::Controllers), "describe --replication");
+    assert_verdict(&restart("03-quorum-status-dead-voter", 3), Unknown, "Unknown.");
     assert_eq!(actions(&restart("04-quorum-last-fetch", 1))[0], Action::Start(3));
 }
 
@@ -106,15 +114,19 @@ fn the_topic_that_matters_may_be_the_301st() {
     let cluster = planner(&String::from_iter((0..=300).map(topic)));
     for broker in [1, 2] {
         let answer = what_if(&cluster, broker, Fault::Stop);
-        is(&answer, Harmful, "Not yet.");
+        assert_verdict(&answer, Harmful, "Not yet.");
         assert_eq!(found(&answer, "Refuse acks=all"), ["t300-0"]);
     }
 }
 
 #[test]
 fn a_verdict_states_its_scope() {
-    is(&restart("08-only-some-topics", 1), Yes, "Yes, for invoices only.");
-    is(&what_if(&planner(&input("08-only-some-topics").replace(" --topic invoices", "")), 1, Fault::Stop), Yes, "Yes.");
+    assert_verdict(&restart("08-only-some-topics", 1), Yes, "Yes, for invoices only.");
+    assert_verdict(
+        &what_if(&planner(&input("08-only-some-topics").replace(" --topic invoices", "")), 1, Fault::Stop),
+        Yes,
+        "Yes.",
+    );
 }
 
 #[test]
@@ -128,20 +140,24 @@ fn a_list_of_brokers_is_no_list_of_settings() {
 #[test]
 fn a_reassignment_needs_its_brokers() {
     let answer = ask("10-plan-names-unknown-broker", Question::Reassignment);
-    is(&answer, Unknown, "Unknown.");
-    says(&answer, "whether broker 3 exists");
-    says(&answer, "kafka-broker-api-versions.sh");
-    is(&ask("11-move-waits-for-down-broker", Question::Reassignment), Harmful, "Not while broker 9 is down.");
+    assert_verdict(&answer, Unknown, "Unknown.");
+    assert_mentions(&answer, "whether broker 3 exists");
+    assert_mentions(&answer, "kafka-broker-api-versions.sh");
+    assert_verdict(
+        &ask("11-move-waits-for-down-broker", Question::Reassignment),
+        Harmful,
+        "Not while broker 9 is down.",
+    );
 }
 
 #[test]
 fn nobody_waits_for_an_observer() {
     let cluster = pasted("12-observers");
-    is(&cluster.answer(&Question::Health).unwrap(), Yes, "Yes.");
+    assert_verdict(&cluster.answer(&Question::Health).unwrap(), Yes, "Yes.");
     assert_eq!(cluster.layout().down(), [0; 0]);
     for question in cluster.questions() {
         let waits = actions(&cluster.answer(&question).unwrap());
-        assert!(!waits.iter().any(|of| matches!(of, Action::AwaitIsr { broker: 3 | 4, .. })), "{question:?}");
+        assert!(!waits.iter().any(|action| matches!(action, Action::AwaitIsr { broker: 3 | 4, .. })), "{question:?}");
     }
 }
 
@@ -149,22 +165,22 @@ fn nobody_waits_for_an_observer() {
 fn any_member_of_a_leaderless_isr_may_lead() {
     for broker in [5, 7, 9] {
         let cluster = planner(&(input("13-start-any-isr-member") + "min.insync.replicas=1"));
-        says(&what_if(&cluster, broker, Fault::Stop), "Writable again: invoices-4");
+        assert_mentions(&what_if(&cluster, broker, Fault::Stop), "Writable again: invoices-4");
         assert!(found(&restart("13-start-any-isr-member", broker), "Still no leader").is_empty());
     }
-    says(&ask("13-start-any-isr-member", Question::Health), "the controller is stuck");
+    assert_mentions(&ask("13-start-any-isr-member", Question::Health), "the controller is stuck");
 }
 
 #[test]
 fn made_up_brokers_get_no_verdict_and_no_orders() {
     let answer = ask("14-made-up-brokers", Question::Health);
-    says(
+    assert_mentions(
         &answer,
         "a copy that the text does not name is out of sync. Or, before Kafka 3.7, the topic has fewer copies",
     );
-    says(&answer, "--describe");
+    assert_mentions(&answer, "--describe");
     assert!(actions(&answer).is_empty() && !answer.reason.contains("broker "), "{answer}");
-    is(&restart("14-made-up-brokers", 1), Unknown, "Unknown.");
+    assert_verdict(&restart("14-made-up-brokers", 1), Unknown, "Unknown.");
 }
 
 #[test]
@@ -175,7 +191,7 @@ fn no_row_and_no_cell_is_dropped() {
         ["unnamed-0 Leader: 1 Replicas: 1,2,3 Isr: 1,2", "unnamed-1 Leader: 2 Replicas: 2,3,1 Isr: 2,1"]
     );
     for name in ["15-healthy-after-dropping-the-fault", "16-empty-cell-shifts-columns", "24-refused-exporter"] {
-        is(
+        assert_verdict(
             &ask(name, Question::Health),
             Harmful,
             if name.starts_with("16") {
@@ -189,25 +205,29 @@ fn no_row_and_no_cell_is_dropped() {
     for unreadable in
         ["Topic: x Partition: seven Leader: 1 Replicas: 1,2 Isr: 1", "PARTITION LEADER EPOCH REPLICAS HW\n3 1 [1 2]"]
     {
-        is(&planner(&format!("{healthy}{unreadable}")).answer(&Question::Health).unwrap(), Unknown, "Unknown.");
+        assert_verdict(
+            &planner(&format!("{healthy}{unreadable}")).answer(&Question::Health).unwrap(),
+            Unknown,
+            "Unknown.",
+        );
     }
 }
 
 /// Before 3.7, Partition.appendRecordsToLeader compared the ISR with the setting itself.
 #[test]
 fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
-    is(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition refuses writes.");
+    assert_verdict(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition refuses writes.");
     let new = planner(
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Elr:",
     );
-    is(&new.answer(&Question::Health).unwrap(), Yes, "Yes.");
+    assert_verdict(&new.answer(&Question::Health).unwrap(), Yes, "Yes.");
     assert_eq!(found(&new.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"), ["t-0"]);
 }
 
 #[test]
 fn a_plan_that_leaves_weak_spots_is_warned_of() {
     let answer = ask("19-plan-makes-it-worse", Question::Reassignment);
-    is(&answer, Harmful, "It finishes, but leaves weak spots.");
+    assert_verdict(&answer, Harmful, "It finishes, but leaves weak spots.");
     assert_eq!(found(&answer, "All copies in one rack afterwards"), ["invoices-0"]);
     assert_eq!(found(&answer, "min.insync.replicas needs every copy afterwards"), ["invoices-0"]);
     assert_eq!(found(&answer, "A single copy afterwards"), ["invoices-1"]);
@@ -216,14 +236,17 @@ fn a_plan_that_leaves_weak_spots_is_warned_of() {
 #[test]
 fn weak_spots_include_the_present_isr_and_the_producer() {
     assert_eq!(found(&ask("20-none-to-spare", Question::WeakSpots), "No copy to spare at present").len(), 2);
-    says(&ask("28-producer-settings", Question::WeakSpots), "acks=1: one failure can lose an acknowledged record");
+    assert_mentions(
+        &ask("28-producer-settings", Question::WeakSpots),
+        "acks=1: one failure can lose an acknowledged record",
+    );
     assert_eq!(what_if(&pasted("28-producer-settings"), 1, Fault::Crash).outcome, Harmful);
 }
 
 #[test]
 fn a_failed_log_directory_is_repaired_and_not_waited_for() {
     let answer = ask("21-failed-log-directory", Question::Health);
-    says(&answer, "broker 3 has a failed log directory");
+    assert_mentions(&answer, "broker 3 has a failed log directory");
     assert_eq!(actions(&answer)[..3], [Action::Stop(vec![3]), Action::RepairLogDirectory(3), Action::Start(3)]);
 }
 
@@ -244,8 +267,14 @@ fn log_lines_metrics_and_controller_maps_are_read() {
 
 #[test]
 fn groups_keep_their_idle_members_and_their_names() {
-    says(&ask("26-idle-members", Question::Lag { group: "unnamed".into() }), "3 members, 2 without a partition");
-    says(&ask("29-group-name", Question::Lag { group: "billing;v2".into() }), "--group 'billing;v2' --reset-offsets");
+    assert_mentions(
+        &ask("26-idle-members", Question::Lag { group: "unnamed".into() }),
+        "3 members, 2 without a partition",
+    );
+    assert_mentions(
+        &ask("29-group-name", Question::Lag { group: "billing;v2".into() }),
+        "--group 'billing;v2' --reset-offsets",
+    );
 }
 
 /// ReassignPartitionsCommand.executeAssignment refuses without --additional while any reassignment runs.
@@ -253,7 +282,7 @@ fn groups_keep_their_idle_members_and_their_names() {
 fn advice_respects_a_running_move() {
     let cluster = pasted("27-a-move-is-running");
     let weak_spots = cluster.answer(&Question::WeakSpots).unwrap();
-    says(&weak_spots, "--execute --additional\n");
+    assert_mentions(&weak_spots, "--execute --additional\n");
     Operator::new(&setup(&cluster)).follow(&cluster, &weak_spots).unwrap();
     let mut operator = Operator::new(&(setup(&cluster) + "lose-disk b3\nsettle"));
     operator.follow(&cluster, &what_if(&cluster, 3, Fault::Gone)).unwrap();
@@ -277,13 +306,16 @@ fn the_old_copy_is_elected_before_the_new_broker_starts() {
 fn a_broker_is_started_before_a_plan_names_it() {
     let answer = what_if(&pasted("w2-plan-names-a-broker-that-is-down"), 2, Fault::Gone);
     assert_eq!(actions(&answer)[0], Action::Start(3));
-    says(&answer, r#""replicas":[1,3,4]"#);
+    assert_mentions(&answer, r#""replicas":[1,3,4]"#);
 }
 
 #[test]
 fn without_a_majority_there_are_no_commands() {
     let answer = what_if(&pasted("w3-unregister-without-a-majority"), 2, Fault::Gone);
-    says(&answer, "No safe way was found: reassigning, electing and unregistering need an active controller");
+    assert_mentions(
+        &answer,
+        "No safe way was found: reassigning, electing and unregistering need an active controller",
+    );
     assert_eq!(answer.steps, []);
 }
 
@@ -291,7 +323,7 @@ fn without_a_majority_there_are_no_commands() {
 #[test]
 fn a_wait_comes_after_the_start_of_the_broker_that_can_lead() {
     let answer = restart("w4-wait-for-an-isr-that-cannot-come", 2);
-    says(&answer, "because broker 1 is down");
+    assert_mentions(&answer, "because broker 1 is down");
     assert_eq!(
         actions(&answer),
         [Action::Start(1), Action::Start(2), Action::AwaitIsr { broker: 2, partitions: vec![0] }]

@@ -3,7 +3,7 @@
 use planner::advice::Action;
 use planner::answer::{Answer, Fault, Question, Target};
 
-use crate::{form, found, planner, says, what_if};
+use crate::{assert_mentions, form, found, planner, what_if};
 
 /// Broker 3 is late in orders-1 only.
 const CLUSTER: &str = "\
@@ -36,8 +36,8 @@ fn a_restart_waits_for_the_late_replica() {
     let answer = what_if(&planner(CLUSTER), 2, Fault::Stop);
     assert_eq!(answer.verdict, "Not yet.");
     assert_eq!(found(&answer, "Refuse acks=all"), ["orders-1"]);
-    says(&answer, "Wait until broker 3 is in the ISR of orders-1.");
-    says(&answer, "How long the copying takes is unknown");
+    assert_mentions(&answer, "Wait until broker 3 is in the ISR of orders-1.");
+    assert_mentions(&answer, "How long the copying takes is unknown");
 }
 
 /// Partition.effectiveMinIsr caps the setting at the number of replicas.
@@ -75,7 +75,10 @@ fn with_unclean_election_even_a_clean_stop_loses_records() {
 fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place() {
     let answer = what_if(&planner(&form("11-3x-padded-missing-broker.txt")), 100, Fault::Gone);
     assert_eq!(found(&answer, "No copy left"), ["walls-1"]);
-    says(&what_if(&planner(CLUSTER), 4, Fault::Gone), r#"{"topic":"orders","partition":0,"replicas":[3,1,2]}"#);
+    assert_mentions(
+        &what_if(&planner(CLUSTER), 4, Fault::Gone),
+        r#"{"topic":"orders","partition":0,"replicas":[3,1,2]}"#,
+    );
 }
 
 #[test]
@@ -121,9 +124,9 @@ fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
 fn a_running_reassignment_can_be_cancelled() {
     let row = "Topic: t Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1 Adding Replicas: 3 Removing Replicas: 1";
     let answer = ask(&format!("min.insync.replicas=1\n{row}"), Question::Reassignment);
-    says(&answer, "The move of t-0 waits because broker 3 has not caught up.");
-    says(&answer, "That leaves t-0 on 2,1.");
-    says(&answer, "--reassignment-json-file highwater-plan.json --cancel");
+    assert_mentions(&answer, "The move of t-0 waits because broker 3 has not caught up.");
+    assert_mentions(&answer, "That leaves t-0 on 2,1.");
+    assert_mentions(&answer, "--reassignment-json-file highwater-plan.json --cancel");
 }
 
 #[test]
@@ -136,7 +139,7 @@ fn a_known_backlog_gives_a_duration() {
         dir(1, 900_000_000),
         dir(3, 300_000_000)
     );
-    says(
+    assert_mentions(
         &what_if(&planner(&text), 2, Fault::Stop),
         "Broker 3 lacks 600 MB: about 10 min of fetching at the throttle of 1 MB/s",
     );
@@ -165,8 +168,8 @@ fn a_move_is_safe_only_if_the_racks_are_known_or_known_to_be_unset() {
     for question in [Question::Reassignment, Question::WeakSpots] {
         let answer = ask(text, question);
         assert_eq!(answer.verdict, "Unknown.");
-        says(&answer, "The text does not say in which rack brokers 1, 2");
-        says(&answer, "kafka-broker-api-versions");
+        assert_mentions(&answer, "The text does not say in which rack brokers 1, 2");
+        assert_mentions(&answer, "kafka-broker-api-versions");
     }
     let verdict = |racks| ask(&with_racks(racks), Question::Reassignment).verdict;
     assert_eq!(verdict(["null"; 4]), "Yes.");
@@ -229,7 +232,7 @@ fn a_topic_that_is_being_deleted_needs_no_repair() {
 #[test]
 fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
     let text = format!("{CLUSTER}Topic: t Partition: 0 Leader: none Replicas: 9,3 Isr: 3");
-    says(&ask(&text, Question::Health), "nor read: an in-sync replica was not elected");
+    assert_mentions(&ask(&text, Question::Health), "nor read: an in-sync replica was not elected");
 }
 
 /// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
@@ -264,7 +267,10 @@ fn a_listing_that_is_cut_within_a_header_gets_no_yes() {
     let answer =
         what_if(&planner(&format!("{command}\n{CLUSTER}Topic: pay PartitionCount: 1 ReplicationFa")), 4, Fault::Stop);
     assert_eq!(answer.verdict, "Unknown.");
-    says(&answer, "kafka-topics.sh --bootstrap-server k:9093 --command-config /etc/admin.properties --describe");
+    assert_mentions(
+        &answer,
+        "kafka-topics.sh --bootstrap-server k:9093 --command-config /etc/admin.properties --describe",
+    );
 }
 
 /// With `Isr: 1,2`, stopping broker 2 would leave fewer than the minimum. With all or only one in sync it changes nothing.

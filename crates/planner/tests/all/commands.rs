@@ -12,8 +12,9 @@ const SCRIPT: &str = include_str!("../../../../web/src/cluster/collect.sh");
 
 fn texts_in(folder: &str) -> Vec<String> {
     let entries = std::fs::read_dir(format!("{}/tests/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    let paths =
-        entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension().is_some_and(|of| of == "txt"));
+    let paths = entries
+        .map(|entry| entry.unwrap().path())
+        .filter(|path| path.extension().is_some_and(|extension| extension == "txt"));
     paths.map(|path| std::fs::read_to_string(path).unwrap()).collect()
 }
 

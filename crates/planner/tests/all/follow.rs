@@ -7,7 +7,7 @@ use planner::Planner;
 use planner::advice::Action;
 use planner::answer::{Answer, Step};
 use replication::base::id::{BrokerId, ControllerId, NodeId};
-use scenario::language::declared::Declared;
+use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use scenario::story::Story;
 use simulation::cluster::Cluster;
@@ -16,14 +16,14 @@ const SETTLE: &str = "settle max=10min";
 
 pub struct Operator {
     runner: Runner,
-    declared: Declared,
+    declared: Declarations,
     /// Stops that were said to interrupt a partition which went on taking writes.
     pub needless_warnings: Vec<String>,
 }
 
 /// One partition, as the engine has it.
 #[derive(Clone, Debug)]
-pub struct Observed {
+pub struct PartitionState {
     pub is_writable: bool,
     pub is_in_sync: bool,
     pub replicas: Vec<i32>,
@@ -53,18 +53,20 @@ impl Operator {
         self.cluster().node(NodeId::Broker(broker)).is_some()
     }
 
-    pub fn observe(&self) -> BTreeMap<String, Observed> {
+    pub fn observe(&self) -> BTreeMap<String, PartitionState> {
         let cluster = self.cluster();
         let image = cluster.metadata().unwrap();
-        let observed = image.partitions.iter().map(|(id, of)| {
-            let leader = of.leader.filter(|leader| self.runs(*leader));
+        let observed = image.partitions.iter().map(|(id, registration)| {
+            let leader = registration.leader.filter(|leader| self.runs(*leader));
             let records = |broker: &BrokerId| cluster.log(*broker, *id).map_or(0, |log| log.log_end_offset().0);
-            let partition = Observed {
-                is_writable: leader.is_some() && of.isr.len() as i32 >= image.effective_min_insync_replicas(*id),
-                is_in_sync: leader.is_some() && of.replicas.iter().all(|id| of.isr.contains(id) && self.runs(*id)),
-                replicas: of.replicas.iter().map(|id| id.0).collect(),
-                isr: of.isr.iter().map(|id| id.0).collect(),
-                records: leader.as_ref().map(records).or(of.replicas.iter().map(records).max()).unwrap(),
+            let partition = PartitionState {
+                is_writable: leader.is_some()
+                    && registration.isr.len() as i32 >= image.effective_min_insync_replicas(*id),
+                is_in_sync: leader.is_some()
+                    && registration.replicas.iter().all(|id| registration.isr.contains(id) && self.runs(*id)),
+                replicas: registration.replicas.iter().map(|id| id.0).collect(),
+                isr: registration.isr.iter().map(|id| id.0).collect(),
+                records: leader.as_ref().map(records).or(registration.replicas.iter().map(records).max()).unwrap(),
             };
             (format!("{}-{}", image.topic_name(id.topic).unwrap(), id.partition), partition)
         });
@@ -76,7 +78,7 @@ impl Operator {
         let names = Vec::from_iter(planner.layout().partitions().map(|(name, _)| name));
         for step in &answer.steps {
             // Cancelling is offered in place of the steps before it.
-            let Some(action) = step.action.as_ref().filter(|of| !matches!(of, Action::CancelMoves(_))) else {
+            let Some(action) = step.action.as_ref().filter(|action| !matches!(action, Action::CancelMoves(_))) else {
                 continue;
             };
             let before = self.observe();
@@ -129,28 +131,28 @@ impl Operator {
                         return Err(format!("it never joins the ISR of {name}"));
                     }
                 }
-                self.type_in(step)?;
+                self.run_commands(step)?;
             }
             Action::AwaitMoves(moves) => {
-                for of in moves {
-                    let name = &names[of.partition];
+                for planned in moves {
+                    let name = &names[planned.partition];
                     let (topic, number) = name.rsplit_once('-').unwrap();
                     let id = self.cluster().partition_named(topic, number.parse().unwrap()).unwrap();
                     for broker in self.cluster().registration(id).unwrap().adding_replicas.clone() {
                         self.catch_up(broker.0, name)?;
                     }
-                    if self.observe()[name].replicas != of.target {
+                    if self.observe()[name].replicas != planned.target {
                         return Err(format!("the move of {name} never ends"));
                     }
                 }
-                self.type_in(step)?;
+                self.run_commands(step)?;
             }
-            _ => self.type_in(step)?,
+            _ => self.run_commands(step)?,
         }
         self.play(SETTLE)
     }
 
-    /// Time passes for a replica that the story holds back.
+    /// Releases a replica that the story holds back, and lets it catch up.
     fn catch_up(&mut self, broker: i32, name: &str) -> Result<(), String> {
         let (topic, number) = name.rsplit_once('-').unwrap();
         let id = self.cluster().partition_named(topic, number.parse().unwrap()).unwrap();
@@ -161,7 +163,7 @@ impl Operator {
     }
 
     /// Runs the step's commands as they are printed, through the checks of Kafka's tools.
-    fn type_in(&mut self, step: &Step) -> Result<(), String> {
+    fn run_commands(&mut self, step: &Step) -> Result<(), String> {
         let mut files = Vec::new();
         for line in step.command.iter().flat_map(|command| command.lines()) {
             if let Some((json, name)) = line.strip_prefix("echo '").and_then(|rest| rest.split_once("' > ")) {

@@ -37,7 +37,7 @@ fn mistakes_say_what_is_expected() {
         ("given topic t\nrestore", "a given topic needs at least one given partition"),
         ("topic t\nrestore", "it is allowed once, before begin and before any topic is created"),
         ("topic t assignment=1,2\nhold-replica b1 t-0", "b1 is not a follower of this partition"),
-        ("add-broker 2", "every broker has an id of its own"),
+        ("add-broker 2", "another node has this id"),
         (&format!("topic {}", "x".repeat(250)), "a name has at most 249 characters"),
         (
             "Topic: t\tPartition: 0",

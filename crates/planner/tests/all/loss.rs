@@ -33,7 +33,7 @@ fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     assert!(played.contains(" lost="), "{text}");
     let (world, track) = (runner.history.world(), runner.history.track());
     let ledger = Ledger::new(world, track);
-    let mut newest = world.ghosts.senders.values().filter_map(|sender| sender.batches.iter().next_back());
+    let mut newest = world.truth.senders.values().filter_map(|sender| sender.batches.iter().next_back());
     assert!(newest.any(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost), "{text}");
     Some(faults.len())
 }

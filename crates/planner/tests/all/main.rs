@@ -3,10 +3,11 @@ mod answers;
 mod commands;
 mod controllers;
 mod follow;
-mod foretold;
+
 mod lag;
 mod language;
 mod loss;
+mod predictions;
 mod random;
 mod report;
 mod restored;
@@ -42,7 +43,7 @@ fn setup(planner: &Planner) -> String {
 }
 
 #[track_caller]
-fn says(answer: &Answer, words: &str) {
+fn assert_mentions(answer: &Answer, words: &str) {
     assert!(format!("{answer:#}").contains(words), "expected: {words}\n{answer:#}");
 }
 
@@ -50,7 +51,7 @@ fn run(story: &str) -> Runner {
     let runner = Story::parse(story)
         .and_then(|story| scenario::runner::run(&story))
         .unwrap_or_else(|error| panic!("{error}\n{story}"));
-    assert_eq!(runner.history.track().findings(), [], "{story}");
+    assert_eq!(runner.history.track().violations(), [], "{story}");
     assert_eq!(simulation::invariant::check_all(runner.history.world()), [], "{story}");
     runner
 }

@@ -5,14 +5,14 @@ use simulation::digest::Digest;
 
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
-pub struct Dice {
+pub struct Random {
     seed: u64,
     draws: u64,
 }
 
-impl Dice {
-    pub fn new(seed: u64) -> Dice {
-        Dice { seed, draws: 0 }
+impl Random {
+    pub fn new(seed: u64) -> Random {
+        Random { seed, draws: 0 }
     }
 
     pub fn below(&mut self, n: usize) -> usize {
@@ -24,13 +24,13 @@ impl Dice {
         self.below(n) == 0
     }
 
-    pub fn pick<T: Copy>(&mut self, of: &[T]) -> T {
-        of[self.below(of.len())]
+    pub fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
+        choices[self.below(choices.len())]
     }
 
-    pub fn distinct(&mut self, of: &[i32], count: usize) -> Vec<i32> {
-        let mut free = of.to_vec();
-        (0..count.min(of.len())).map(|_| free.remove(self.below(free.len()))).collect()
+    pub fn distinct(&mut self, choices: &[i32], count: usize) -> Vec<i32> {
+        let mut free = choices.to_vec();
+        (0..count.min(choices.len())).map(|_| free.remove(self.below(free.len()))).collect()
     }
 }
 
@@ -74,41 +74,41 @@ pub struct Omissions {
 }
 
 impl Omissions {
-    pub fn random(dice: &mut Dice) -> Omissions {
+    pub fn random(random: &mut Random) -> Omissions {
         let [headers, broker_list, voter_states, quorum, isr_column, rows] =
-            [3, 2, 2, 4, 10, 6].map(|n| dice.one_in(n));
+            [3, 2, 2, 4, 10, 6].map(|n| random.one_in(n));
         Omissions { headers, broker_list, voter_states, quorum, isr_column, rows }
     }
 }
 
 impl RandomCluster {
-    pub fn new(dice: &mut Dice) -> RandomCluster {
-        let brokers = IDS[..dice.pick(&[3, 4, 5, 5])].to_vec();
-        let count = dice.pick(&[0, 0, 1, 1, 1, 2]);
-        let mut down = dice.distinct(&brokers, count);
+    pub fn new(random: &mut Random) -> RandomCluster {
+        let brokers = IDS[..random.pick(&[3, 4, 5, 5])].to_vec();
+        let count = random.pick(&[0, 0, 1, 1, 1, 2]);
+        let mut down = random.distinct(&brokers, count);
         let running = Vec::from_iter(brokers.iter().copied().filter(|id| !down.contains(id)));
-        let voters = match dice.below(3) {
+        let voters = match random.below(3) {
             0 => vec![7],
-            _ if running.len() >= 2 && dice.one_in(2) => {
-                let mut voters = dice.distinct(&running, if down.is_empty() { 3 } else { 2 });
+            _ if running.len() >= 2 && random.one_in(2) => {
+                let mut voters = random.distinct(&running, if down.is_empty() { 3 } else { 2 });
                 voters.extend(down.first());
                 voters
             }
             _ => {
-                down.extend(dice.one_in(2).then_some(9));
+                down.extend(random.one_in(2).then_some(9));
                 vec![7, 8, 9]
             }
         };
-        let (has_elr, is_calm) = (dice.one_in(2), dice.one_in(3));
+        let (has_elr, is_calm) = (random.one_in(2), random.one_in(3));
         let mut topic = |name| {
-            let copies = if is_calm { 3 } else { dice.pick(&[1, 2, 2, 3, 3, 3, 4]).min(brokers.len()) };
-            let (min_isr, unclean) = (dice.pick(&[1, 1, 2, 2, 2, 3]), dice.one_in(6));
+            let copies = if is_calm { 3 } else { random.pick(&[1, 2, 2, 3, 3, 3, 4]).min(brokers.len()) };
+            let (min_isr, unclean) = (random.pick(&[1, 1, 2, 2, 2, 3]), random.one_in(6));
             let mut row = || {
-                let mut replicas = dice.distinct(&brokers, copies + 1);
-                let adding = (replicas.len() > copies).then(|| replicas.pop().unwrap()).filter(|_| dice.one_in(10));
+                let mut replicas = random.distinct(&brokers, copies + 1);
+                let adding = (replicas.len() > copies).then(|| replicas.pop().unwrap()).filter(|_| random.one_in(10));
                 let (mut isr, mut elr): (Vec<i32>, Vec<i32>) =
-                    replicas.iter().partition(|id| !down.contains(id) && (is_calm || !dice.one_in(5)));
-                let leader = (!isr.is_empty()).then(|| dice.pick(&isr));
+                    replicas.iter().partition(|id| !down.contains(id) && (is_calm || !random.one_in(5)));
+                let leader = (!isr.is_empty()).then(|| random.pick(&isr));
                 if leader.is_none() {
                     // Only a broker that is down can have been the last one in sync.
                     elr.retain(|id| down.contains(id));
@@ -125,8 +125,8 @@ impl RandomCluster {
             Topic { name, min_isr, unclean, rows: vec![row(), row()] }
         };
         let topics = vec![topic("a"), topic("b")];
-        let copies = dice.pick(&[2, 3]);
-        let plan = (topics[0].rows[0].moving.is_none() && dice.one_in(2)).then(|| dice.distinct(&brokers, copies));
+        let copies = random.pick(&[2, 3]);
+        let plan = (topics[0].rows[0].moving.is_none() && random.one_in(2)).then(|| random.distinct(&brokers, copies));
         RandomCluster { brokers, down, voters, has_elr, topics, plan }
     }
 

@@ -13,7 +13,7 @@ fn forms() -> impl Iterator<Item = String> {
 
 /// What `describe` prints a minute after the story. A broker is added to answer, in case all are down.
 fn described(story: &str) -> String {
-    run(&format!("{story}add-broker\nrun 1min\ndescribe\n")).done.pop().unwrap().printed.unwrap()
+    run(&format!("{story}add-broker\nrun 1min\ndescribe\n")).executed.pop().unwrap().printed.unwrap()
 }
 
 #[test]

@@ -4,15 +4,15 @@ use paste::words::commas;
 use planner::Planner;
 use planner::answer::{Fault, Outcome, Question};
 
-use crate::random::Dice;
+use crate::random::Random;
 use crate::{found, planner, run, what_if};
 
 /// Ten partitions to a topic, with three copies.
 pub fn randomly_placed(partitions: usize, brokers: i32) -> String {
-    let (mut dice, ids) = (Dice::new(1), Vec::from_iter(0..brokers));
+    let (mut random, ids) = (Random::new(1), Vec::from_iter(0..brokers));
     let mut text = String::new();
     for n in 0..partitions {
-        let (topic, replicas) = (n / 10, dice.distinct(&ids, 3));
+        let (topic, replicas) = (n / 10, random.distinct(&ids, 3));
         if n % 10 == 0 {
             text += &format!("Topic: t{topic} PartitionCount: 10 Configs: min.insync.replicas=2\n");
         }

@@ -1,5 +1,5 @@
-//! Over random clusters and random omissions from their paste: "Yes" is never said where the complete paste gets a no, and
-//! the advice, followed on the complete cluster, reaches what it promises. `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
+//! Soundness on random clusters whose paste has random omissions: the planner never answers "Yes" where the complete paste
+//! gets a no, and its advice works when it is followed on the complete cluster. `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
 
 use std::collections::BTreeMap;
 
@@ -9,21 +9,22 @@ use planner::advice::Action;
 use planner::answer::{Answer, Fault, Outcome, Question, Target, Tone};
 
 use crate::follow::Operator;
-use crate::random::{Dice, Omissions, RandomCluster};
+use crate::random::{Omissions, Random, RandomCluster};
 use crate::{planner, setup, what_if};
 
 /// Unknown racks, an unknown ISR, outages of combined nodes and racks that are partly down, which the first seeds do not reach.
 const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
-const LACKS: [&str; 3] = ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
+const MISSING_SUBJECT_ERRORS: [&str; 3] =
+    ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
 
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
 fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
 }
 
-fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice) -> Vec<Question> {
-    let broker = dice.pick(&cluster.brokers);
-    let is_rack = dice.one_in(4);
+fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -> Vec<Question> {
+    let broker = random.pick(&cluster.brokers);
+    let is_rack = random.one_in(4);
     let target = if is_rack { Target::Rack(format!("r{}", broker % 3)) } else { Target::Broker(broker) };
     let mut questions = complete.questions();
     questions.retain(|question| !matches!(question, Question::WhatIf { target: other, .. } if *other != target));
@@ -33,10 +34,11 @@ fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice) -> Ve
 /// The verdict is limited to the pasted rows, which are those of partition 1, and the complete paste objects only to others.
 fn holds_for_the_pasted_rows(answer: &Answer, truth: &Answer) -> bool {
     let objections = truth.findings.iter().filter(|finding| finding.tone != Tone::Good);
-    answer.verdict.ends_with("only.") && !objections.flat_map(|of| &of.partitions).any(|name| name.ends_with("-1"))
+    answer.verdict.ends_with("only.")
+        && !objections.flat_map(|finding| &finding.partitions).any(|name| name.ends_with("-1"))
 }
 
-fn is_hit(target: &Target, broker: &Broker) -> bool {
+fn is_targeted(target: &Target, broker: &Broker) -> bool {
     match target {
         Target::Broker(id) => broker.id == *id,
         Target::Rack(rack) => broker.rack.as_ref() == Some(rack),
@@ -47,7 +49,7 @@ fn is_hit(target: &Target, broker: &Broker) -> bool {
 fn operator_for(complete: &Planner, question: &Question) -> Operator {
     let mut operator = Operator::new(&setup(complete));
     if let Question::WhatIf { target, fault: fault @ (Fault::Crash | Fault::Gone) } = question {
-        let brokers = complete.layout().brokers.iter().filter(|broker| is_hit(target, broker));
+        let brokers = complete.layout().brokers.iter().filter(|broker| is_targeted(target, broker));
         for broker in brokers.filter(|broker| *fault == Fault::Gone || !broker.down) {
             operator
                 .play(&format!("{} b{}", if *fault == Fault::Gone { "lose-disk" } else { "crash" }, broker.id))
@@ -82,9 +84,10 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
         let must_be_in_sync = match question {
             _ if answer.question.contains("I start") => false,
             Question::Health => partition.adding.is_empty(),
-            Question::WhatIf { target, fault: Fault::Crash | Fault::Gone } => {
-                partition.replicas.iter().any(|id| complete.layout().broker(*id).is_some_and(|of| is_hit(target, of)))
-            }
+            Question::WhatIf { target, fault: Fault::Crash | Fault::Gone } => partition
+                .replicas
+                .iter()
+                .any(|id| complete.layout().broker(*id).is_some_and(|broker| is_targeted(target, broker))),
             Question::RollingRestart | Question::WhatIf { fault: Fault::Stop, .. } => before[&name].is_in_sync,
             _ => false,
         };
@@ -92,7 +95,7 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
             return Err(format!("{name} is left as {:?}", after[&name]));
         }
         if *question == Question::Reassignment
-            && partition.target.as_ref().is_some_and(|of| *of != after[&name].replicas)
+            && partition.target.as_ref().is_some_and(|target| *target != after[&name].replicas)
         {
             return Err(format!("{name} is left on {:?}", after[&name].replicas));
         }
@@ -105,16 +108,16 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
     let mut failures = Vec::new();
     for seed in seeds().chain(RARE_SEEDS) {
-        let dice = &mut Dice::new(seed);
-        let cluster = RandomCluster::new(dice);
-        let mut without = if seed % 3 == 0 { Omissions::default() } else { Omissions::random(dice) };
+        let random = &mut Random::new(seed);
+        let cluster = RandomCluster::new(random);
+        let mut without = if seed % 3 == 0 { Omissions::default() } else { Omissions::random(random) };
         without.quorum &= cluster.has_visible_voters();
         let text = cluster.print(without);
         let (complete, asked) = (planner(&cluster.print(Omissions::default())), planner(&text));
-        for question in questions(&cluster, &complete, dice) {
+        for question in questions(&cluster, &complete, random) {
             let answer = match asked.answer(&question) {
                 // A paste that lacks a broker, a rack, the quorum or the moves cannot be asked about them.
-                Err(error) if LACKS.iter().any(|start| error.starts_with(start)) => continue,
+                Err(error) if MISSING_SUBJECT_ERRORS.iter().any(|start| error.starts_with(start)) => continue,
                 answer => answer.unwrap_or_else(|error| panic!("seed {seed}: {question:?}: {error}\n{text}")),
             };
             let truth = complete.answer(&question).unwrap();
@@ -143,7 +146,7 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
     }
 }
 
-/// The check above must be able to fail. Starting the empty broker first was once the only step for this paste.
+/// The check above must be able to fail: starting the empty broker first wipes the last copy.
 #[test]
 fn the_check_rejects_a_new_broker_that_wipes_the_last_copy() {
     let pasted = planner(&crate::advice::input("w1-new-broker-wipes-the-last-copy"));

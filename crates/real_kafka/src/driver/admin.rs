@@ -7,36 +7,36 @@ use lab::tool::act_for;
 use replication::client::admin::API_TIMEOUT;
 use scenario::language::command::AdminRequest;
 use scenario::printed::Tool;
-use scenario::printed::topics::Described;
+use scenario::printed::topics::DescribeOptions;
 
 use super::Driver;
-use crate::error::Outcome;
-use crate::lab::QUIET;
-use crate::request::partition_of;
+use crate::cluster::SETTLE_TIME;
+use crate::error::LabResult;
+use crate::wire::partition_of;
 
 impl Driver<'_> {
     /// Sends a request over the protocol if the lab has an act for it. Otherwise, and whenever the story prints the result,
     /// Kafka's own tool sends it.
-    pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> Outcome<()> {
-        self.tool_timeout_ms = if self.lab.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
+    pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> LabResult<()> {
+        self.tool_timeout_ms = if self.cluster.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
         let is_printed = admin.name.as_ref().is_some_and(|name| self.printed.contains(name));
         let Some(act) = act_for(admin) else {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
-            return self.look_if_stable().await;
+            return self.snapshot_if_stable().await;
         };
         // It is the tool, not the controller, that refuses a second reassignment without --additional.
         // Only the tool waits for as long as a broker tries to forward a request.
-        if is_printed || !admin.additional || !self.lab.has_majority() {
+        if is_printed || !admin.additional || !self.cluster.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
-            self.answers.extend(admin.name.clone().map(|name| (name, self.tape.number() + 1)));
+            self.answers.extend(admin.name.clone().map(|name| (name, self.recorder.number() + 1)));
             for request in self.single_requests(&act) {
                 self.act(request).await?;
             }
         }
         match act {
-            Act::CreateTopic { .. } => self.look(QUIET).await,
-            Act::CreatePartitions { .. } => self.look_if_stable().await,
+            Act::CreateTopic { .. } => self.snapshot(SETTLE_TIME).await,
+            Act::CreatePartitions { .. } => self.snapshot_if_stable().await,
             _ => Ok(()),
         }
     }
@@ -46,7 +46,7 @@ impl Driver<'_> {
         match act {
             Act::Elect { unclean, partition: None } => {
                 let elect = |name: &String| Act::Elect { unclean: *unclean, partition: Some(name.clone()) };
-                self.lab.partitions.iter().map(elect).collect()
+                self.cluster.partitions.iter().map(elect).collect()
             }
             Act::ReassignPlan { plan, allow_replication_factor_change: true, .. } if plan.len() == 1 => {
                 plan.clone().into_iter().map(|(partition, replicas)| Act::Reassign { partition, replicas }).collect()
@@ -55,29 +55,30 @@ impl Driver<'_> {
         }
     }
 
-    pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> Outcome<()> {
-        let has_controller = self.lab.has_majority();
+    pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> LabResult<()> {
+        let has_controller = self.cluster.has_majority();
         match tool {
             // Its output was recorded when the tool sent the request.
             Tool::Answer(_) => Ok(()),
             Tool::Describe(wanted)
-                if has_controller && *wanted == (Described { topic: wanted.topic.clone(), ..Described::default() }) =>
+                if has_controller
+                    && *wanted == (DescribeOptions { topic: wanted.topic.clone(), ..DescribeOptions::default() }) =>
             {
                 self.describe(wanted.topic.as_deref()).await
             }
             _ => {
-                self.look_if_stable().await?;
+                self.snapshot_if_stable().await?;
                 self.act(Act::Tool(LabTool::Line { line: line.into(), changes: false })).await.map(drop)
             }
         }
     }
 
-    async fn describe(&mut self, topic: Option<&str>) -> Outcome<()> {
-        self.look_if_stable().await?;
+    async fn describe(&mut self, topic: Option<&str>) -> LabResult<()> {
+        self.snapshot_if_stable().await?;
         let topics: BTreeSet<String> = match topic {
             Some(one) => [one.to_string()].into(),
             None => {
-                self.lab.partitions.iter().filter_map(|name| Some(partition_of(name).ok()?.0.to_string())).collect()
+                self.cluster.partitions.iter().filter_map(|name| Some(partition_of(name).ok()?.0.to_string())).collect()
             }
         };
         for topic in topics {

@@ -6,43 +6,44 @@ use scenario::language::command::Line as StoryLine;
 use scenario::language::condition::{Condition, Subject};
 
 use super::Driver;
-use crate::error::Outcome;
-use crate::expecting::{Observed, judge, questions};
+use crate::error::LabResult;
+use crate::expectation::{Observed, judge, requests_for};
 
 impl Driver<'_> {
-    /// Judges an `expect` line by what was last seen; afresh, if something moved and the cluster is at rest.
-    pub(super) async fn expect(&mut self, line: (&StoryLine, &str), condition: &Condition) -> Outcome<()> {
+    /// Checks an `expect` line against the last snapshot. Takes a new one first if something has changed and the
+    /// cluster can settle.
+    pub(super) async fn expect(&mut self, line: (&StoryLine, &str), condition: &Condition) -> LabResult<()> {
         if condition.subject != Subject::Time {
             self.send_batches().await?;
-            let running = self.sessions_running();
+            let running = self.brokers_awaiting_fencing();
             match running.iter().all(|broker| self.engine.has_fenced(*broker)) && !running.is_empty() {
                 true => self.settle().await?,
-                false => self.look_if_stable().await?,
+                false => self.snapshot_if_stable().await?,
             }
         }
         if let Subject::Answer(name) = &condition.subject
             && let Some(of) = self.answers.get(name).copied()
-            && self.lab.open().contains(&(of, true))
+            && self.cluster.open().contains(&(of, true))
         {
             self.act(Act::Answer { of }).await?;
         }
-        let moved = self.moved;
-        if !moved {
-            for act in questions(condition, self.tape.lines()) {
+        let is_stale = self.is_stale;
+        if !is_stale {
+            for act in requests_for(condition, self.recorder.lines()) {
                 self.act(act).await?;
             }
-            self.moved = false;
+            self.is_stale = false;
         }
         let observed = Observed {
-            lines: self.tape.lines(),
+            lines: self.recorder.lines(),
             answers: &self.answers,
             clients: &self.clients,
-            controllers: self.lab.processes.plan.controllers.len(),
+            controllers: self.cluster.processes.spec.controllers.len(),
             roles: &self.roles,
-            moved,
+            is_stale,
         };
-        let expect = judge(line, condition, &observed, &self.engine, self.tape.number());
-        self.tape.write(Line::Expect(expect));
+        let expect = judge(line, condition, &observed, &self.engine, self.recorder.number());
+        self.recorder.write(Line::Expect(expect));
         Ok(())
     }
 }

@@ -1,14 +1,14 @@
-//! Fetches for the story's consumers: whenever the cluster is at rest, each reads as far as it may.
+//! Fetches for the story's consumers: whenever the cluster has settled, each reads as far as it may.
 
 use lab::act::Act;
 use replication::base::config::ConsumerConfig;
 use replication::message::application::StartPosition;
 
 use super::Driver;
-use crate::error::{LabError, Outcome};
+use crate::error::{LabError, LabResult};
 
-/// A consumer begins to read a partition.
-pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from: StartPosition) -> Outcome<()> {
+/// Assigns a partition to a consumer, at a start position.
+pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from: StartPosition) -> LabResult<()> {
     if !driver.clients.consumers.contains_key(name) {
         driver.clients.add_consumer(name, &ConsumerConfig::default());
     }
@@ -18,7 +18,7 @@ pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from:
         StartPosition::Earliest => 0,
         StartPosition::Latest => {
             let to =
-                driver.lab.live_leader(partition)?.ok_or_else(|| LabError(format!("{partition} has no leader")))?;
+                driver.cluster.live_leader(partition)?.ok_or_else(|| LabError(format!("{partition} has no leader")))?;
             let act = Act::ListOffsets { partition: partition.into(), to, at: -1, epoch: None };
             driver.act(act).await?["offset"].as_i64().unwrap_or(0)
         }
@@ -28,8 +28,8 @@ pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from:
     Ok(())
 }
 
-/// Every consumer reads on, as far as it is let.
-pub async fn read(driver: &mut Driver<'_>) -> Outcome<()> {
+/// Lets every consumer fetch all the records that it may read.
+pub async fn read(driver: &mut Driver<'_>) -> LabResult<()> {
     let positions: Vec<(String, String)> = driver
         .clients
         .consumers
@@ -37,7 +37,7 @@ pub async fn read(driver: &mut Driver<'_>) -> Outcome<()> {
         .flat_map(|(name, consumer)| consumer.positions.keys().map(|partition| (name.clone(), partition.clone())))
         .collect();
     for (name, partition) in positions {
-        // Once to be sent to another replica, once to read, once to find that there is no more.
+        // One Fetch may be redirected to another replica, one reads, and one finds no more records.
         for _ in 0..3 {
             if !read_once(driver, &name, &partition).await? {
                 break;
@@ -47,12 +47,12 @@ pub async fn read(driver: &mut Driver<'_>) -> Outcome<()> {
     Ok(())
 }
 
-async fn read_once(driver: &mut Driver<'_>, name: &str, partition: &str) -> Outcome<bool> {
-    let leader = driver.lab.live_leader(partition)?;
+async fn read_once(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabResult<bool> {
+    let leader = driver.cluster.live_leader(partition)?;
     let consumer = &driver.clients.consumers[name];
     let (rack, read_committed) = (consumer.rack.clone(), consumer.read_committed);
     let (offset, preferred) = (consumer.positions[partition], consumer.preferred.get(partition).copied());
-    let Some(to) = preferred.filter(|id| driver.lab.processes.state(*id) == "up").or(leader) else {
+    let Some(to) = preferred.filter(|id| driver.cluster.processes.state(*id) == "up").or(leader) else {
         return Ok(false);
     };
     let act = Act::Fetch {

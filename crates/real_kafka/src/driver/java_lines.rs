@@ -10,22 +10,22 @@ use replication::message::txn::TxnCall;
 use scenario::language::command::{Command, Line};
 use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
-use scenario::printed::Tool;
 use serde_json::{Value, json};
 
 use super::Driver;
-use crate::error::{LabError, Outcome};
-use crate::java_clients::JavaClient;
-use crate::plan::changed_settings;
+use crate::error::{LabError, LabResult};
+use crate::java_host::JavaClient;
+use crate::spec::changed_settings;
+use crate::support::tool_command;
 
 impl Driver<'_> {
     /// Runs the line if it is for a client or one of their tools, and says whether it was.
-    pub(super) async fn java_line(&mut self, line: &Line) -> Outcome<bool> {
+    pub(super) async fn java_line(&mut self, line: &Line) -> LabResult<bool> {
         let mut result = Value::Null;
         match &line.command {
             command if tool_command(command).is_some() => {
-                self.look_if_stable().await?;
-                result = self.lab.run_command(&tool_command(command).unwrap_or_default()).await?;
+                self.snapshot_if_stable().await?;
+                result = self.cluster.run_command(&tool_command(command).unwrap_or_default()).await?;
             }
             Command::Producer { name, config } => self.add_producer(name, config).await?,
             Command::Consumer { name, config } => self.add_consumer(name, config).await?,
@@ -35,7 +35,7 @@ impl Driver<'_> {
                 }
                 let records =
                     produce.records.texts().map(|(key, value)| json!([produce.topic, produce.partition, key, value]));
-                self.lab
+                self.cluster
                     .call_client(&produce.from.name, json!({"do": "send", "records": Vec::from_iter(records)}))
                     .await?;
             }
@@ -63,92 +63,92 @@ impl Driver<'_> {
                     TxnCall::Abort => "abort",
                     TxnCall::SendOffsets(_) => unreachable!("a story sends offsets by naming a consumer"),
                 };
-                self.lab.call_client(producer, json!({"do": method})).await?;
+                self.cluster.call_client(producer, json!({"do": method})).await?;
             }
             Command::Txn(TxnCommand::Offsets { producer, consumer }) => self.send_offsets(producer, consumer).await?,
             Command::Txn(TxnCommand::Copy { producer, consumer, to }) => self.copy(producer, consumer, to).await?,
             Command::Group(command) => self.member_call(command).await?,
             _ => return Ok(false),
         }
-        self.moved |= !matches!(line.command, Command::Print(_));
+        self.is_stale |= !matches!(line.command, Command::Print(_));
         self.record_line(line.text.clone(), result);
         Ok(true)
     }
 
-    async fn member_call(&mut self, command: &GroupCommand) -> Outcome<()> {
+    async fn member_call(&mut self, command: &GroupCommand) -> LabResult<()> {
         match command {
             GroupCommand::Subscribe { by, topics } => {
                 self.call_at_each_start(by, json!({"do": "subscribe", "topics": topics})).await
             }
             GroupCommand::Unsubscribe { by } => self.call_at_each_start(by, json!({"do": "unsubscribe"})).await,
             GroupCommand::Polling { by, on } => {
-                self.lab.java_client(by)?.is_polling = *on;
-                self.lab.call_client(by, json!({"do": "polling", "on": on})).await
+                self.cluster.java_client(by)?.is_polling = *on;
+                self.cluster.call_client(by, json!({"do": "polling", "on": on})).await
             }
             GroupCommand::Commit { by, partition, offset, sync } => {
-                let positions = self.lab.client_status(by).await?["positions"].take();
+                let positions = self.cluster.client_status(by).await?["positions"].take();
                 let offsets = partition.as_ref().map(ToString::to_string).map(|name| {
                     let position = offset.map(|offset| json!([offset, null])).or(positions.get(&name).cloned());
                     BTreeMap::from_iter(position.map(|position| (name, position)))
                 });
-                self.lab.call_client(by, json!({"do": "commit", "offsets": offsets, "sync": sync})).await
+                self.cluster.call_client(by, json!({"do": "commit", "offsets": offsets, "sync": sync})).await
             }
             GroupCommand::GivenOffsets { .. } | GroupCommand::ResetOffsets(_) | GroupCommand::Delete { .. } => {
-                Err(LabError("this is no call of a consumer".into()))
+                Err(LabError("this command is not a call on a consumer".into()))
             }
         }
     }
 
-    /// Does to a client what `act` does to a node.
-    pub(super) async fn on_client(&mut self, name: &str, act: &Act) -> Outcome<()> {
+    /// Starts, stops or crashes a Java client, as `act` would a node.
+    pub(super) async fn on_client(&mut self, name: &str, act: &Act) -> LabResult<()> {
         match act {
-            Act::Start { .. } => self.lab.start_client(name).await?,
-            Act::Crash { .. } => self.lab.end_client(name).await?,
+            Act::Start { .. } => self.cluster.start_client(name).await?,
+            Act::Crash { .. } => self.cluster.end_client(name).await?,
             Act::Stop { .. } => {
-                self.lab.call_client(name, json!({"do": "close"})).await?;
-                self.lab.end_client(name).await?;
+                self.cluster.call_client(name, json!({"do": "close"})).await?;
+                self.cluster.end_client(name).await?;
             }
             _ => return Err(LabError(format!("the lab cannot {} a client", act.name()))),
         }
-        self.moved = true;
+        self.is_stale = true;
         self.record_line(format!("{} {name}", act.name()), Value::Null);
         Ok(())
     }
 
     fn record_line(&mut self, text: String, result: Value) {
-        let n = self.tape.next_number();
+        let n = self.recorder.next_number();
         self.record_act(n, Act::Line { text }, result);
     }
 
-    async fn add_producer(&mut self, name: &str, config: &ProducerConfig) -> Outcome<()> {
+    async fn add_producer(&mut self, name: &str, config: &ProducerConfig) -> LabResult<()> {
         self.add_client(name, "producer", changed_settings(ProducerConfig::SETTINGS, |name| config.get(name))).await
     }
 
-    async fn add_consumer(&mut self, name: &str, config: &ConsumerConfig) -> Outcome<()> {
+    async fn add_consumer(&mut self, name: &str, config: &ConsumerConfig) -> LabResult<()> {
         self.add_client(name, "consumer", changed_settings(ConsumerConfig::SETTINGS, |name| config.get(name))).await
     }
 
-    async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> Outcome<()> {
+    async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> LabResult<()> {
         let start_calls = Vec::from_iter(config.contains_key("transactional.id").then(|| json!({"do": "init"})));
-        let (will_crash, rank) = (self.crashing.contains(name), self.lab.java_clients.len());
-        self.lab
+        let (will_crash, rank) = (self.crashing.contains(name), self.cluster.java_clients.len());
+        self.cluster
             .java_clients
             .insert(name.into(), JavaClient { kind, rank, config, will_crash, start_calls, ..Default::default() });
-        self.lab.start_client(name).await
+        self.cluster.start_client(name).await
     }
 
-    async fn call_at_each_start(&mut self, name: &str, call: Value) -> Outcome<()> {
-        self.lab.java_client(name)?.start_calls.push(call.clone());
-        self.lab.call_client(name, call).await
+    async fn call_at_each_start(&mut self, name: &str, call: Value) -> LabResult<()> {
+        self.cluster.java_client(name)?.start_calls.push(call.clone());
+        self.cluster.call_client(name, call).await
     }
 
-    fn group_of(&mut self, consumer: &str) -> Outcome<String> {
-        let group = self.lab.java_client(consumer)?.config.get("group.id").cloned();
+    fn group_of(&mut self, consumer: &str) -> LabResult<String> {
+        let group = self.cluster.java_client(consumer)?.config.get("group.id").cloned();
         group.ok_or_else(|| LabError(format!("{consumer} has no group.id")))
     }
 
-    async fn send_offsets(&mut self, producer: &str, consumer: &str) -> Outcome<()> {
-        let status = self.lab.client_status(consumer).await?;
+    async fn send_offsets(&mut self, producer: &str, consumer: &str) -> LabResult<()> {
+        let status = self.cluster.client_status(consumer).await?;
         let call = json!({
             "do": "offsets",
             "offsets": status["positions"],
@@ -156,14 +156,14 @@ impl Driver<'_> {
             "member": status["member"],
             "epoch": status["generation"],
         });
-        self.lab.call_client(producer, call).await
+        self.cluster.call_client(producer, call).await
     }
 
     /// Begins a transaction with what the consumer has read beyond its group's committed offsets, and adds its positions.
-    async fn copy(&mut self, producer: &str, consumer: &str, to: &str) -> Outcome<()> {
-        let (group, status) = (self.group_of(consumer)?, self.lab.client_status(consumer).await?);
-        let (group, (_, facts)) = (self.lab.group_subject(&group), self.lab.snapshot().await?);
-        let targets = self.lab.metadata().partitions.keys().filter(|(topic, _)| topic == to).count().max(1) as i32;
+    async fn copy(&mut self, producer: &str, consumer: &str, to: &str) -> LabResult<()> {
+        let (group, status) = (self.group_of(consumer)?, self.cluster.client_status(consumer).await?);
+        let (group, (_, facts)) = (self.cluster.group_subject(&group), self.cluster.read_state().await?);
+        let targets = self.cluster.metadata().partitions.keys().filter(|(topic, _)| topic == to).count().max(1) as i32;
         let copied = |record: &Value| {
             let (partition, offset) = (record[0].as_str()?, record[1].as_i64()?);
             let saved: i64 = facts.get(&format!("{group}.{partition}"))?["saved"].parse().ok()?;
@@ -173,18 +173,8 @@ impl Driver<'_> {
         };
         // A record that was read twice is sent once.
         let records = BTreeMap::from_iter(status["records"].as_array().into_iter().flatten().filter_map(copied));
-        self.lab.call_client(producer, json!({"do": "begin"})).await?;
-        self.lab.call_client(producer, json!({"do": "send", "records": Vec::from_iter(records.values())})).await?;
+        self.cluster.call_client(producer, json!({"do": "begin"})).await?;
+        self.cluster.call_client(producer, json!({"do": "send", "records": Vec::from_iter(records.values())})).await?;
         self.send_offsets(producer, consumer).await
-    }
-}
-
-/// The command line of kafka-consumer-groups or kafka-transactions that a line stands for.
-pub(crate) fn tool_command(command: &Command) -> Option<String> {
-    match command {
-        Command::Print(tool @ (Tool::Groups(_) | Tool::Transactions(_))) => tool.looking_command(),
-        Command::Group(command) => command.command_line(),
-        Command::Txn(command) => command.command_line(),
-        _ => None,
     }
 }

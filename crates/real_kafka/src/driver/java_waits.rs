@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 
 use lab::facts::is_transient;
 use lab::internal_log::OFFSETS_TOPIC;
-use lab::recording::{Partition, Want};
+use lab::recording::{Partition, WaitCondition};
 use replication::base::config::BrokerConfig;
 use replication::base::coordinator::CoordinatorType;
 use scenario::language::condition::{Condition, Subject};
 
 use super::Driver;
-use crate::error::Outcome;
+use crate::error::LabResult;
 
 /// Kafka's default. A story that sets a longer interval does not want to wait for the commit.
 const AUTO_COMMIT_MS: u32 = 5_000;
 
 impl Driver<'_> {
-    /// Waits for those facts of a condition that a look records by name. Polling would miss a transient value.
-    pub(super) async fn await_facts(&mut self, condition: &Condition) -> Outcome<()> {
+    /// Waits for those facts of a condition that a snapshot records by name. Polling would miss a transient value.
+    pub(super) async fn await_facts(&mut self, condition: &Condition) -> LabResult<()> {
         let is_recorded = |name: &str| match condition.subject {
             Subject::Partition(_) => name == "last-stable-offset",
             Subject::Position { .. } => name == "position",
@@ -33,26 +33,26 @@ impl Driver<'_> {
         if facts.is_empty() || !self.has_java_clients {
             return Ok(());
         }
-        self.wait(Want::Facts { subject: condition.subject_text.clone(), facts }).await?;
-        self.moved = true;
+        self.wait(WaitCondition::Facts { subject: condition.subject_text.clone(), facts }).await?;
+        self.is_stale = true;
         Ok(())
     }
 
     /// Waits until every polling subscriber has joined its group, and the sessions of crashed ones have ended.
-    pub(super) async fn await_members(&mut self) -> Outcome<()> {
-        if self.lab.java_clients.is_empty() {
+    pub(super) async fn await_members(&mut self) -> LabResult<()> {
+        if self.cluster.java_clients.is_empty() {
             return Ok(());
         }
-        let (partitions, facts) = self.lab.snapshot().await?;
+        let (partitions, facts) = self.cluster.read_state().await?;
         // A member that does not poll, or whose poll() throws, may or may not be in the group.
         let mut least_and_most: BTreeMap<String, (u32, u32)> = BTreeMap::new();
-        for (name, client) in &self.lab.java_clients {
+        for (name, client) in &self.cluster.java_clients {
             let is_subscribed = client.start_calls.last().is_some_and(|call| call["do"] == "subscribe");
             let group =
                 client.config.get("group.id").filter(|group| is_subscribed && has_coordinator(group, &partitions));
             if let Some(group) = group {
                 let has_failed = facts.get(name).is_some_and(|facts| facts["error"] != "none");
-                let (least, most) = least_and_most.entry(self.lab.group_subject(group)).or_default();
+                let (least, most) = least_and_most.entry(self.cluster.group_subject(group)).or_default();
                 *least += u32::from(client.is_running && client.is_polling && !has_failed);
                 *most += u32::from(client.is_running);
             }
@@ -60,24 +60,28 @@ impl Driver<'_> {
         for (subject, (least, most)) in least_and_most {
             // No coordinator may know a group whose members are all gone.
             if least > 0 || facts.contains_key(&subject) {
-                self.wait(Want::Facts { subject, facts: [("members".into(), format!("{least}..{most}"))].into() })
-                    .await?;
-                self.moved = true;
+                self.wait(WaitCondition::Facts {
+                    subject,
+                    facts: [("members".into(), format!("{least}..{most}"))].into(),
+                })
+                .await?;
+                self.is_stale = true;
             }
         }
         Ok(())
     }
 
-    /// Lets the next automatic commit happen, so that a look does not depend on when it is taken.
-    pub(super) async fn await_auto_commit(&mut self) -> Outcome<()> {
-        let configs = self.lab.java_clients.values().filter(|client| client.is_running).map(|client| &client.config);
+    /// Lets the next automatic commit happen, so that a snapshot does not depend on when it is taken.
+    pub(super) async fn await_auto_commit(&mut self) -> LabResult<()> {
+        let configs =
+            self.cluster.java_clients.values().filter(|client| client.is_running).map(|client| &client.config);
         // Only settings that differ from their defaults are listed.
         let intervals =
             configs.filter(|config| config.contains_key("group.id") && !config.contains_key("enable.auto.commit")).map(
                 |config| config.get("auto.commit.interval.ms").and_then(|ms| ms.parse().ok()).unwrap_or(AUTO_COMMIT_MS),
             );
         match intervals.filter(|ms| *ms <= AUTO_COMMIT_MS).max() {
-            Some(for_ms) => self.wait(Want::Time { for_ms }).await,
+            Some(for_ms) => self.wait(WaitCondition::Time { for_ms }).await,
             None => Ok(()),
         }
     }

@@ -1,21 +1,21 @@
 //! What the lab does for each line of a story. The match is exhaustive, so a new command does not compile without its arm.
 
 use lab::act::Act;
-use lab::recording::{Line, Want};
+use lab::recording::{Line, WaitCondition};
 use scenario::language::command::{Command, Line as StoryLine};
 use scenario::language::value::LinksName;
 use scenario::printed::Tool;
 use scenario::story::Story;
 
 use super::{Driver, consuming};
-use crate::error::{LabError, Outcome};
-use crate::expecting;
-use crate::observe::QUIET_AFTER_STEP;
+use crate::cluster::observe::SETTLE_TIME_AFTER_STEP;
+use crate::error::{LabError, LabResult};
+use crate::expectation;
 use crate::support::is_left_out;
 
 impl Driver<'_> {
     /// Runs a story that `support` has accepted, including the acts written in its comments.
-    pub async fn run(&mut self, story: &Story, text: &str) -> Outcome<()> {
+    pub async fn run(&mut self, story: &Story, text: &str) -> LabResult<()> {
         let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
         let printed = story.lines.iter().filter_map(|line| match &line.command {
             Command::Print(Tool::Answer(name)) => Some(name.clone()),
@@ -26,7 +26,7 @@ impl Driver<'_> {
         self.printed = printed.collect();
         for (at, text) in (1..).zip(text.lines()) {
             self.line = at;
-            if let Some(done) = self.in_comment(text).await {
+            if let Some(done) = self.run_comment(text).await {
                 done.map_err(|error| at_line(at, text, error))?;
             }
             let Some(line) = story.lines.iter().find(|line| line.at.0 == at) else {
@@ -39,10 +39,10 @@ impl Driver<'_> {
             let result = match &line.command {
                 Command::Expect(condition) => self.expect((line, text), condition).await,
                 Command::ExpectPrinted { lines, among_others } => {
-                    let last_act = self.tape.number();
+                    let last_act = self.recorder.number();
                     let expect =
-                        expecting::printed::judge(story, line, lines, *among_others, self.tape.lines(), last_act);
-                    self.tape.write(Line::Expect(expect));
+                        expectation::printed::judge(story, line, lines, *among_others, self.recorder.lines(), last_act);
+                    self.recorder.write(Line::Expect(expect));
                     Ok(())
                 }
                 _ => self.command(line).await,
@@ -52,27 +52,27 @@ impl Driver<'_> {
         self.settle().await
     }
 
-    /// `# Act: {…}` and `# Wait: {…}`: what only the lab can do, in a recording's words. None for any other line.
-    async fn in_comment(&mut self, text: &str) -> Option<Outcome<()>> {
+    /// Runs an `# Act: {…}` or `# Wait: {…}` comment, which has the JSON of a recording. `None` for any other line.
+    async fn run_comment(&mut self, text: &str) -> Option<LabResult<()>> {
         let comment = text.trim_start().strip_prefix("# ")?;
-        let acting = comment.strip_prefix("Act: ");
-        let json = acting.or_else(|| comment.strip_prefix("Wait: "))?;
+        let act_json = comment.strip_prefix("Act: ");
+        let json = act_json.or_else(|| comment.strip_prefix("Wait: "))?;
         if let Err(error) = self.send_batches().await {
             return Some(Err(error));
         }
-        Some(match acting {
+        Some(match act_json {
             Some(_) => match serde_json::from_str::<Act>(json) {
                 Ok(act) => self.act(act).await.map(drop),
                 Err(error) => Err(LabError(error.to_string())),
             },
-            None => match serde_json::from_str::<Want>(json) {
-                Ok(want) => self.wait(want).await,
+            None => match serde_json::from_str::<WaitCondition>(json) {
+                Ok(condition) => self.wait(condition).await,
                 Err(error) => Err(LabError(error.to_string())),
             },
         })
     }
 
-    async fn command(&mut self, line: &StoryLine) -> Outcome<()> {
+    async fn command(&mut self, line: &StoryLine) -> LabResult<()> {
         if self.has_java_clients && self.java_line(line).await? {
             return Ok(());
         }
@@ -94,7 +94,7 @@ impl Driver<'_> {
                 self.clients.add_consumer(name, config);
                 Ok(())
             }
-            Command::Produce(produce) => self.clients.produce(self.lab, produce),
+            Command::Produce(produce) => self.clients.produce(self.cluster, produce),
             Command::Request { name, to, partition, request } => {
                 self.request(name, to, &partition.to_string(), request).await
             }
@@ -116,7 +116,7 @@ impl Driver<'_> {
             Command::Isolate(names) => {
                 let mut links = Vec::new();
                 for name in names {
-                    links.extend(self.around(self.node(name)?));
+                    links.extend(self.links_around(self.node(name)?));
                 }
                 self.cut(links).await
             }
@@ -155,7 +155,7 @@ impl Driver<'_> {
                 for link in self.links(links)? {
                     for _ in 0..*count {
                         self.act(Act::Step { link }).await?;
-                        self.look(QUIET_AFTER_STEP).await?;
+                        self.snapshot(SETTLE_TIME_AFTER_STEP).await?;
                     }
                 }
                 Ok(())
@@ -197,7 +197,7 @@ impl Driver<'_> {
             | Command::Slow { .. }
             | Command::RunTo { .. }
             | Command::KafkaTool
-            | Command::TraceAll => Err(LabError("the lab does not do this".into())),
+            | Command::TraceAll => Err(LabError("the lab does not support this command".into())),
         }
     }
 }

@@ -5,22 +5,23 @@ use replication::message::Purpose as ModelPurpose;
 use scenario::language::value::LinksName;
 
 use super::Driver;
-use crate::error::{LabError, Outcome};
+use crate::error::{LabError, LabResult};
 
 impl Driver<'_> {
-    pub(super) fn around(&self, node: i32) -> Vec<Link> {
-        let plan = &self.lab.processes.plan;
+    /// The links between a node and every other node.
+    pub(super) fn links_around(&self, node: i32) -> Vec<Link> {
+        let spec = &self.cluster.processes.spec;
         // A combined node is cut off as a whole.
         let (own, others): (Vec<i32>, Vec<i32>) =
-            self.lab.processes.nodes().iter().partition(|id| plan.process(**id) == plan.process(node));
+            self.cluster.processes.nodes().iter().partition(|id| spec.process(**id) == spec.process(node));
         let link = |from, to| Link { from, to, purpose: None, both_ways: true };
         own.into_iter().flat_map(|from| others.iter().map(move |to| link(from, *to))).collect()
     }
 
-    pub(super) fn links(&self, name: &LinksName) -> Outcome<Vec<Link>> {
+    pub(super) fn links(&self, name: &LinksName) -> LabResult<Vec<Link>> {
         let LinksName::One(link) = name else {
             return match name {
-                LinksName::Of(name) => Ok(self.around(self.node(name)?)),
+                LinksName::Of(name) => Ok(self.links_around(self.node(name)?)),
                 _ => Ok(self.held.iter().chain(&self.cut).copied().collect()),
             };
         };
@@ -35,11 +36,11 @@ impl Driver<'_> {
             Some(ModelPurpose::TxnMarkers) => Some(Purpose::TxnMarkers),
             Some(ModelPurpose::TxnVerification) => Some(Purpose::TxnVerification),
             Some(ModelPurpose::Client | ModelPurpose::Coordinator) => {
-                return Err(LabError("the gate knows no connections of clients".into()));
+                return Err(LabError("clients' connections do not pass through the proxy".into()));
             }
         };
-        let expand = |id: i32| match id >= FIRST_CONTROLLER && !self.lab.processes.plan.has_quorum() {
-            true => self.lab.processes.plan.controllers.clone(),
+        let expand = |id: i32| match id >= FIRST_CONTROLLER && !self.cluster.processes.spec.has_quorum() {
+            true => self.cluster.processes.spec.controllers.clone(),
             false => vec![id],
         };
         let mut links = Vec::new();
@@ -51,12 +52,12 @@ impl Driver<'_> {
         Ok(links)
     }
 
-    pub(super) async fn cut(&mut self, links: Vec<Link>) -> Outcome<()> {
+    pub(super) async fn cut(&mut self, links: Vec<Link>) -> LabResult<()> {
         self.cut.extend(&links);
         self.act(Act::Cut { links }).await.map(drop)
     }
 
-    pub(super) async fn heal(&mut self, links: Vec<Link>) -> Outcome<()> {
+    pub(super) async fn heal(&mut self, links: Vec<Link>) -> LabResult<()> {
         let same = |a: &Link, b: &Link| {
             let ends = [(b.from, b.to), (b.to, b.from)];
             ends.contains(&(a.from, a.to)) && (b.purpose.is_none() || a.purpose == b.purpose)

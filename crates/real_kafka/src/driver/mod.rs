@@ -8,7 +8,7 @@
 mod admin;
 mod checks;
 mod consuming;
-pub(crate) mod java_lines;
+mod java_lines;
 mod java_waits;
 mod lines;
 mod links;
@@ -22,49 +22,49 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use lab::act::{Act, Link, Tool as LabTool};
-use lab::recording::{Line, Played, Wait, Want};
+use lab::recording::{Line, RecordedAct, Wait, WaitCondition};
 use scenario::language::command::Command;
 use scenario::story::Story;
 use serde_json::Value;
 
 use crate::clients::Clients;
-use crate::error::Outcome;
-use crate::expecting::Engine;
-use crate::lab::Lab;
+use crate::cluster::Cluster;
+use crate::error::LabResult;
+use crate::expectation::Engine;
+use crate::recorder::Recorder;
 use crate::support::has_java_clients;
-use crate::tape::Tape;
 
 /// A wait that ends this fast found its condition already true.
 const AT_ONCE: Duration = Duration::from_millis(25);
 /// How long a request is waited for before the story goes on.
-const PATIENCE_MS: u32 = 3_000;
+const WAIT_TIMEOUT_MS: u32 = 3_000;
 
-/// A story in progress on a lab.
+/// A story that is running on a real cluster.
 #[derive(Debug)]
 pub struct Driver<'a> {
-    pub lab: &'a mut Lab,
-    pub tape: &'a mut Tape,
+    pub cluster: &'a mut Cluster,
+    pub recorder: &'a mut Recorder,
     clients: Clients,
     has_java_clients: bool,
     /// The processes that the story crashes, by name.
     crashing: BTreeSet<String>,
     engine: Engine,
-    /// Raw requests by the story's names: their act's number.
+    /// The act number of each named request (`as=NAME`).
     answers: BTreeMap<String, u32>,
-    /// Links that are held, cut.
+    /// The links that are currently held or cut.
     held: Vec<Link>,
     cut: Vec<Link>,
-    /// Something was done since the last look.
-    moved: bool,
-    /// The last that was done was a step on a held link.
+    /// The cluster may have changed since the last snapshot.
+    is_stale: bool,
+    /// The last act was a step on a held link.
     stepped: bool,
-    /// Links were healed since the last look.
+    /// Links were healed since the last snapshot.
     healed: bool,
-    /// A process was started since the cluster was last at rest.
+    /// A process was started since the cluster last settled.
     started: bool,
-    /// Something was done to a process or a link since the quorum was last stable.
+    /// A process or link has changed since the quorum was last stable, so an election may be running.
     may_elect: bool,
-    /// How long the last request kept its tool waiting in vain.
+    /// How long the last tool waited for a controller before it timed out.
     tool_timeout_ms: u32,
     /// Controllers by role and alias.
     roles: BTreeMap<String, i32>,
@@ -75,7 +75,7 @@ pub struct Driver<'a> {
 }
 
 impl<'a> Driver<'a> {
-    pub fn new(lab: &'a mut Lab, tape: &'a mut Tape, story: &Story) -> Self {
+    pub fn new(cluster: &'a mut Cluster, recorder: &'a mut Recorder, story: &Story) -> Self {
         let crashing = story.lines.iter().flat_map(|line| match &line.command {
             Command::Crash(names) => &names[..],
             _ => &[],
@@ -83,14 +83,14 @@ impl<'a> Driver<'a> {
         Driver {
             has_java_clients: has_java_clients(story),
             crashing: crashing.map(ToString::to_string).collect(),
-            lab,
-            tape,
+            cluster,
+            recorder,
             engine: Engine::new(story),
             clients: Clients::default(),
             answers: BTreeMap::new(),
             held: Vec::new(),
             cut: Vec::new(),
-            moved: false,
+            is_stale: false,
             stepped: false,
             healed: false,
             started: false,
@@ -102,17 +102,17 @@ impl<'a> Driver<'a> {
         }
     }
 
-    /// Does an act and writes it down.
-    pub async fn act(&mut self, act: Act) -> Outcome<Value> {
-        let n = self.tape.next_number();
-        let result = self.lab.act(n, &act).await?;
+    /// Performs an act and records it.
+    pub async fn act(&mut self, act: Act) -> LabResult<Value> {
+        let n = self.recorder.next_number();
+        let result = self.cluster.act(n, &act).await?;
         self.stepped = matches!(act, Act::Step { .. });
-        let looks = match &act {
+        let is_read_only = match &act {
             Act::Tool(tool) => !matches!(tool, LabTool::Ask { .. } | LabTool::Line { changes: true, .. }),
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };
-        self.moved |= !looks;
-        self.may_elect |= !looks && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
+        self.is_stale |= !is_read_only;
+        self.may_elect |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
         self.healed |= matches!(act, Act::Heal { .. });
         self.started |= matches!(act, Act::Start { .. });
         self.record_act(n, act, result.clone());
@@ -120,22 +120,22 @@ impl<'a> Driver<'a> {
     }
 
     fn record_act(&mut self, n: u32, act: Act, result: Value) {
-        let ms = self.tape.ms();
-        self.tape.write(Line::Act(Played { n, line: self.line, act, result, ms }));
+        let ms = self.recorder.ms();
+        self.recorder.write(Line::Act(RecordedAct { n, line: self.line, act, result, ms }));
     }
 
-    async fn wait(&mut self, want: Want) -> Outcome<()> {
+    async fn wait(&mut self, condition: WaitCondition) -> LabResult<()> {
         let begun = Instant::now();
-        let came = self.lab.wait(&want).await?;
-        self.started &= want != Want::Rest;
-        // What was so already is no news.
-        self.moved |= begun.elapsed() > AT_ONCE;
-        self.record_wait(want, came);
+        let met = self.cluster.wait(&condition).await?;
+        self.started &= condition != WaitCondition::Rest;
+        // A condition that was already true means that nothing has changed.
+        self.is_stale |= begun.elapsed() > AT_ONCE;
+        self.record_wait(condition, met);
         Ok(())
     }
 
-    fn record_wait(&mut self, want: Want, came: bool) {
-        let (n, ms) = (self.tape.next_number(), self.tape.ms());
-        self.tape.write(Line::Wait(Wait { n, line: self.line, want, came, ms }));
+    fn record_wait(&mut self, condition: WaitCondition, met: bool) {
+        let (n, ms) = (self.recorder.next_number(), self.recorder.ms());
+        self.recorder.write(Line::Wait(Wait { n, line: self.line, condition, met, ms }));
     }
 }

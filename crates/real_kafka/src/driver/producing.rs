@@ -1,17 +1,17 @@
 //! Sends the batches of the story's producers, one request at a time.
 //!
 //! A batch goes to the leader that the controller has on record. While no leader is up, or after a retriable error, it waits
-//! until the cluster is next at rest. With acks=0 it goes to the leader the producer last knew, until a broker closes the
+//! until the cluster has settled. With acks=0 it goes to the leader the producer last knew, until a broker closes the
 //! connection. An idempotent producer bumps its epoch after a sequence gap that no retry can fill.
 
 use kafka_protocol::ResponseError;
 use lab::act::Act;
 use serde_json::Value;
 
-use super::{Driver, PATIENCE_MS};
-use crate::asking::init_producer_id;
-use crate::error::Outcome;
-use crate::request::error_name;
+use super::{Driver, WAIT_TIMEOUT_MS};
+use crate::error::LabResult;
+use crate::requests::init_producer_id;
+use crate::wire::error_name;
 
 /// `request.timeout.ms`: how long the broker parks acks=all.
 const TIMEOUT_MS: i32 = 30_000;
@@ -22,22 +22,22 @@ fn is_retriable(name: &str) -> bool {
     name == "DISCONNECTED" || errors.any(|error| error.is_retriable() && error_name(error.code()) == name)
 }
 
-/// Sends every batch that can go now, in order; one that has to be tried again holds up the later ones of its partition, and
-/// is tried only `again` if asked for, which is at rest.
-pub async fn send(driver: &mut Driver<'_>, again: bool) -> Outcome<()> {
+/// Sends the pending batches in order. A batch that failed blocks the later ones of its partition, and is only retried
+/// if `retry` is set.
+pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
     let names: Vec<String> = driver.clients.producers.keys().cloned().collect();
     for name in names {
-        let mut held_up: Vec<String> = Vec::new();
+        let mut blocked: Vec<String> = Vec::new();
         let mut at = 0;
         while let Some(batch) = driver.clients.producers[&name].batches.get(at) {
-            if batch.open.is_some() || held_up.contains(&batch.partition) || batch.tried && !again {
-                held_up.extend((batch.tried && batch.open.is_none()).then(|| batch.partition.clone()));
+            if batch.open.is_some() || blocked.contains(&batch.partition) || batch.tried && !retry {
+                blocked.extend((batch.tried && batch.open.is_none()).then(|| batch.partition.clone()));
                 at += 1;
                 continue;
             }
             let partition = batch.partition.clone();
             let Some(leader) = leader_for(driver, &name, &partition)? else {
-                held_up.push(partition);
+                blocked.push(partition);
                 at += 1;
                 continue;
             };
@@ -45,7 +45,7 @@ pub async fn send(driver: &mut Driver<'_>, again: bool) -> Outcome<()> {
                 true => {}
                 false => {
                     if driver.clients.producers[&name].batches[at].open.is_none() {
-                        held_up.push(partition);
+                        blocked.push(partition);
                     }
                     at += 1;
                 }
@@ -56,28 +56,28 @@ pub async fn send(driver: &mut Driver<'_>, again: bool) -> Outcome<()> {
 }
 
 /// The broker that a producer sends to.
-fn leader_for(driver: &mut Driver<'_>, name: &str, partition: &str) -> Outcome<Option<i32>> {
+fn leader_for(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabResult<Option<i32>> {
     let producer = &driver.clients.producers[name];
-    let (acks, believed) = (producer.acks, producer.believed.get(partition).copied());
-    if let Some(broker) = believed.filter(|broker| acks == 0 && driver.lab.processes.state(*broker) == "up") {
+    let (acks, cached_leaders) = (producer.acks, producer.cached_leaders.get(partition).copied());
+    if let Some(broker) = cached_leaders.filter(|broker| acks == 0 && driver.cluster.processes.state(*broker) == "up") {
         return Ok(Some(broker));
     }
-    let leader = driver.lab.live_leader(partition)?;
+    let leader = driver.cluster.live_leader(partition)?;
     if let Some(leader) = leader {
         let producer = driver.clients.producers.get_mut(name).expect("it exists");
-        producer.believed.insert(partition.into(), leader);
+        producer.cached_leaders.insert(partition.into(), leader);
     }
     Ok(leader)
 }
 
-/// Sends one batch; true if that is the end of it.
-async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -> Outcome<bool> {
+/// Sends one batch. Returns true if it was acknowledged or has failed for good.
+async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -> LabResult<bool> {
     let needs_id = {
         let producer = &driver.clients.producers[name];
         producer.idempotent && producer.id.is_none()
     };
     if needs_id {
-        let port = driver.lab.processes.client_port(leader);
+        let port = driver.cluster.processes.client_port(leader);
         let id = init_producer_id(port).await?;
         driver.clients.producers.get_mut(name).expect("it exists").id = Some(id);
     }
@@ -90,15 +90,15 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         acks: batch.acks,
         records: batch.records.clone(),
         timeout_ms: TIMEOUT_MS,
-        patience_ms: PATIENCE_MS,
+        patience_ms: WAIT_TIMEOUT_MS,
         numbered: batch.numbered,
     };
     let result = driver.act(act).await?;
-    let n = driver.tape.number();
+    let n = driver.recorder.number();
     Ok(handle_answer(driver, name, at, n, &result))
 }
 
-/// What becomes of a batch by an answer; true if it is done with.
+/// Applies a response to its batch. Returns true if the batch has left the queue.
 fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
     if result["open"] == true {
@@ -107,21 +107,21 @@ fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result:
     }
     producer.batches[at].open = None;
     if result["connection_closed"] == true {
-        producer.believed.clear();
+        producer.cached_leaders.clear();
     }
     if producer.id.is_some() && result["error"] == "OUT_OF_ORDER_SEQUENCE_NUMBER" && producer.retries {
         producer.bump_epoch();
         return false;
     }
-    let again = result["error"].as_str().is_some_and(is_retriable);
-    if again && producer.retries && producer.batches[at].acks != 0 {
+    let retry = result["error"].as_str().is_some_and(is_retriable);
+    if retry && producer.retries && producer.batches[at].acks != 0 {
         return false;
     }
     let Some(batch) = producer.batches.remove(at) else {
         return true;
     };
     let records = batch.records.len() as i64;
-    // With acks=0 a producer hears nothing and takes it for sent.
+    // With acks=0 there is no response, so the records count as acknowledged.
     match result["error"].as_str().filter(|error| *error != "NONE") {
         Some(error) if batch.acks != 0 => {
             producer.failed += records;
@@ -132,9 +132,9 @@ fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result:
     true
 }
 
-/// Takes the answers that have come to requests left open.
-pub async fn collect(driver: &mut Driver<'_>) -> Outcome<()> {
-    let answered = driver.lab.open().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
+/// Handles the responses that have arrived for pending Produce requests.
+pub async fn collect(driver: &mut Driver<'_>) -> LabResult<()> {
+    let answered = driver.cluster.open().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
     for of in answered.collect::<Vec<_>>() {
         let owner = driver.clients.producers.iter().find_map(|(name, producer)| {
             let at = producer.batches.iter().position(|batch| batch.open == Some(of))?;

@@ -1,14 +1,14 @@
 //! The story lines of a quorum: controllers by role and alias, elections, voters.
 
 use lab::act::{Act, FIRST_CONTROLLER};
-use lab::recording::Want;
+use lab::recording::WaitCondition;
 use scenario::language::raft::QuorumCommand;
 
 use super::Driver;
-use crate::error::Outcome;
+use crate::error::LabResult;
 
 impl Driver<'_> {
-    pub(super) async fn quorum_command(&mut self, command: &QuorumCommand) -> Outcome<()> {
+    pub(super) async fn quorum_command(&mut self, command: &QuorumCommand) -> LabResult<()> {
         let act = match command {
             QuorumCommand::Alias { name, of } => {
                 self.roles.insert(name.clone(), self.node(of)?);
@@ -20,28 +20,28 @@ impl Driver<'_> {
             }
         };
         self.act(act).await?;
-        self.look_if_stable().await
+        self.snapshot_if_stable().await
     }
 
     /// After anything that may have started an election, waits for its end and records who won.
-    pub(super) async fn await_election(&mut self) -> Outcome<()> {
-        if !self.lab.processes.plan.has_quorum() || !std::mem::take(&mut self.may_elect) {
+    pub(super) async fn await_election(&mut self) -> LabResult<()> {
+        if !self.cluster.processes.spec.has_quorum() || !std::mem::take(&mut self.may_elect) {
             return Ok(());
         }
-        let active = self.lab.await_quorum().await?;
-        self.record_wait(Want::Quorum { active }, true);
+        let active = self.cluster.await_quorum().await?;
+        self.record_wait(WaitCondition::Quorum { active }, true);
         self.roles.remove("active");
         self.roles.extend(active.map(|id| ("active".into(), id)));
-        let quorum = &self.lab.quorum;
+        let quorum = &self.cluster.quorum;
         let standbys = quorum.voters.iter().filter(|id| **id != quorum.leader);
         self.roles.extend((1..).zip(standbys).map(|(n, id)| (format!("standby{n}"), *id)));
-        let longest = quorum.voters.iter().rev().max_by_key(|id| self.lab.metadata_records(**id).len());
+        let longest = quorum.voters.iter().rev().max_by_key(|id| self.cluster.metadata_records(**id).len());
         self.roles.extend(longest.map(|id| ("longest-log".into(), *id)));
         Ok(())
     }
 
     /// The controllers that a broker's requests may have to reach.
     pub(super) fn deciding_controllers(&self) -> Vec<i32> {
-        self.roles.get("active").map_or_else(|| self.lab.processes.plan.controllers.clone(), |active| vec![*active])
+        self.roles.get("active").map_or_else(|| self.cluster.processes.spec.controllers.clone(), |active| vec![*active])
     }
 }

@@ -2,16 +2,16 @@
 
 use lab::act::{Act, Numbered};
 use replication::message::list_offsets::OffsetSpec;
-use scenario::language::command::{Numbered as ModelNumbered, RawRequest};
+use scenario::language::command::{ProducerSequence, RawRequest};
 use scenario::language::value::NodeName;
 
-use super::{Driver, PATIENCE_MS};
+use super::{Driver, WAIT_TIMEOUT_MS};
 use crate::clients::acks_number;
-use crate::error::{LabError, Outcome};
+use crate::error::{LabError, LabResult};
 
-/// A raw request that waits longer than this in the story waits this long in the lab.
+/// The lab caps a raw request's time-out at this value, to keep stories short.
 const LONGEST_TIMEOUT_MS: i64 = 3_000;
-/// Unless the story asks for more than Kafka's own default, for something that is meant to come late.
+/// Kafka's default. A longer time-out is deliberate, so it is not capped.
 const DEFAULT_TIMEOUT_MS: i64 = 30_000;
 
 impl Driver<'_> {
@@ -21,7 +21,7 @@ impl Driver<'_> {
         to: &NodeName,
         partition: &str,
         request: &RawRequest,
-    ) -> Outcome<()> {
+    ) -> LabResult<()> {
         let (to, partition) = (self.node(to)?, partition.to_string());
         let act = match request {
             RawRequest::Produce { acks, timeout, records, numbered, transactional, .. } => Act::Produce {
@@ -30,7 +30,7 @@ impl Driver<'_> {
                 acks: acks_number(*acks),
                 records: records.texts().collect(),
                 timeout_ms: timeout_ms(*timeout),
-                patience_ms: PATIENCE_MS,
+                patience_ms: WAIT_TIMEOUT_MS,
                 numbered: numbered.map(|numbered| sequence_numbers(numbered, *transactional)),
             },
             RawRequest::Fetch { offset, epoch, isolation, last_fetched_epoch, rack, max_wait, min_bytes, .. } => {
@@ -55,9 +55,9 @@ impl Driver<'_> {
             RawRequest::DeleteRecords { before, timeout } => {
                 Act::DeleteRecords { partition, to, before: *before, timeout_ms: timeout_ms(*timeout) }
             }
-            RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send this".into())),
+            RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send WriteTxnMarkers".into())),
         };
-        self.answers.insert(name.into(), self.tape.number() + 1);
+        self.answers.insert(name.into(), self.recorder.number() + 1);
         self.act(act).await.map(drop)
     }
 }
@@ -78,7 +78,7 @@ fn spec_number(at: OffsetSpec) -> i64 {
     }
 }
 
-fn sequence_numbers(numbered: ModelNumbered, transactional: bool) -> Numbered {
+fn sequence_numbers(numbered: ProducerSequence, transactional: bool) -> Numbered {
     Numbered {
         producer_id: numbered.producer.id,
         producer_epoch: numbered.producer.epoch,

@@ -1,87 +1,90 @@
-//! Waiting: until a condition holds, until sessions and lag times are over, until nothing moves; then a snapshot.
+//! Runs `run`, `run until` and `settle`: waits for a condition, or for sessions and lag times to end, and then takes a
+//! snapshot.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use lab::act::{Act, Link, Purpose};
-use lab::recording::{Line, Want};
-use scenario::language::condition::{Condition, Subject, Wanted};
+use lab::recording::{Line, WaitCondition};
+use scenario::language::condition::{Condition, ExpectedValue, Subject};
 use scenario::language::value::NodeName;
 use serde_json::{Value, json};
 
 use super::{Driver, consuming, producing};
-use crate::error::Outcome;
-use crate::lab::{NO_LAG, QUIET};
-use crate::observe::{QUIET_AFTER_HEAL, QUIET_AFTER_STEP};
-use crate::request::partition_of;
+use crate::cluster::observe::{SETTLE_TIME_AFTER_HEAL, SETTLE_TIME_AFTER_STEP};
+use crate::cluster::{NO_LAG, SETTLE_TIME};
+use crate::error::LabResult;
+use crate::wire::partition_of;
 
-/// Kafka's default.
+/// Kafka's default `broker.session.timeout.ms`.
 const SESSION_MS: u32 = 9_000;
 
 impl Driver<'_> {
-    /// Real time passes only where timers run that the lab can neither shorten nor see the end of.
-    pub(super) async fn run_for(&mut self, for_ms: u32) -> Outcome<()> {
+    /// Runs `run TIME`. It sleeps only for timers that the lab can neither shorten nor observe: those of Java clients,
+    /// and of a quorum without a majority.
+    pub(super) async fn run_for(&mut self, for_ms: u32) -> LabResult<()> {
         if self.has_java_clients {
-            self.wait(Want::Time { for_ms }).await?;
-        } else if self.lab.processes.plan.has_quorum() && !self.lab.has_majority() {
+            self.wait(WaitCondition::Time { for_ms }).await?;
+        } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
             // A story's request returns at once, but the lab has already waited for its tool to time out.
             let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_timeout_ms));
-            self.wait(Want::Time { for_ms }).await?;
+            self.wait(WaitCondition::Time { for_ms }).await?;
         } else if for_ms >= SESSION_MS {
             return self.settle().await;
         }
-        self.look_if_stable().await
+        self.snapshot_if_stable().await
     }
 
-    pub(super) async fn run_until(&mut self, condition: &Condition) -> Outcome<()> {
+    pub(super) async fn run_until(&mut self, condition: &Condition) -> LabResult<()> {
         self.await_election().await?;
         self.await_facts(condition).await?;
         match &condition.subject {
             Subject::Partition(partition) => {
                 let facts: BTreeMap<String, Value> =
-                    condition.facts.iter().filter_map(|(spec, wanted)| fact(spec.name, wanted)).collect();
+                    condition.facts.iter().filter_map(|(spec, wanted)| recorded_field(spec.name, wanted)).collect();
                 if !facts.is_empty() {
                     let partition = partition.to_string();
-                    self.wait(Want::Partition { partition, facts }).await?;
+                    self.wait(WaitCondition::Partition { partition, facts }).await?;
                 }
             }
             Subject::Answer(name) => {
                 if let Some(of) = self.answers.get(name).copied()
-                    && self.lab.open().iter().any(|(open, _)| *open == of)
+                    && self.cluster.open().iter().any(|(open, _)| *open == of)
                 {
                     self.act(Act::Answer { of }).await?;
                 }
             }
-            // What a replica believes is what the controller has decided, once it has heard of it.
+            // A replica's view follows the controller's record, so wait for that.
             Subject::Replica { broker, partition } => {
                 let mut facts: BTreeMap<String, Value> = condition
                     .facts
                     .iter()
                     .filter(|(spec, _)| ["isr", "epoch"].contains(&spec.name))
-                    .filter_map(|(spec, wanted)| fact(spec.name, wanted))
+                    .filter_map(|(spec, wanted)| recorded_field(spec.name, wanted))
                     .collect();
-                let leads = |wanted: &Wanted| matches!(wanted, Wanted::Text(role) if role == "leader");
+                let leads = |wanted: &ExpectedValue| matches!(wanted, ExpectedValue::Text(role) if role == "leader");
                 if condition.facts.iter().any(|(spec, wanted)| spec.name == "role" && leads(wanted)) {
                     facts.insert("leader".into(), json!(broker));
                 }
                 let partition = partition.to_string();
-                if !facts.is_empty() && self.may_come(*broker, &partition, &facts)? {
-                    self.wait(Want::Partition { partition, facts }).await?;
+                if !facts.is_empty() && self.can_become_true(*broker, &partition, &facts)? {
+                    self.wait(WaitCondition::Partition { partition, facts }).await?;
                 }
             }
-            // What a controller counts changes when sessions end.
+            // A controller's metrics change when sessions end.
             Subject::Server(NodeName::Controller(_)) => return self.settle().await,
-            // The session of a dead broker goes on meanwhile.
+            // The producer may be waiting for a dead leader to be fenced.
             Subject::Producer(name) if self.clients.is_waiting(name) => return self.settle().await,
             _ => {}
         }
-        self.look_if_stable().await
+        self.snapshot_if_stable().await
     }
 
-    /// Whether the controller can still decide so: not what a broker believes that has not heard of a later decision.
-    fn may_come(&mut self, broker: i32, partition: &str, facts: &BTreeMap<String, Value>) -> Outcome<bool> {
+    /// Whether it makes sense to wait for these facts in the controller's record. It does not if the broker is cut off
+    /// from metadata, or the wanted epoch is already past.
+    fn can_become_true(&mut self, broker: i32, partition: &str, facts: &BTreeMap<String, Value>) -> LabResult<bool> {
         let (topic, number) = partition_of(partition)?;
-        let log = self.lab.metadata();
+        let log = self.cluster.metadata();
         let Some(record) = log.partitions.get(&(topic.to_string(), number)) else {
             return Ok(false);
         };
@@ -94,52 +97,52 @@ impl Driver<'_> {
     }
 
     /// Brokers that are down or cut from every controller, and not yet fenced.
-    pub(super) fn sessions_running(&mut self) -> Vec<i32> {
+    pub(super) fn brokers_awaiting_fencing(&mut self) -> Vec<i32> {
         self.stale_fencing(false)
     }
 
-    /// Brokers that live and reach a controller, and are still fenced.
-    fn coming_back(&mut self) -> Vec<i32> {
+    /// Brokers that are up and can reach a controller, but are still fenced.
+    fn brokers_awaiting_unfencing(&mut self) -> Vec<i32> {
         self.stale_fencing(true)
     }
 
     /// Brokers whose fenced flag has this value and contradicts their availability.
     fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
         // Without a majority of controllers nobody is fenced or unfenced.
-        if !self.lab.has_majority() {
+        if !self.cluster.has_majority() {
             return Vec::new();
         }
-        let log = self.lab.metadata();
-        let mut brokers = self.lab.processes.plan.brokers.clone();
+        let log = self.cluster.metadata();
+        let mut brokers = self.cluster.processes.spec.brokers.clone();
         brokers.retain(|broker| {
-            let serves = self.lab.processes.state(*broker) == "up" && !self.is_cut_off(*broker);
+            let serves = self.cluster.processes.state(*broker) == "up" && !self.is_cut_off(*broker);
             log.brokers.get(broker) == Some(&fenced) && serves == fenced
         });
         brokers
     }
 
-    /// Lets the cluster come to rest and looks, unless a session is running: then it will not come to rest.
-    pub(super) async fn look_if_stable(&mut self) -> Outcome<()> {
+    /// Takes a snapshot, unless a dead broker is still waiting to be fenced.
+    pub(super) async fn snapshot_if_stable(&mut self) -> LabResult<()> {
         self.await_election().await?;
-        if !self.sessions_running().is_empty() {
+        if !self.brokers_awaiting_fencing().is_empty() {
             return Ok(());
         }
-        self.look(QUIET).await
+        self.snapshot(SETTLE_TIME).await
     }
 
     /// Waits for sessions and lag times to end, then takes a snapshot.
-    pub(super) async fn settle(&mut self) -> Outcome<()> {
+    pub(super) async fn settle(&mut self) -> LabResult<()> {
         self.await_election().await?;
         self.send_batches().await?;
-        for broker in self.sessions_running() {
-            self.wait(Want::Fenced { broker }).await?;
+        for broker in self.brokers_awaiting_fencing() {
+            self.wait(WaitCondition::Fenced { broker }).await?;
         }
-        for broker in self.coming_back() {
-            self.wait(Want::Unfenced { broker }).await?;
+        for broker in self.brokers_awaiting_unfencing() {
+            self.wait(WaitCondition::Unfenced { broker }).await?;
         }
-        self.lag_ends().await?;
+        self.await_isr_shrinks().await?;
         self.await_members().await?;
-        self.look(QUIET).await
+        self.snapshot(SETTLE_TIME).await
     }
 
     pub(super) fn is_cut_off(&self, broker: i32) -> bool {
@@ -148,13 +151,14 @@ impl Driver<'_> {
         self.deciding_controllers().iter().all(lost)
     }
 
-    /// A follower that is behind and cannot fetch leaves the ISR after its lag time, or its leader asks for that.
-    async fn lag_ends(&mut self) -> Outcome<()> {
-        let lag = self.lab.processes.plan.properties.get("replica.lag.time.max.ms");
+    /// Waits until followers that are behind and cannot fetch have left the ISR. If AlterPartition is held, waits until
+    /// the leader has sent it.
+    async fn await_isr_shrinks(&mut self) -> LabResult<()> {
+        let lag = self.cluster.processes.spec.properties.get("replica.lag.time.max.ms");
         if self.held.is_empty() && self.cut.is_empty() || lag.is_some_and(|lag| lag == NO_LAG) {
             return Ok(());
         }
-        let (partitions, _) = self.lab.settle(QUIET).await?;
+        let (partitions, _) = self.cluster.settle(SETTLE_TIME).await?;
         for (name, partition) in partitions {
             let leader = partition.leader;
             let Some(end) =
@@ -164,64 +168,64 @@ impl Driver<'_> {
             };
             let behind = |id: &i32| partition.on.get(id).is_some_and(|replica| replica.leo < end);
             let isr: Vec<i32> = partition.isr.iter().copied().filter(|id| !behind(id)).collect();
-            if isr.len() == partition.isr.len() || self.is_cut_off(leader) || !self.lab.has_majority() {
+            if isr.len() == partition.isr.len() || self.is_cut_off(leader) || !self.cluster.has_majority() {
                 continue;
             }
             let controllers = self.deciding_controllers();
             let held = |link: &Link| controllers.iter().any(|id| link.covers(leader, *id, Purpose::AlterPartition));
             match self.held.iter().any(held) {
-                true => self.wait(Want::Proposed { broker: leader }).await?,
+                true => self.wait(WaitCondition::Proposed { broker: leader }).await?,
                 false => {
                     let facts = [("isr".to_string(), json!(isr))].into();
-                    self.wait(Want::Partition { partition: name, facts }).await?;
+                    self.wait(WaitCondition::Partition { partition: name, facts }).await?;
                 }
             }
         }
         Ok(())
     }
 
-    pub(super) async fn send_batches(&mut self) -> Outcome<()> {
+    pub(super) async fn send_batches(&mut self) -> LabResult<()> {
         producing::send(self, false).await
     }
 
-    /// Lets clients retry and read, then records a snapshot of the cluster at rest.
-    pub(super) async fn look(&mut self, quiet: Duration) -> Outcome<()> {
-        if !self.moved {
+    /// Lets clients retry and read, then records a snapshot of the settled cluster.
+    pub(super) async fn snapshot(&mut self, quiet: Duration) -> LabResult<()> {
+        if !self.is_stale {
             return Ok(());
         }
         self.await_election().await?;
         self.await_auto_commit().await?;
         let quiet = match () {
-            () if self.healed => QUIET_AFTER_HEAL,
-            () if self.stepped => QUIET_AFTER_STEP.min(quiet),
+            () if self.healed => SETTLE_TIME_AFTER_HEAL,
+            () if self.stepped => SETTLE_TIME_AFTER_STEP.min(quiet),
             () => quiet,
         };
-        if self.clients.have_work(self.lab) {
-            self.wait(Want::Rest).await?;
+        if self.clients.have_work(self.cluster) {
+            self.wait(WaitCondition::Rest).await?;
             producing::collect(self).await?;
             producing::send(self, true).await?;
         }
         if self.clients.any_assigned() {
-            self.wait(Want::Rest).await?;
+            self.wait(WaitCondition::Rest).await?;
             consuming::read(self).await?;
         }
-        let (n, line) = (self.tape.number(), self.line);
-        let begun = self.tape.begun();
-        let look = self.lab.look(n, line, quiet, || begun.elapsed().as_millis() as u64).await?;
-        self.tape.write(Line::Look(Box::new(look)));
-        self.moved = false;
+        let (n, line) = (self.recorder.number(), self.line);
+        let begun = self.recorder.begun();
+        let snapshot = self.cluster.snapshot(n, line, quiet, || begun.elapsed().as_millis() as u64).await?;
+        self.recorder.write(Line::Snapshot(Box::new(snapshot)));
+        self.is_stale = false;
         self.healed = false;
         self.started = false;
         Ok(())
     }
 }
 
-/// A fact of the controller's record, in the recording's words; None for what a leader knows.
-fn fact(name: &str, wanted: &Wanted) -> Option<(String, Value)> {
+/// Converts a story's fact to a field of the recorded `Partition`; `None` if the controller does not record it.
+fn recorded_field(name: &str, wanted: &ExpectedValue) -> Option<(String, Value)> {
     let value = match wanted {
-        Wanted::Numbers(from, to) if from == to => json!(from),
-        Wanted::Broker(id) => json!(id.unwrap_or(-1)),
-        Wanted::Brokers(ids) => json!(ids.iter().copied().collect::<Vec<i32>>()),
+        ExpectedValue::Numbers(from, to) if from == to => json!(from),
+        ExpectedValue::Broker(id) => json!(id.unwrap_or(-1)),
+        ExpectedValue::Brokers(ids) => json!(ids.iter().copied().collect::<Vec<i32>>()),
         _ => return None,
     };
     let name = match name {

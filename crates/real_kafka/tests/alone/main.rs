@@ -7,41 +7,41 @@
 )]
 
 mod cleaning_up;
-mod pretend;
+mod sandbox;
 mod setting_up;
 
-use pretend::wait;
+use real_kafka::cluster::{Cluster, properties};
 use real_kafka::error::LabError;
 use real_kafka::interrupted::unless_interrupted;
-use real_kafka::lab::{Lab, properties};
-use real_kafka::plan::Plan;
+use real_kafka::spec::ClusterSpec;
+use sandbox::wait;
 
 const STORY: &str = "# A topic.\ncluster brokers=3\ntopic t assignment=1,2,3\n";
 
-fn plan() -> Plan {
-    Plan { brokers: vec![1, 2, 3], controllers: vec![100], racks: Default::default(), properties: properties() }
+fn spec() -> ClusterSpec {
+    ClusterSpec { brokers: vec![1, 2, 3], controllers: vec![100], racks: Default::default(), properties: properties() }
 }
 
 #[test]
 #[ignore = "the others run it, in a process of its own"]
-fn of_its_own() {
-    let Ok(doing) = std::env::var("DOING") else {
+fn child_process() {
+    let Ok(action) = std::env::var("ACTION") else {
         return;
     };
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     let done = runtime.block_on(unless_interrupted(async {
         let kafka = real_kafka::record::kafka().await?;
         println!("found with {}", kafka.java.display());
-        match doing.as_str() {
+        match action.as_str() {
             "find" => Ok(()),
             "record" => real_kafka::record::record(&kafka, "a_story", STORY).await.map(|_| ()),
             "panic" => {
-                let mut lab = Lab::prepare(&kafka, plan()).await?;
-                for node in lab.processes.nodes() {
-                    lab.processes.start(node)?;
+                let mut cluster = Cluster::prepare(&kafka, spec()).await?;
+                for node in cluster.processes.nodes() {
+                    cluster.processes.start(node)?;
                 }
                 wait("nodes", || {
-                    std::fs::read_dir(std::env::var("PRETENDED_NODES").expect("set")).expect("a folder").count() >= 4
+                    std::fs::read_dir(std::env::var("FAKE_NODES").expect("set")).expect("a folder").count() >= 4
                 });
                 panic!("something in the lab is wrong")
             }

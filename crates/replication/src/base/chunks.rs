@@ -1,8 +1,8 @@
 //! A growing list whose copies share everything but the chunk that was written last.
 //!
-//! Every checkpoint and every seek copies the world, and what ghosts remember grows with the run. A copy costs
-//! two pointers however long the list is; writing after a copy copies one chunk, and where that is not the last one also the list
-//! of chunks.
+//! Every checkpoint and every seek clones the cluster, including lists that grow with the run. Cloning this list copies
+//! two pointers. The first write after a clone copies one chunk, and also the list of chunks unless that chunk is the
+//! last.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -22,7 +22,7 @@ impl<T> Default for Chunks<T> {
     }
 }
 
-/// As a list of chunks.
+/// Hashes like a `Vec` of all non-empty chunks.
 impl<T: Hash> Hash for Chunks<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         let last = Some(&self.last).filter(|last| !last.is_empty());
@@ -68,7 +68,7 @@ impl<T: Clone> Chunks<T> {
             return None;
         }
         let chunk = match n / CHUNK {
-            place if place < self.full.len() => &mut Arc::make_mut(&mut self.full)[place],
+            index if index < self.full.len() => &mut Arc::make_mut(&mut self.full)[index],
             _ => &mut self.last,
         };
         Arc::make_mut(chunk).get_mut(n % CHUNK)

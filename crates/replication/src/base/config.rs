@@ -1,9 +1,9 @@
 //! Configuration as Kafka names it, with Kafka's defaults, bounds and units.
 //!
-//! A registry line gives field, type, default, Kafka's name, bounds and a line of meaning; reading by name, the page's list
-//! of settings and the stories' `config` command follow from it. Static configuration belongs to one process
-//! (`NodeConfig`); what the controller keeps per topic or as a cluster-wide default travels in the metadata log and
-//! reaches a broker through its metadata image only.
+//! Each line of a `settings!` block gives a field, its type, default, Kafka's name, bounds and description. Access by
+//! name, the page's settings dialog and the `config` command are derived from it. Static configuration belongs to one
+//! process (`NodeConfig`). Topic settings and cluster-wide defaults are stored in the metadata log, and a broker sees
+//! them only through its metadata image.
 //!
 //! Source: ReplicationConfigs, ServerConfigs, QuorumConfig, TopicConfig, ProducerConfig, ConsumerConfig of 4.3.
 
@@ -13,7 +13,7 @@ use super::iso_duration;
 use super::rule::Rules;
 use super::time::Millis;
 
-/// What a config belongs to.
+/// The owner of a dynamic setting.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ConfigResource {
     Topic(Arc<str>),
@@ -21,15 +21,14 @@ pub enum ConfigResource {
     Cluster,
 }
 
-/// How a value is written, and between which bounds it lies.
+/// The type of a setting, with its inclusive bounds.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Kind {
-    /// Milliseconds, in these bounds.
     Millis {
         least: i64,
         most: i64,
     },
-    /// A count or a number of bytes, in these bounds.
+    /// A count or a number of bytes.
     Int {
         least: i64,
         most: i64,
@@ -44,7 +43,7 @@ pub enum Kind {
     Text,
 }
 
-/// One line of the registry.
+/// The definition of one setting.
 #[derive(Clone, Copy, Debug)]
 pub struct Setting {
     /// Kafka's name, e.g. `replica.lag.time.max.ms`.
@@ -54,14 +53,14 @@ pub struct Setting {
     pub meaning: &'static str,
 }
 
-/// A value that a registry line does not admit.
+/// Why a setting could not be set.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ConfigError {
     UnknownName { known: Vec<&'static str> },
     NotOfKind { kind: Kind },
 }
 
-/// Types a setting can have.
+/// The Rust types that a setting can have.
 trait Value: Sized {
     fn parse(text: &str, kind: Kind) -> Option<Self>;
     fn print(&self) -> String;
@@ -149,7 +148,7 @@ impl Value for Acks {
     }
 }
 
-/// Up to where a consumer reads.
+/// `isolation.level`: the offset at which a consumer stops reading.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Isolation {
     /// To the high watermark.
@@ -174,7 +173,7 @@ impl Value for Isolation {
     }
 }
 
-/// Where a consumer goes on when its position does not exist.
+/// `auto.offset.reset`: where a consumer continues when its position is out of range.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum AutoOffsetReset {
     /// To the log start.
@@ -183,7 +182,7 @@ pub enum AutoOffsetReset {
     Latest,
     /// To the first record that is at most this old (KIP-1106).
     ByDuration(Millis),
-    /// Nowhere: the application is told.
+    /// No reset: `poll()` throws.
     None,
 }
 
@@ -269,7 +268,7 @@ macro_rules! settings {
 
         impl $struct {
             pub const SETTINGS: &[Setting] = {
-                // One list; a constant would be a list in each crate that reads it.
+                // A static, because a constant would be duplicated in each crate that reads it.
                 static LIST: &[Setting] = &[
                     $(Setting { name: $name, default: $default, kind: $kind, meaning: $meaning }),*
                 ];
@@ -493,7 +492,7 @@ settings! {
     }
 }
 
-/// What a broker calls the cluster-wide default of a topic setting. Source: ServerTopicConfigSynonyms.
+/// The name of the broker setting that is the default for a topic setting. Source: ServerTopicConfigSynonyms.
 pub fn broker_setting_name(topic_setting: &str) -> &str {
     match topic_setting {
         "max.message.bytes" => "message.max.bytes",
@@ -503,7 +502,8 @@ pub fn broker_setting_name(topic_setting: &str) -> &str {
 }
 
 impl BrokerConfig {
-    /// The setting that must be at least `replica.fetch.wait.max.ms` and is not. A broker does not start then.
+    /// The first setting that is below `replica.fetch.wait.max.ms` although it must not be. Such a broker does not
+    /// start.
     /// Source: KafkaConfig.validateValues.
     pub fn exceeded_by_fetch_wait(&self) -> Option<(&'static str, Millis)> {
         let limits = [
@@ -514,7 +514,7 @@ impl BrokerConfig {
     }
 }
 
-/// The static configuration of whatever process a node is, and the rules in force.
+/// A process's static configuration, and the safety rules that are switched on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct NodeConfig {
     pub process: ProcessConfig,
@@ -522,7 +522,7 @@ pub struct NodeConfig {
 }
 
 impl NodeConfig {
-    /// What a broker process was started with.
+    /// Panics if the process is not a broker.
     pub fn broker(&self) -> &BrokerConfig {
         match &self.process {
             ProcessConfig::Broker(config) => config,
@@ -530,7 +530,7 @@ impl NodeConfig {
         }
     }
 
-    /// What a controller process was started with.
+    /// Panics if the process is not a controller.
     pub fn controller(&self) -> &ControllerConfig {
         match &self.process {
             ProcessConfig::Controller(config) => config,

@@ -1,6 +1,6 @@
 //! The two kinds of coordinator, and where each keeps its state.
 //!
-//! A group or a transactional id hashes to one partition of an internal topic. Whoever leads that partition is its
+//! A group or a transactional id hashes to one partition of an internal topic. The leader of that partition is its
 //! coordinator.
 //!
 //! Source: FindCoordinatorRequest.CoordinatorType, GroupCoordinatorService.partitionFor,
@@ -44,7 +44,7 @@ impl CoordinatorType {
     }
 
     pub fn partition_for(self, key: &str, config: &BrokerConfig) -> i32 {
-        // Kafka's own Utils.abs maps the one number without an absolute value to 0.
+        // Like Kafka's Utils.abs, this maps `i32::MIN` to 0.
         java_hash(key).checked_abs().unwrap_or(0) % self.partition_count(config)
     }
 }

@@ -25,12 +25,12 @@ impl PartitionEpoch {
     }
 }
 
-/// Given to one incarnation of a broker at registration: the metadata offset of its registration record.
+/// Identifies one registration of a broker. It is the metadata offset of the registration record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BrokerEpoch(pub i64);
 
 impl BrokerEpoch {
-    /// "Not known": the controller then skips the check (Fetch before v15, AlterPartition for a member not heard of).
+    /// Makes the receiver skip its epoch check. It is sent for a follower whose broker epoch the leader does not know.
     pub const UNKNOWN: BrokerEpoch = BrokerEpoch(-1);
 }
 

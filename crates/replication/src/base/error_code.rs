@@ -4,7 +4,7 @@
 
 macro_rules! error_codes {
     ($($variant:ident = $code:literal $name:literal),* $(,)?) => {
-        /// A protocol answer other than success is one of these; `None` is success.
+        /// The error code of a response; `None` is success.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum ErrorCode {
             $($variant),*
@@ -23,7 +23,7 @@ macro_rules! error_codes {
                 match self { $(ErrorCode::$variant => $name),* }
             }
 
-            /// What the variant is called: mostly the exception's name, without `Exception`.
+            /// The variant's name, which is usually the exception's name without `Exception`.
             fn short(self) -> &'static str {
                 match self { $(ErrorCode::$variant => stringify!($variant)),* }
             }
@@ -136,8 +136,7 @@ impl ErrorCode {
         format!("org.apache.kafka.common.errors.{short}Exception")
     }
 
-    /// What that exception says when the broker has sent no text of its own; empty for codes that no tool here prints.
-    /// Source: Errors.
+    /// The exception's default message; empty for codes that no tool here prints. Source: Errors.
     pub fn message(self) -> &'static str {
         match self {
             ErrorCode::UnknownServerError => "The server experienced an unexpected error when processing the request.",

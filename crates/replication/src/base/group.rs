@@ -1,4 +1,4 @@
-//! What members, coordinators and observers of a consumer group have to agree on.
+//! Types shared by the members, the coordinator and the observers of a consumer group.
 
 use std::sync::Arc;
 
@@ -10,14 +10,14 @@ use super::set::Set;
 pub type Topics = Set<Arc<str>>;
 pub type Assignment = Set<NamedPartition>;
 
-/// The generation or member epoch of somebody who is not a member.
+/// The generation or member epoch that a non-member sends.
 pub const NO_GENERATION: i32 = -1;
 
 /// Kafka draws a UUID. Here members sort by their client, so that assignments are repeatable.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MemberId {
     pub client: ClientId,
-    /// Tells apart the memberships of one client.
+    /// Distinguishes successive memberships of one client.
     pub serial: u64,
 }
 

@@ -29,13 +29,14 @@ pub enum GroupEvent {
     },
     /// The coordinator answers a commit with success.
     CommitAcknowledged(WrittenCommit),
-    /// A consumer reads other partitions from now on. With `lost`, the group had already gone on without it.
+    /// A consumer's assignment changed. `lost` means that the group had already removed the member
+    /// (`onPartitionsLost`).
     Assigned {
         gained: Assignment,
         revoked: Assignment,
         lost: bool,
     },
-    /// A consumer has learnt where to begin; without an offset, `auto.offset.reset` decides.
+    /// A consumer has fetched its committed offset. If there is none, `auto.offset.reset` decides.
     Starts {
         partition: TopicPartition,
         offset: Option<Offset>,
@@ -46,7 +47,7 @@ pub enum GroupEvent {
     PollFailed(Arc<str>),
 }
 
-/// Where a commit stands in `__consumer_offsets`.
+/// The position of a commit in `__consumer_offsets`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct WrittenCommit {
     pub log: TopicPartition,
@@ -85,8 +86,8 @@ impl RebalanceCause {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct CommitFailure {
-    /// What the application gets, without its package.
+    /// The exception's class, without its package.
     pub exception: &'static str,
-    /// The last error behind it.
+    /// The last error code that the coordinator returned.
     pub error: ErrorCode,
 }

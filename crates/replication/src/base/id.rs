@@ -1,4 +1,4 @@
-//! Who is who: brokers, controllers, clients, topics and partitions.
+//! Identifiers of brokers, controllers, clients, topics and partitions.
 //!
 //! Kafka identifies a topic by a 128-bit `Uuid` next to its name; here a topic id is a small number handed out by the
 //! controller in creation order, so that a run is reproducible. A topic that is deleted and created again under the same
@@ -54,7 +54,7 @@ impl NodeId {
     }
 }
 
-/// Identity of a topic; see the file's head.
+/// Stands for Kafka's topic `Uuid`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TopicId(pub u32);
 
@@ -66,7 +66,7 @@ pub struct TopicPartition {
     pub partition: i32,
 }
 
-/// By topic, then by index. As one number, because most lookups of a step compare partitions.
+/// By topic, then by index. Both are packed into one number, because this comparison is on the hot path.
 impl Ord for TopicPartition {
     #[inline]
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
@@ -129,7 +129,7 @@ impl fmt::Display for ControllerId {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct DirectoryId(pub u32);
 
-/// A partition of a topic that goes by its name, where topic ids are not known.
+/// A partition identified by its topic's name, for protocols without topic ids.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct NamedPartition {
     pub topic: Arc<str>,

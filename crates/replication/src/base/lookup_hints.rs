@@ -9,13 +9,13 @@ use std::hash::{Hash, Hasher};
 const SLOT_BITS: u32 = 13;
 
 thread_local! {
-    static PLACES: [Cell<u16>; 1 << SLOT_BITS] = const { [const { Cell::new(0) }; 1 << SLOT_BITS] };
+    static HINTS: [Cell<u16>; 1 << SLOT_BITS] = const { [const { Cell::new(0) }; 1 << SLOT_BITS] };
 }
 
 /// True for keys made of a few numbers: partitions, nodes, connections, timers. Names cost more to hash than to search for,
 /// and maps with a single number as key are short.
 #[inline(always)]
-pub(super) const fn suit<K>() -> bool {
+pub(super) const fn supports_key<K>() -> bool {
     size_of::<K>() > align_of::<K>() && size_of::<K>() <= 16 && !std::mem::needs_drop::<K>()
 }
 
@@ -31,11 +31,11 @@ pub(super) fn slot(key: &(impl Hash + ?Sized), map_length: usize) -> usize {
 #[inline(always)]
 pub(super) fn get(slot: usize) -> usize {
     // Unlike `with`, this is inlined also where the code is optimised for size.
-    PLACES.try_with(|places| places[slot].get().into()).unwrap_or(0)
+    HINTS.try_with(|hints| hints[slot].get().into()).unwrap_or(0)
 }
 
-pub(super) fn set(slot: usize, place: usize) {
-    PLACES.with(|places| places[slot].set(place as u16));
+pub(super) fn set(slot: usize, index: usize) {
+    HINTS.with(|hints| hints[slot].set(index as u16));
 }
 
 /// Fibonacci hashing, which spreads consecutive numbers evenly.

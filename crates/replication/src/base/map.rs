@@ -1,10 +1,9 @@
 //! The `BTreeMap` API over a sorted `Vec`.
 //!
 //! The state has many map types, and nearly all maps are small: brokers, partitions, timers, open requests. A `Vec` is
-//! cloned in one piece on copy-on-write, and compiles to a tenth of a tree's code for each type. Lookup is a binary
-//! search, unless `lookup_hints` knows the place.
-//! Inserting or removing shifts the tail, so use a `BTreeMap` for thousands of entries that change in the
-//! middle.
+//! cloned with one allocation, and compiles to a tenth of a tree's code for each type. Lookup is a binary search,
+//! unless `lookup_hints` remembers the index. Inserting or removing shifts the tail, so use a `BTreeMap` for thousands
+//! of entries that change in the middle.
 //!
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
@@ -17,10 +16,10 @@ use std::vec;
 
 use super::lookup_hints;
 
-/// See the file's head.
+/// A map that iterates in key order.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Map<K, V> {
-    /// In strictly rising order of the keys.
+    /// Sorted by key, without duplicates.
     entries: Vec<(K, V)>,
 }
 
@@ -33,29 +32,29 @@ impl<K: Ord + Hash, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.entries[place].1)
+        self.position(key).ok().map(|position| &self.entries[position].1)
     }
 
     pub fn get_mut<Q: Ord + Hash + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &mut self.entries[place].1)
+        self.position(key).ok().map(|position| &mut self.entries[position].1)
     }
 
     pub fn contains_key<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        self.position(key).is_ok()
     }
 
-    /// Gives the value that was there before.
+    /// Returns the previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
-            Ok(place) => Some(std::mem::replace(&mut self.entries[place].1, value)),
-            Err(place) => {
-                self.entries.insert(place, (key, value));
+        match self.position(&key) {
+            Ok(position) => Some(std::mem::replace(&mut self.entries[position].1, value)),
+            Err(position) => {
+                self.entries.insert(position, (key, value));
                 None
             }
         }
@@ -65,11 +64,11 @@ impl<K: Ord + Hash, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| self.entries.remove(place).1)
+        self.position(key).ok().map(|position| self.entries.remove(position).1)
     }
 
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        Entry { place: self.place(&key), map: self, key }
+        Entry { position: self.position(&key), map: self, key }
     }
 
     /// The entries whose keys lie in the range.
@@ -87,19 +86,19 @@ impl<K: Ord + Hash, V> Map<K, V> {
         Iter(self.entries[begin..end.max(begin)].iter())
     }
 
-    /// Takes out the entries from this key on.
+    /// Removes and returns the entries from this key on.
     pub fn split_off(&mut self, from: &K) -> Self {
         let begin = self.entries.partition_point(|(key, _)| key < from);
         Map { entries: self.entries.split_off(begin) }
     }
 
-    /// Where the key is, or where it would be.
+    /// The key's index, or else the index at which to insert it.
     #[inline(always)]
-    fn place<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn position<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
-        if !lookup_hints::suit::<K>() {
+        if !lookup_hints::supports_key::<K>() {
             return self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
         }
         let slot = lookup_hints::slot(key, self.entries.len());
@@ -115,9 +114,9 @@ impl<K: Ord + Hash, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let place = self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
-        lookup_hints::set(slot, place.unwrap_or_else(|free| free));
-        place
+        let position = self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
+        lookup_hints::set(slot, position.unwrap_or_else(|free| free));
+        position
     }
 }
 
@@ -163,24 +162,24 @@ impl<K, V> Map<K, V> {
     }
 }
 
-/// The place of one key, taken or free.
+/// An occupied or vacant entry.
 #[derive(Debug)]
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
-    place: Result<usize, usize>,
+    position: Result<usize, usize>,
 }
 
 impl<'a, K, V> Entry<'a, K, V> {
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
-        let place = match self.place {
-            Ok(place) => place,
-            Err(place) => {
-                self.map.entries.insert(place, (self.key, value()));
-                place
+        let position = match self.position {
+            Ok(position) => position,
+            Err(position) => {
+                self.map.entries.insert(position, (self.key, value()));
+                position
             }
         };
-        &mut self.map.entries[place].1
+        &mut self.map.entries[position].1
     }
 
     pub fn or_default(self) -> &'a mut V
@@ -237,7 +236,7 @@ impl<K: Ord + Hash, V, const N: usize> From<[(K, V); N]> for Map<K, V> {
     }
 }
 
-/// Goes through the entries in the order of their keys.
+/// Iterates in key order.
 #[derive(Debug)]
 pub struct Iter<'a, K, V>(slice::Iter<'a, (K, V)>);
 
@@ -267,7 +266,7 @@ impl<K, V> DoubleEndedIterator for Iter<'_, K, V> {
 
 impl<K, V> ExactSizeIterator for Iter<'_, K, V> {}
 
-/// As `Iter`, with the values to be changed.
+/// Like `Iter`, with mutable values.
 #[derive(Debug)]
 pub struct IterMut<'a, K, V>(slice::IterMut<'a, (K, V)>);
 
@@ -314,7 +313,7 @@ mod tests {
 
     #[test]
     fn a_hint_left_by_another_map_of_the_same_length_misleads_no_lookup() {
-        assert!(lookup_hints::suit::<(u32, i32)>());
+        assert!(lookup_hints::supports_key::<(u32, i32)>());
         let maps = [0..50, 20..70].map(|keys| (Map::from_iter(keys.clone().map(|n| ((1_u32, n), n))), keys));
         for n in 0..80 {
             for (map, keys) in [&maps[0], &maps[0], &maps[1], &maps[0]] {

@@ -1,4 +1,4 @@
-//! A figure as a process reports it to JMX.
+//! A metric that a process reports to JMX.
 //!
 //! Source: the metrics of Kafka's own documentation, "Monitoring".
 
@@ -8,6 +8,6 @@ pub struct Metric {
     pub mbean: &'static str,
     /// `UnderReplicatedPartitions`.
     pub name: &'static str,
-    /// A gauge as it stands; of a meter, how often it was marked since the process started.
+    /// A gauge's current value, or a meter's count since the process started.
     pub value: i64,
 }

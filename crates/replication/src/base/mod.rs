@@ -1,6 +1,6 @@
-//! The vocabulary every other room uses: ids, offsets, epochs, time, configuration, error codes, rules and reasons.
+//! Types that all other modules share: ids, offsets, epochs, time, configuration, error codes, rules and reasons.
 //!
-//! Nothing here acts. A type lives here when more than one room must agree on it.
+//! There are no handlers here.
 
 pub mod chunks;
 pub mod config;

@@ -1,4 +1,5 @@
-//! Names that the metadata quorum shares with its messages, its log and its observers. The protocol is in `quorum::raft`.
+//! Types that the metadata quorum shares with its messages, its log and its observers. The protocol is in
+//! `quorum::raft`.
 
 use super::epoch::LeaderEpoch;
 use super::id::{BrokerId, ControllerId, DirectoryId, NodeId, TopicId, TopicPartition};
@@ -21,7 +22,7 @@ impl Voter {
     }
 }
 
-/// How many of so many voters elect a leader or commit a record.
+/// The number of votes needed to elect a leader or commit a record.
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }

@@ -6,21 +6,21 @@
 use crate::base::set::Set;
 
 macro_rules! rules {
-    ($($rule:ident $name:literal $since:literal $source:literal $says:literal $without:literal),* $(,)?) => {
+    ($($rule:ident $name:literal $since:literal $source:literal $description:literal $without:literal),* $(,)?) => {
         /// A safety rule that a run may switch off.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        pub enum Rule { $(#[doc = $says] #[doc = $without] $rule),* }
+        pub enum Rule { $(#[doc = $description] #[doc = $without] $rule),* }
 
         impl Rule {
             pub const ALL: &[Rule] = &[$(Rule::$rule),*];
 
-            /// As a story writes it.
+            /// The name used in stories.
             pub const fn name(self) -> &'static str {
                 match self { $(Rule::$rule => $name),* }
             }
 
-            pub fn says(self) -> &'static str {
-                match self { $(Rule::$rule => $says),* }
+            pub fn description(self) -> &'static str {
+                match self { $(Rule::$rule => $description),* }
             }
 
             /// What goes wrong when it is switched off.
@@ -28,7 +28,7 @@ macro_rules! rules {
                 match self { $(Rule::$rule => $without),* }
             }
 
-            /// Where Kafka decides it, and what brought it.
+            /// The Kafka method that implements the rule, and the KIP or issue that introduced it.
             pub fn source(self) -> &'static str {
                 match self { $(Rule::$rule => $source),* }
             }

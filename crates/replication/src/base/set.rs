@@ -5,10 +5,10 @@ use std::fmt;
 use std::slice;
 use std::vec;
 
-/// See the file's head.
+/// A set that iterates in ascending order.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Set<T> {
-    /// Strictly rising.
+    /// Sorted, without duplicates.
     members: Vec<T>,
 }
 
@@ -21,37 +21,37 @@ impl<T: Ord> Set<T> {
     where
         T: Borrow<Q>,
     {
-        self.place(member).is_ok()
+        self.index(member).is_ok()
     }
 
-    /// Whether it was not there before.
+    /// Returns whether the member is new.
     pub fn insert(&mut self, member: T) -> bool {
-        let place = self.place(&member);
-        if let Err(place) = place {
-            self.members.insert(place, member);
+        let index = self.index(&member);
+        if let Err(index) = index {
+            self.members.insert(index, member);
         }
-        place.is_err()
+        index.is_err()
     }
 
-    /// Whether it was there.
+    /// Returns whether it was a member.
     pub fn remove<Q: Ord + ?Sized>(&mut self, member: &Q) -> bool
     where
         T: Borrow<Q>,
     {
-        let place = self.place(member);
-        if let Ok(place) = place {
-            self.members.remove(place);
+        let index = self.index(member);
+        if let Ok(index) = index {
+            self.members.remove(index);
         }
-        place.is_ok()
+        index.is_ok()
     }
 
-    /// The members that the other set has not, in order.
+    /// The members that are not in `other`, in order.
     pub fn difference<'a>(&'a self, other: &'a Set<T>) -> impl Iterator<Item = &'a T> {
         self.members.iter().filter(|member| !other.contains(*member))
     }
 
-    /// Where the member is, or where it would be.
-    fn place<Q: Ord + ?Sized>(&self, member: &Q) -> Result<usize, usize>
+    /// The member's index, or else the index at which to insert it.
+    fn index<Q: Ord + ?Sized>(&self, member: &Q) -> Result<usize, usize>
     where
         T: Borrow<Q>,
     {

@@ -26,17 +26,17 @@ fn sorted_indexes(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> 
     order
 }
 
-/// Brings the item at `order[n]` to place `n`, one cycle of the permutation after another.
+/// Moves the item at `order[n]` to index `n`, one cycle of the permutation after another.
 #[inline(never)]
 fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     for start in 0..order.len() {
-        let mut place = start;
-        while order[place] != start {
-            let source = std::mem::replace(&mut order[place], place);
-            swap(place, source);
-            place = source;
+        let mut index = start;
+        while order[index] != start {
+            let source = std::mem::replace(&mut order[index], index);
+            swap(index, source);
+            index = source;
         }
-        order[place] = place;
+        order[index] = index;
     }
 }
 
@@ -47,7 +47,7 @@ mod tests {
     #[test]
     fn every_list_of_five_is_sorted_as_by_the_standard_library() {
         for number in 0..5_u32.pow(5) {
-            let mut ours = Vec::from_iter((0..5).map(|place| (number / 5_u32.pow(place) % 5, place)));
+            let mut ours = Vec::from_iter((0..5).map(|index| (number / 5_u32.pow(index) % 5, index)));
             let mut standard = ours.clone();
             standard.sort_by_key(|item| item.0);
             sort_by_key(&mut ours, |item| item.0);

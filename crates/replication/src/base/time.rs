@@ -1,8 +1,8 @@
-//! Model time: whole microseconds since the run began. It passes only because the world says so.
+//! Model time, in whole microseconds since the run began. Only the simulation advances it.
 
 use std::ops::{Add, Sub};
 
-/// A moment of the run, in µs since its beginning.
+/// A point in time, in µs since the run began.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct SimTime(pub u64);
 

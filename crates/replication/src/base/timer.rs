@@ -4,7 +4,7 @@ use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
 use crate::base::raft::RaftTimer;
 use crate::base::txn::TxnTimer;
 
-/// Grouped by who sets it; a timer of a process that stopped never fires.
+/// The timers of a process are discarded when it stops.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Timer {
     // A broker's lifecycle.
@@ -12,7 +12,7 @@ pub enum Timer {
     BrokerHeartbeat,
     /// The first registration has not succeeded in time. `initial.broker.registration.timeout.ms`.
     InitialRegistration,
-    /// The controller has not let a stopping broker go in time.
+    /// The controller has not approved a controlled shutdown in time.
     ControlledShutdown,
     // A broker as leader.
     /// `replica.lag.time.max.ms` / 2: look for ISR members that have fallen behind.
@@ -27,8 +27,8 @@ pub enum Timer {
     // A broker as follower.
     /// A partition may be fetched again after an error. `replica.fetch.backoff.ms`.
     FetchBackoff(BrokerId),
-    /// Look whether the request of the fetcher for this source is overdue. `request.timeout.ms`; not taken back when
-    /// the answer comes.
+    /// Checks whether the fetcher's request to this source has exceeded `request.timeout.ms`. It is not cancelled when
+    /// the response arrives.
     FetchTimeout(BrokerId),
     // A broker's disk.
     /// `replica.high.watermark.checkpoint.interval.ms`.
@@ -47,17 +47,17 @@ pub enum Timer {
     PreferredLeaderCheck,
     /// `unclean.leader.election.interval.ms`.
     UncleanElectionCheck,
-    /// A broker's fetch of the metadata log has waited long enough.
+    /// A broker's parked fetch of the metadata log times out.
     DelayedMetadataFetch(BrokerId),
     // A client.
     /// `linger.ms` of the oldest batch of this partition is over.
     Linger(TopicPartition),
-    /// The first batch of this partition's queue, or a consumer's question about it, may be tried again.
+    /// A producer may resend this partition's first batch, or a consumer may repeat its offset request.
     /// `retry.backoff.ms`.
     RetryBackoff(TopicPartition),
     /// `delivery.timeout.ms` of the oldest record is over.
     DeliveryTimeout,
-    /// The back-off before metadata that is wanted may be asked for again. `retry.backoff.ms`.
+    /// The back-off between two Metadata requests ends. `retry.backoff.ms`.
     MetadataRefresh,
     /// The metadata has grown old. `metadata.max.age.ms`.
     MetadataMaxAge,
@@ -68,7 +68,7 @@ pub enum Timer {
     // New variants go last: the position of a variant seeds its random draws.
     /// A producer may ask for an id again. `retry.backoff.ms`.
     ProducerIdRetry,
-    /// A broker looks for producers to forget. `producer.id.expiration.check.interval.ms`.
+    /// A broker removes expired producer state. `producer.id.expiration.check.interval.ms`.
     ProducerIdExpiration,
     /// A parked DeleteRecords runs out of time.
     DelayedDeleteRecords(CorrelationKey),
@@ -76,7 +76,7 @@ pub enum Timer {
     LogStartOffsetCheckpoint,
     /// A broker on a new disk tells the controller where its replicas are.
     DirectoryAssignment,
-    /// A client has asked for metadata in vain for `metadata.recovery.rebootstrap.trigger.ms`.
+    /// A client has had no metadata for `metadata.recovery.rebootstrap.trigger.ms`.
     Rebootstrap,
     /// An admin client sends the call with this tag again, or gives it up.
     AdminRetry(u32),
@@ -94,6 +94,6 @@ pub enum Timer {
     Txn(TxnTimer),
 }
 
-/// A parked request, by its place in the broker's purgatory.
+/// The key of a parked request in the broker's purgatory.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CorrelationKey(pub u64);

@@ -1,4 +1,4 @@
-//! The vocabulary of transactions that brokers, producers and observers share.
+//! Transaction types that brokers, producers and observers share.
 //!
 //! Source: TransactionState, TransactionManager; KIP-98, KIP-890.
 

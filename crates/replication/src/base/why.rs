@@ -1,7 +1,7 @@
 //! Named reasons: why something happened, was refused, or has to wait.
 //!
-//! A decision that a learner may ask about is a pure function that returns one of these. The handler calls it to act; the
-//! same function answers the question later, from the state alone. Sentences are made elsewhere: here are facts.
+//! A decision that a user may ask about is a pure function that returns a `Why`. The handler calls it to act, and the
+//! *Why* panel calls it later on the same state. A `Why` holds only facts; `crates/explain` turns them into sentences.
 
 use std::sync::Arc;
 
@@ -15,16 +15,16 @@ use super::raft::RaftEvent;
 use super::time::SimTime;
 use crate::base::txn::TxnEvent;
 
-/// Each variant says in its first line what is the case, and names the Kafka method that decides it.
+/// Each variant names the Kafka method that makes the decision.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Why {
     /// The high watermark waits for a replica that it counts. Source: Partition.maybeIncrementLeaderHW.
     HighWatermarkHeldBack {
         partition: TopicPartition,
         high_watermark: Offset,
-        /// Who holds it back, and how far each is as the leader knows; -1 before its first fetch in this epoch.
+        /// The slowest replicas, each with the log end offset that the leader knows; -1 before its first fetch.
         by: Vec<(BrokerId, Offset)>,
-        /// Everybody counted: the maximal ISR and caught-up followers about to join it.
+        /// All followers that count: the maximal ISR, and caught-up followers that may join it.
         counted: Vec<(BrokerId, Offset)>,
     },
     /// The high watermark does not move while the ISR is below min ISR. Source: Partition.isUnderMinIsr; KIP-966.
@@ -52,12 +52,12 @@ pub enum Why {
         leader: Option<BrokerId>,
         leader_epoch: LeaderEpoch,
     },
-    /// A request was refused. For refusals without facts of their own.
+    /// A request was refused, and the error code says all there is to say.
     Refused {
         partition: TopicPartition,
         error: ErrorCode,
     },
-    /// A leader has this batch already: it is answered as the first copy was, and not written again.
+    /// The batch is a duplicate. The leader answers with the offsets of the first copy, and appends nothing.
     /// Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98.
     DuplicateBatch {
         partition: TopicPartition,
@@ -67,12 +67,11 @@ pub enum Why {
         /// Of the first copy.
         base_offset: Offset,
     },
-    /// A batch or marker does not fit what the leader knows of its producer; nothing was written.
-    /// Source: ProducerAppendInfo.
+    /// A batch or marker conflicts with the leader's producer state, and was not appended. Source: ProducerAppendInfo.
     ProducerRefused {
         partition: TopicPartition,
         producer: ProducerIdAndEpoch,
-        /// -1 of a marker.
+        /// -1 for a marker.
         base_sequence: i32,
         because: ProducerFault,
     },
@@ -134,10 +133,10 @@ pub enum Why {
     /// A fenced broker stays fenced. Source: BrokerHeartbeatManager.calculateNextBrokerState.
     StaysFenced {
         broker: BrokerId,
-        /// It has not yet opened for traffic.
+        /// The broker asks to stay fenced, because it is not ready for traffic.
         wants_fence: bool,
         metadata_offset: i64,
-        /// It has to have applied its own registration.
+        /// The broker must have applied the metadata up to its own registration.
         registration_offset: i64,
     },
     /// A broker may not exit yet. Source: BrokerHeartbeatManager.calculateNextBrokerState.
@@ -145,9 +144,9 @@ pub enum Why {
         broker: BrokerId,
         /// It still leads something.
         leads: bool,
-        /// Every other active broker has to have applied this offset, by which its leaderships moved.
+        /// The metadata offset at which its leaderships moved. Every other active broker must have applied it.
         controlled_shutdown_offset: i64,
-        /// Those that have not, and how far they are.
+        /// The brokers that have not, each with its metadata offset.
         behind: Vec<(BrokerId, i64)>,
     },
     /// A batch waits in its producer's queue. Source: RecordAccumulator.ready.
@@ -167,11 +166,11 @@ pub enum Why {
     BatchRetried {
         partition: TopicPartition,
         error: ErrorCode,
-        /// Times it was put back, this one included.
+        /// The number of retries, including this one.
         attempts: u32,
         /// Of the request that failed.
         correlation: CorrelationId,
-        /// Whom the connection was lost to, if that is how it failed.
+        /// The broker whose connection was lost, if that caused the failure.
         disconnected_from: Option<BrokerId>,
     },
     /// A batch that the broker found too large is sent again in parts. Source: Sender.completeBatch.
@@ -206,13 +205,14 @@ pub enum Why {
         end_offset: Offset,
         leader_epoch: LeaderEpoch,
     },
-    /// A consumer goes on where `auto.offset.reset` says. Source: SubscriptionState.maybeSeekUnvalidated.
+    /// A consumer's position was reset according to `auto.offset.reset`.
+    /// Source: SubscriptionState.maybeSeekUnvalidated.
     PositionReset {
         partition: TopicPartition,
         from: Offset,
         to: Offset,
     },
-    /// A log that was renamed for deletion has waited long enough. Source: LogManager.deleteLogs.
+    /// A log that was renamed for deletion has been removed. Source: LogManager.deleteLogs.
     LogRemoved {
         partition: TopicPartition,
     },
@@ -232,11 +232,11 @@ pub enum Why {
 /// Source: ProducerAppendInfo.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ProducerFault {
-    /// A later epoch of the producer has written here; a marker of transactions of version 2 needs one of its own.
+    /// A later epoch of the producer has written here. With transaction version 2, a marker's epoch must also be new.
     OldEpoch { known: i16 },
     /// A new epoch begins with sequence number 0.
     NewEpochBeginsAtZero { known: i16 },
-    /// It does not follow the producer's last batch here: there is a gap, or it is an old copy that is not remembered.
+    /// The sequence leaves a gap, or belongs to a duplicate that is too old to be recognised.
     NotNext { expected: i32 },
     /// A batch outside a transaction, while one of the producer's is open here.
     TransactionOpen { since: Offset },
@@ -244,12 +244,12 @@ pub enum ProducerFault {
     OldCoordinatorEpoch { known: i32 },
 }
 
-/// On what ground a leader was chosen, best first.
+/// Why a replica was chosen as leader, in order of preference.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ElectionGround {
     /// First of the assignment, and eligible.
     Preferred,
-    /// It led before and may go on.
+    /// It is the current leader and still eligible.
     LeadsAlready,
     /// First in the order of the assignment among the active ISR members.
     FirstInIsr,
@@ -259,7 +259,7 @@ pub enum ElectionGround {
     LastKnownLeader,
     /// Nobody is eligible: the first active replica, taken uncleanly.
     Unclean,
-    /// Nobody may lead.
+    /// No replica is eligible.
     Nobody,
 }
 
@@ -269,7 +269,7 @@ pub enum NotElected {
     NotRegistered,
     Fenced,
     ShuttingDown,
-    /// This very change takes it out: its session is over, or it stops.
+    /// The same change removes it, because its session expired or it is shutting down.
     Leaving,
     /// It restarted without an orderly shutdown, so it may have lost records.
     UncleanShutdown,
@@ -305,7 +305,7 @@ pub enum ProposalFault {
     SenderDoesNotLead {
         leader: Option<BrokerId>,
     },
-    /// Ids outside the assignment, or twice the same.
+    /// It contains a duplicate, or a broker outside the assignment.
     NotReplicas,
     LeaderMissing,
     /// RECOVERING with more than one member.
@@ -323,7 +323,7 @@ pub enum ProposalFault {
     NewLeader(Option<BrokerId>),
 }
 
-/// What a follower lacks to join the ISR.
+/// Why a follower cannot join the ISR.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NotInSync {
     /// It is not assigned, as far as this leader knows.
@@ -353,7 +353,7 @@ pub enum BatchWaits {
     Lingers { until: SimTime },
     /// A retry waits for `retry.backoff.ms`, which doubles with every attempt.
     BacksOff { since: SimTime, attempts: u32 },
-    /// With one request in flight per connection, the partition's previous batch must come to its end first.
+    /// With one request in flight per connection, the partition's previous batch must complete first.
     Muted,
     /// An idempotent producer has no id yet.
     NoProducerId,
@@ -361,7 +361,7 @@ pub enum BatchWaits {
     EarlierEpochInFlight,
     /// An earlier batch expired after it was sent, and its result is still unknown.
     UnresolvedSequence,
-    /// Numbered batches are sent again one at a time, in order; this one is not the lowest.
+    /// Batches with sequence numbers are retried one at a time, in order, and this one is not the first.
     EarlierSequenceInFlight { first: i32 },
     /// The leader's connection takes no request at present.
     NodeNotReady { leader: BrokerId, because: NodeNotReady },
@@ -370,7 +370,7 @@ pub enum BatchWaits {
 /// Why a client does not send to a broker. Source: NetworkClient.isReady, ready.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NodeNotReady {
-    /// Metadata is wanted and its request has not left yet; nothing overtakes it.
+    /// A Metadata request is due, and is sent before any other.
     MetadataFirst,
     /// There is no connection yet.
     NotConnected,
@@ -397,7 +397,7 @@ pub enum NotRead {
     FetchInFlight { broker: BrokerId, since: SimTime },
     /// The broker's connection takes no request at present.
     NodeNotReady { broker: BrokerId, because: NodeNotReady },
-    /// `poll()` threw; the application must say where to go on.
+    /// `poll()` threw, and the application must seek.
     Failed,
     /// It waits for its group's committed offset, is giving the partition up, or its application does not poll.
     Group,

@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use super::lifecycle::{RECONNECT, SOCKET_TIMEOUT};
-use super::{Broker, Context, surroundings};
+use super::{Broker, Context, partition_context};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, TopicPartition};
 use crate::base::map::Map;
@@ -18,12 +18,12 @@ use crate::message::alter_partition::{AlterPartitionRequest, AlterPartitionRespo
 use crate::message::{Purpose, Request};
 use crate::partition::isr::ProposalOutcome;
 
-/// After a refusal of the whole request. Source: AlterPartitionManager.
+/// The delay after a top-level error. Source: AlterPartitionManager.
 const RETRY: Millis = Millis(50);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct AlterPartitionQueue {
-    /// Not answered yet, sent or not.
+    /// Proposals without a response, whether or not they were sent.
     pub queued: Map<TopicPartition, ProposedIsr>,
     /// The error code of the last answer for each partition. No rule reads it; it explains why a leader waits.
     pub last_answer: Map<TopicPartition, ErrorCode>,
@@ -53,12 +53,12 @@ impl Broker {
     /// Looks for ISR members that have fallen behind, in all partitions led here. Source: ReplicaManager.maybeShrinkIsr.
     pub(super) fn shrink_isrs(&mut self, context: &mut Context<'_>) {
         for id in Vec::from_iter(self.may_have_lagging_followers()) {
-            let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
+            let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
             let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log(id)) else {
                 continue;
             };
             let partition = Arc::make_mut(partition);
-            if let Some(proposal) = partition.maybe_shrink_isr(log.log_end_offset(), &around) {
+            if let Some(proposal) = partition.maybe_shrink_isr(log.log_end_offset(), &partition_ctx) {
                 partition.why_out_of_sync().into_iter().for_each(|why| context.out.explain(why));
                 self.submit_alter_partition(context, proposal);
             }
@@ -162,13 +162,13 @@ impl Broker {
 
     fn proposal_answered(&mut self, context: &mut Context<'_>, proposal: &ProposedIsr, result: &AlteredPartition) {
         let id = proposal.partition;
-        let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
+        let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log(id)) else {
             return;
         };
         let partition = Arc::make_mut(partition);
         let before = partition.as_leader().map_or(0, |leader| leader.isr_state.isr().len());
-        match partition.handle_alter_partition_result(proposal, result, log.log_end_offset(), &around) {
+        match partition.handle_alter_partition_result(proposal, result, log.log_end_offset(), &partition_ctx) {
             ProposalOutcome::Committed { high_watermark_rose } => {
                 let shrunk = proposal.new_isr.len() < before;
                 self.meters.isr_shrinks += u32::from(shrunk);

@@ -19,12 +19,12 @@ use crate::message::{Connection, Response};
 use crate::outbox::Delay;
 use crate::partition::read::read_bound;
 
-/// Who gets the answer.
+/// Where to send the response to a parked request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Requester {
     pub connection: Connection,
     pub correlation: CorrelationId,
-    /// The connection is gone: the request is still carried out, its answer goes nowhere.
+    /// The connection was closed. The request still completes, but its response is dropped.
     pub lost: bool,
 }
 
@@ -32,7 +32,7 @@ pub struct Requester {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
     Produce,
-    /// Whose marker each entry is.
+    /// The producer id of each partition's marker.
     WriteTxnMarkers(Vec<i64>),
 }
 
@@ -49,7 +49,7 @@ pub struct ParkedProduce {
 pub struct ParkedProducePartition {
     /// What the high watermark has to reach.
     pub required_offset: Offset,
-    /// Still waiting. The answer is then what a time-out says.
+    /// While this is set, `answer` holds the response for a time-out.
     pub pending: bool,
     pub answer: ProducedPartition,
 }
@@ -59,7 +59,7 @@ pub struct ParkedFetch {
     pub requester: Requester,
     pub since: SimTime,
     pub until: SimTime,
-    /// With the partitions that are read for it. `Broker::awaited_by` also gives the idle ones of its session.
+    /// Holds only the active partitions of its session; `Broker::awaited_by` adds the idle ones.
     pub request: FetchRequest,
     /// Errors for partitions that the broker did not know when the fetch came; `request` is without them.
     pub unknown: Vec<(FetchPartition, ErrorCode)>,
@@ -82,7 +82,7 @@ impl Parked for ParkedProduce {
 
 impl Parked for ParkedFetch {
     fn watched(&self) -> impl Iterator<Item = TopicPartition> {
-        self.request.partitions.iter().map(|asked| asked.partition)
+        self.request.partitions.iter().map(|requested| requested.partition)
     }
     fn requester_mut(&mut self) -> &mut Requester {
         &mut self.requester
@@ -92,7 +92,7 @@ impl Parked for ParkedFetch {
 /// Parked requests of one kind, found by the partitions they watch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Purgatory<T> {
-    /// By the order in which they came.
+    /// Keyed by arrival order.
     parked: Map<u64, T>,
     /// Each watched partition with the key of its request, sorted.
     watchers: Vec<(TopicPartition, u64)>,
@@ -189,14 +189,15 @@ impl Reply {
 }
 
 impl Broker {
-    /// The high or the low watermark rose: everything that waits on this partition is looked at again.
+    /// Checks all requests that watch this partition, after its high or low watermark rose.
     /// Source: DelayedOperations.checkAndCompleteAll.
     pub(super) fn complete_delayed_requests(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         self.complete_produces_and_fetches(context, partition);
         self.complete_delayed_deletes(context, partition);
     }
 
-    /// All that is looked at when the broker stops leading: a DeleteRecords is not told, and runs into its time-out.
+    /// Also called when the broker stops leading. As in Kafka, a parked DeleteRecords is not checked then, and times
+    /// out.
     /// Source: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader.
     pub(super) fn complete_produces_and_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         self.wake(partition);
@@ -205,7 +206,8 @@ impl Broker {
         self.complete_delayed_fetches(context, partition);
     }
 
-    /// Transactions whose markers are committed hold nothing back any more. Source: UnifiedLog.updateHighWatermarkMetadata.
+    /// Lets the last stable offset pass transactions whose markers are now committed.
+    /// Source: UnifiedLog.updateHighWatermarkMetadata.
     pub(super) fn note_high_watermark(&self, context: &mut Context<'_>, partition: TopicPartition) {
         if let Some(hosted) = self.partitions.get(&partition)
             && context.disk.log(partition).is_some_and(|log| log.producers.has_unreplicated())
@@ -218,7 +220,7 @@ impl Broker {
     fn complete_delayed_produces(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         let mut n = 0;
         while let Some(key) = self.produces.watcher(partition, n) {
-            if self.examine_produce(key) {
+            if self.try_complete_produce(key) {
                 self.complete_produce(context, key);
             } else {
                 n += 1;
@@ -242,7 +244,7 @@ impl Broker {
     pub(super) fn park_produce(&mut self, context: &mut Context<'_>, produce: ParkedProduce) {
         let until = produce.until;
         let key = self.produces.park(produce);
-        if self.examine_produce(key) {
+        if self.try_complete_produce(key) {
             return self.complete_produce(context, key);
         }
         let delay = Delay::Exactly(until.since(context.at));
@@ -251,7 +253,7 @@ impl Broker {
 
     /// Resolves the partitions that are done, and returns whether all are.
     /// Source: DelayedProduce.tryComplete.
-    fn examine_produce(&mut self, key: u64) -> bool {
+    fn try_complete_produce(&mut self, key: u64) -> bool {
         let Some(mut produce) = self.produces.parked.remove(&key) else {
             return false;
         };
@@ -343,8 +345,8 @@ impl Broker {
     /// Whether a parked fetch has a reason to be answered before its time. Source: DelayedFetch.tryComplete.
     fn is_satisfied(&self, context: &Context<'_>, request: &FetchRequest) -> bool {
         let mut bytes = 0;
-        for asked in &request.partitions {
-            match self.available_bytes(context, request, asked) {
+        for requested in &request.partitions {
+            match self.available_bytes(context, request, requested) {
                 Some(available) => bytes += available,
                 None => return true,
             }
@@ -352,28 +354,35 @@ impl Broker {
         bytes >= i64::from(request.effective_min_bytes())
     }
 
-    /// Bytes that this partition would add to the answer; `None` when the fetch has to be answered at once: it would fail, its
-    /// offset lies behind the end, or its log has diverged.
-    fn available_bytes(&self, context: &Context<'_>, request: &FetchRequest, asked: &FetchPartition) -> Option<i64> {
-        let partition = self.hosted(asked.partition).ok()?;
-        let log = context.disk.log(asked.partition)?;
+    /// The bytes that this partition would add to the response. `None` completes the fetch at once: the read would
+    /// fail, the offset is beyond the end, or the reader's log has diverged.
+    fn available_bytes(
+        &self,
+        context: &Context<'_>,
+        request: &FetchRequest,
+        requested: &FetchPartition,
+    ) -> Option<i64> {
+        let partition = self.hosted(requested.partition).ok()?;
+        let log = context.disk.log(requested.partition)?;
         let (rules, only_from_leader) = (&context.config.rules, request.reader.only_from_leader());
-        partition.check_epoch_and_role(asked.current_leader_epoch, only_from_leader, rules).ok()?;
+        partition.check_epoch_and_role(requested.current_leader_epoch, only_from_leader, rules).ok()?;
         let end = read_bound(&partition.offset_snapshot(log), &request.reader, rules);
-        if partition.has_diverged(log, asked, rules) {
+        if partition.has_diverged(log, requested, rules) {
             return None;
         }
         // A fetch beyond the end is answered at once, unless its offset is inside the batch that starts at the end:
         // both then have the same file position.
         // Source: observed on 4.3.1; LogOffsetMetadata.
-        if asked.fetch_offset > end && log.batch_at(asked.fetch_offset).is_none_or(|batch| batch.base_offset > end) {
+        if requested.fetch_offset > end
+            && log.batch_at(requested.fetch_offset).is_none_or(|batch| batch.base_offset > end)
+        {
             return None;
         }
-        if asked.fetch_offset >= end {
+        if requested.fetch_offset >= end {
             return Some(0);
         }
-        let enough = i64::from(asked.partition_max_bytes.min(request.effective_min_bytes()));
-        Some(log.readable_bytes(asked.fetch_offset, end, enough))
+        let enough = i64::from(requested.partition_max_bytes.min(request.effective_min_bytes()));
+        Some(log.readable_bytes(requested.fetch_offset, end, enough))
     }
 
     /// Reads once more, without effect on the partitions, and answers. Source: DelayedFetch.onComplete.

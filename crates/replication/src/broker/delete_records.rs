@@ -1,8 +1,8 @@
 //! DeleteRecords at the leader, and retention at any replica: how a log start offset rises.
 //!
-//! The leader raises its own at once, never above its high watermark. Followers hear of it in the answer to their next fetch
-//! and tell theirs in the one after; the request is parked until the *low watermark*, the least log start offset of all live
-//! replicas, has come to what was asked for.
+//! The leader raises its log start offset at once, at most to its high watermark. Followers learn it from their next
+//! fetch response and report theirs in the following fetch. The request is parked until the *low watermark*, the
+//! smallest log start offset of all live replicas, reaches the requested offset.
 //!
 //! Simplified: `cleanup.policy` is `delete`, so nothing is refused with POLICY_VIOLATION. Segments are not modelled: where one
 //! ends is said by whoever asks for retention.
@@ -34,7 +34,7 @@ pub struct ParkedDelete {
 pub struct ParkedDeletePartition {
     /// What the low watermark has to reach.
     pub required_offset: Offset,
-    /// Still waiting. The answer is then what a time-out says.
+    /// While this is set, `answer` holds the response for a time-out.
     pub pending: bool,
     pub answer: DeletedRecords,
 }
@@ -88,7 +88,8 @@ impl Broker {
         }
     }
 
-    /// Raises the log start offset; gives what was asked for and the low watermark. Source: Partition.deleteRecordsOnLeader.
+    /// Raises the log start offset. Returns the requested offset and the low watermark.
+    /// Source: Partition.deleteRecordsOnLeader.
     fn delete_records_on_leader(
         &mut self,
         context: &mut Context<'_>,
@@ -123,8 +124,9 @@ impl Broker {
         Some(followers.map(|replica| replica.log_start_offset).fold(own, Offset::min))
     }
 
-    /// The low watermark, if a DeleteRecords waits for it. Only a fetch that raises it wakes the request; that it rises because
-    /// a replica's broker is fenced goes unnoticed. Source: Partition.updateFollowerFetchState.
+    /// The low watermark, if a DeleteRecords waits for it. Only a fetch that raises it completes the request; a rise
+    /// because a broker was fenced goes unnoticed.
+    /// Source: Partition.updateFollowerFetchState.
     pub(super) fn awaited_low_watermark(&self, context: &Context<'_>, id: TopicPartition) -> Option<Offset> {
         self.deletes.is_watched(id).then(|| self.low_watermark(context, id))?
     }
@@ -133,7 +135,7 @@ impl Broker {
         let mut n = 0;
         while let Some(key) = self.deletes.watcher(id, n) {
             let waiting = self.deletes.get(key).into_iter().flat_map(|delete| &delete.partitions);
-            let partitions = waiting.map(|waiting| self.examine_delete(context, *waiting)).collect();
+            let partitions = waiting.map(|waiting| self.try_complete_delete(context, *waiting)).collect();
             let Some(delete) = self.deletes.get_mut(key) else { return };
             delete.partitions = partitions;
             if delete.partitions.iter().any(|waiting| waiting.pending) {
@@ -145,7 +147,7 @@ impl Broker {
     }
 
     /// A partition that still waits keeps the low watermark it was parked with. Source: DelayedDeleteRecords.tryComplete.
-    fn examine_delete(&self, context: &Context<'_>, waiting: ParkedDeletePartition) -> ParkedDeletePartition {
+    fn try_complete_delete(&self, context: &Context<'_>, waiting: ParkedDeletePartition) -> ParkedDeletePartition {
         let partition = waiting.answer.partition;
         let (error, low_watermark) = match self.low_watermark(context, partition) {
             _ if !waiting.pending => return waiting,
@@ -170,7 +172,7 @@ impl Broker {
         }
     }
 
-    /// Retention: this replica drops what lies below, as far as it is committed. Source: UnifiedLog.deleteOldSegments.
+    /// Deletes the committed records below an offset. Source: UnifiedLog.deleteOldSegments.
     pub(super) fn delete_old_records(&mut self, context: &mut Context<'_>, id: TopicPartition, below: Offset) {
         let Some(high_watermark) = self.partitions.get(&id).map(|partition| partition.high_watermark) else {
             return;

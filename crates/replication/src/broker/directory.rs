@@ -1,6 +1,6 @@
 //! A broker that starts on a new disk tells the controller that its replicas are in a new directory.
 //!
-//! Until then the controller takes them for replicas in a directory that is gone, and elects none of them.
+//! Until then the controller believes that these replicas are in a lost directory, and does not elect them.
 //!
 //! Simplified: the request shares the connection for producer ids, and is repeated at a fixed interval until the broker's
 //! metadata shows its effect.

@@ -1,14 +1,14 @@
-//! Fetch: reads each partition, lets a follower's fetch have its effect, and answers at once or parks the request.
+//! Handles Fetch: reads each partition, updates the follower's state, and responds or parks the request.
 //!
-//! A partition is read before the fetch has its effect, so an immediate answer carries the high watermark from before. A
-//! parked fetch is read again when it is answered, without a second effect, and carries what is true then.
+//! A partition is read before the follower's state is updated, so an immediate response carries the previous high
+//! watermark. A parked fetch is read again when it completes, without a second update.
 //!
 //! Source: KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages, readFromLog.
 
 use std::sync::Arc;
 
 use super::delayed::{ParkedFetch, Requester};
-use super::{Broker, Context, surroundings};
+use super::{Broker, Context, partition_context};
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, CorrelationId};
@@ -27,7 +27,7 @@ impl Broker {
         correlation: CorrelationId,
         request: &FetchRequest,
     ) {
-        let mut request = match self.enter_session(request, context.at) {
+        let mut request = match self.apply_to_session(request, context.at) {
             Ok(request) => request,
             Err(error) => {
                 let response = FetchResponse { error, ..FetchResponse::sessionless(Vec::new()) };
@@ -38,21 +38,21 @@ impl Broker {
         self.wake_for_replica_selector(&request);
         let has_partitions = !request.partitions.is_empty() || self.has_idle_partitions(request.session.id);
         let mut limit = ReadLimit::of(&request);
-        let mut at_once = request.max_wait <= Millis(0) || !has_partitions;
+        let mut respond_now = request.max_wait <= Millis(0) || !has_partitions;
         let mut bytes = 0;
         let mut partitions = Vec::with_capacity(request.partitions.len());
-        for asked in &request.partitions {
-            let read = self.fetch_partition(context, asked, &request.reader, limit);
+        for requested in &request.partitions {
+            let read = self.fetch_partition(context, requested, &request.reader, limit);
             match &read {
-                Ok(found) => {
-                    bytes += limit.spend(found);
-                    at_once |= found.diverging_epoch.is_some() || found.preferred_read_replica.is_some();
+                Ok(info) => {
+                    bytes += limit.deduct(info);
+                    respond_now |= info.diverging_epoch.is_some() || info.preferred_read_replica.is_some();
                 }
-                Err(_) => at_once = true,
+                Err(_) => respond_now = true,
             }
-            partitions.push(self.fetched(asked, read));
+            partitions.push(self.fetched(requested, read));
         }
-        if at_once || bytes >= i64::from(request.effective_min_bytes()) {
+        if respond_now || bytes >= i64::from(request.effective_min_bytes()) {
             let response = Response::Fetch(self.answer_fetch(context, request, partitions, &unknown));
             return context.out.reply(connection, correlation, response);
         }
@@ -66,13 +66,14 @@ impl Broker {
         self.park_fetch(context, parked);
     }
 
-    /// Takes out the partitions missing from this broker's metadata. Their errors do not hurry the answer: they go out with it.
+    /// Removes the partitions that are missing from this broker's metadata. Their errors are added to the response, but
+    /// do not make it immediate.
     /// Source: KafkaApis.handleFetchRequest (`interesting`, `erroneous`).
     fn split_off_unknown(&self, request: &mut FetchRequest) -> Vec<(FetchPartition, ErrorCode)> {
         let mut unknown = Vec::new();
-        request
-            .partitions
-            .retain(|asked| self.check_known(asked.partition).map_err(|error| unknown.push((*asked, error))).is_ok());
+        request.partitions.retain(|requested| {
+            self.check_known(requested.partition).map_err(|error| unknown.push((*requested, error))).is_ok()
+        });
         unknown
     }
 
@@ -83,68 +84,73 @@ impl Broker {
         mut partitions: Vec<FetchedPartition>,
         unknown: &[(FetchPartition, ErrorCode)],
     ) -> FetchResponse {
-        for (asked, error) in unknown {
-            request.partitions.push(*asked);
-            partitions.push(self.fetched(asked, Err(*error)));
+        for (requested, error) in unknown {
+            request.partitions.push(*requested);
+            partitions.push(self.fetched(requested, Err(*error)));
         }
         self.fetch_response(context, &request, partitions)
     }
 
-    /// Reads one partition, then does what a follower's fetch does to its leader: first the read, then the effect.
+    /// Reads one partition, and then records the fetch if it comes from a follower.
     fn fetch_partition(
         &mut self,
         context: &mut Context<'_>,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         reader: &Reader,
         limit: ReadLimit,
     ) -> Result<LogReadInfo, ErrorCode> {
-        let found = self.read_partition(context, asked, reader, limit)?;
+        let info = self.read_partition(context, requested, reader, limit)?;
         if let Reader::Replica { broker, broker_epoch } = reader
-            && found.diverging_epoch.is_none()
+            && info.diverging_epoch.is_none()
         {
-            self.follower_has_fetched(context, *broker, *broker_epoch, asked, found.offsets.log_end_offset)?;
+            self.update_follower_state(context, *broker, *broker_epoch, requested, info.offsets.log_end_offset)?;
         }
-        Ok(found)
+        Ok(info)
     }
 
     fn read_partition(
         &self,
         context: &Context<'_>,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         reader: &Reader,
         limit: ReadLimit,
     ) -> Result<LogReadInfo, ErrorCode> {
-        let partition = self.hosted(asked.partition)?;
-        let log = context.disk.log(asked.partition).ok_or(ErrorCode::KafkaStorageError)?;
-        let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
-        partition.fetch_records(log, asked, reader, limit, &around)
+        let partition = self.hosted(requested.partition)?;
+        let log = context.disk.log(requested.partition).ok_or(ErrorCode::KafkaStorageError)?;
+        let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
+        partition.fetch_records(log, requested, reader, limit, &partition_ctx)
     }
 
     /// Source: Partition.updateFollowerFetchState.
-    fn follower_has_fetched(
+    fn update_follower_state(
         &mut self,
         context: &mut Context<'_>,
         follower: BrokerId,
         follower_epoch: BrokerEpoch,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         leader_log_end_offset: Offset,
     ) -> Result<(), ErrorCode> {
-        let low_watermark = self.awaited_low_watermark(context, asked.partition);
-        let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
-        let hosted = self.partitions.get_mut(&asked.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let low_watermark = self.awaited_low_watermark(context, requested.partition);
+        let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
+        let hosted = self.partitions.get_mut(&requested.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let partition = Arc::make_mut(hosted);
-        let effect =
-            partition.update_follower_fetch_state(follower, follower_epoch, asked, leader_log_end_offset, &around)?;
+        let effect = partition.update_follower_fetch_state(
+            follower,
+            follower_epoch,
+            requested,
+            leader_log_end_offset,
+            &partition_ctx,
+        )?;
         if let Some(proposal) = effect.proposal {
             self.submit_alter_partition(context, proposal);
         }
-        if effect.high_watermark_rose || self.awaited_low_watermark(context, asked.partition) > low_watermark {
-            self.complete_delayed_requests(context, asked.partition);
+        if effect.high_watermark_rose || self.awaited_low_watermark(context, requested.partition) > low_watermark {
+            self.complete_delayed_requests(context, requested.partition);
         }
         Ok(())
     }
 
-    /// The answer to a parked fetch. Source: DelayedFetch.onComplete.
+    /// Builds the response to a parked fetch. Source: DelayedFetch.onComplete.
     pub(super) fn read_again(
         &mut self,
         context: &Context<'_>,
@@ -153,31 +159,31 @@ impl Broker {
     ) -> FetchResponse {
         self.wake_for_replica_selector(&request);
         let mut limit = ReadLimit::of(&request);
-        let read = |asked| {
-            let read = self.read_partition(context, asked, &request.reader, limit);
-            if let Ok(found) = &read {
-                limit.spend(found);
+        let read = |requested| {
+            let read = self.read_partition(context, requested, &request.reader, limit);
+            if let Ok(info) = &read {
+                limit.deduct(info);
             }
-            self.fetched(asked, read)
+            self.fetched(requested, read)
         };
         let partitions = request.partitions.iter().map(read).collect();
         self.answer_fetch(context, request, partitions, unknown)
     }
 
-    fn fetched(&self, asked: &FetchPartition, read: Result<LogReadInfo, ErrorCode>) -> FetchedPartition {
-        let partition = asked.partition;
+    fn fetched(&self, requested: &FetchPartition, read: Result<LogReadInfo, ErrorCode>) -> FetchedPartition {
+        let partition = requested.partition;
         match read {
-            Ok(found) => FetchedPartition {
+            Ok(info) => FetchedPartition {
                 partition,
                 error: ErrorCode::None,
-                high_watermark: found.offsets.high_watermark,
-                last_stable_offset: found.offsets.last_stable_offset,
-                log_start_offset: found.offsets.log_start_offset,
-                diverging_epoch: found.diverging_epoch,
-                preferred_read_replica: found.preferred_read_replica,
+                high_watermark: info.offsets.high_watermark,
+                last_stable_offset: info.offsets.last_stable_offset,
+                log_start_offset: info.offsets.log_start_offset,
+                diverging_epoch: info.diverging_epoch,
+                preferred_read_replica: info.preferred_read_replica,
                 current_leader: None,
-                aborted_transactions: found.aborted_transactions,
-                records: found.records,
+                aborted_transactions: info.aborted_transactions,
+                records: info.records,
             },
             Err(error) => FetchedPartition {
                 partition,
@@ -200,9 +206,10 @@ impl ReadLimit {
         ReadLimit { max_bytes: i64::from(request.max_bytes), at_least_one: true }
     }
 
-    /// Once a partition has given records, the others keep to the limits. Returns the bytes read.
-    fn spend(&mut self, found: &LogReadInfo) -> i64 {
-        let bytes: i64 = found.records.iter().map(|batch| batch.size_in_bytes()).sum();
+    /// Deducts a read from the limit, and returns its size. Only the first partition with records may exceed the
+    /// limits.
+    fn deduct(&mut self, info: &LogReadInfo) -> i64 {
+        let bytes: i64 = info.records.iter().map(|batch| batch.size_in_bytes()).sum();
         self.at_least_one &= bytes == 0;
         self.max_bytes = (self.max_bytes - bytes).max(0);
         bytes

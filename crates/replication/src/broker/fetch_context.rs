@@ -1,4 +1,4 @@
-//! A Fetch in its session: which partitions the request stands for, and which of them the answer names.
+//! Incremental fetch sessions on the broker: which partitions a request reads, and which of them the response includes.
 //!
 //! Source: FetchManager.newContext, FetchContext; KIP-227.
 
@@ -12,9 +12,9 @@ use crate::message::fetch_session::{FetchMetadata, SessionId};
 
 impl Broker {
     /// Applies a request to its session. Returns the request with the partitions that have to be read for it.
-    pub(super) fn enter_session(&mut self, request: &FetchRequest, at: SimTime) -> Result<FetchRequest, ErrorCode> {
+    pub(super) fn apply_to_session(&mut self, request: &FetchRequest, at: SimTime) -> Result<FetchRequest, ErrorCode> {
         if let Reader::Replica { broker, .. } = request.reader {
-            for id in request.partitions.iter().map(|asked| &asked.partition).chain(&request.forgotten) {
+            for id in request.partitions.iter().map(|requested| &requested.partition).chain(&request.forgotten) {
                 self.wake_for(*id, |replica| replica.broker == broker);
             }
         }
@@ -38,11 +38,13 @@ impl Broker {
         }
         session.epoch += 1;
         session.last_used = at;
-        let partitions = session.in_turn(session.active.iter());
+        let partitions = session.in_read_order(session.active.iter());
         Ok(FetchRequest { reader: request.reader.clone(), partitions, forgotten: Vec::new(), ..*request })
     }
 
-    /// The answer to a request, given what was read for it. Source: FetchContext.updateAndGenerateResponseData.
+    /// Builds the response from the partitions read, and updates the session. Epoch -1 is a fetch without a session, 0
+    /// asks for a new one, and later epochs are incremental.
+    /// Source: FetchContext.updateAndGenerateResponseData.
     pub(super) fn fetch_response(
         &mut self,
         context: &Context<'_>,
@@ -63,7 +65,7 @@ impl Broker {
                 };
             }
             (_, Some(session)) => {
-                partitions.retain(|fetched| session.tell(fetched));
+                partitions.retain(|fetched| session.update_response_data(fetched));
                 for fetched in partitions.iter().filter(|fetched| !fetched.records.is_empty()) {
                     session.move_to_end(fetched.partition);
                 }
@@ -82,14 +84,14 @@ impl Broker {
         let mut session = FetchSession::new(matches!(request.reader, Reader::Replica { .. }), context.at);
         session.update(&request.partitions, &[]);
         for fetched in answer {
-            session.tell(fetched);
+            session.update_response_data(fetched);
         }
-        let vacancy = self.fetch_sessions.find_vacancy(&session, context.config.broker().fetch_session_cache_slots)?;
-        if let Some(evicted) = vacancy.evict {
+        let slot = self.fetch_sessions.find_slot(&session, context.config.broker().fetch_session_cache_slots)?;
+        if let Some(evicted) = slot.evict {
             self.close_session(evicted);
         }
-        self.fetch_sessions.insert(vacancy.id, session);
-        Some(vacancy.id)
+        self.fetch_sessions.insert(slot.id, session);
+        Some(slot.id)
     }
 
     fn close_session(&mut self, id: SessionId) {
@@ -102,7 +104,7 @@ impl Broker {
         let Some(session) = self.fetch_sessions.get(parked.request.session.id) else {
             return parked.request.partitions.clone();
         };
-        let is_known = |id: &&_| parked.unknown.iter().all(|(asked, _)| asked.partition != **id);
-        session.in_turn(session.partitions.keys().filter(is_known))
+        let is_known = |id: &&_| parked.unknown.iter().all(|(requested, _)| requested.partition != **id);
+        session.in_read_order(session.partitions.keys().filter(is_known))
     }
 }

@@ -1,4 +1,4 @@
-//! The fetch sessions that a broker keeps (KIP-227), and which of them gives way when there are too many.
+//! A broker's cache of fetch sessions (KIP-227), and its eviction rules.
 //!
 //! The cache has eight shards of equal size, which take new sessions in turn. Sessions live in memory: a restart forgets them all.
 //!
@@ -19,13 +19,13 @@ use crate::message::fetch_session::SessionId;
 /// Source: KafkaBroker.NumFetchSessionCacheShards, MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS.
 const SHARDS: i32 = 8;
 const MIN_EVICTION_AGE: Millis = Millis(120_000);
-/// Each life of a broker has its own range of ids, so that an id from before a restart is not found.
+/// Each incarnation of a broker has its own range of ids, so that an id from before a restart is not found.
 const IDS_PER_INCARNATION: i32 = 1_000_000;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FetchSessionCache {
     sessions: Map<SessionId, Arc<FetchSession>>,
-    /// Those of them that do not belong to followers.
+    /// The sessions of consumers.
     unprivileged: Set<SessionId>,
     /// Advances with every request for a session, granted or not. An id modulo `SHARDS` is its shard.
     last_id: SessionId,
@@ -43,16 +43,16 @@ pub struct FetchSession {
     pub partitions: Map<TopicPartition, CachedPartition>,
     /// The partitions that the next Fetch reads. The others are idle: see `idle_partitions.rs`.
     pub(super) active: Set<TopicPartition>,
-    last_turn: u64,
+    last_order: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct CachedPartition {
-    pub asked: FetchPartition,
+    pub requested: FetchPartition,
     /// High watermark and log start offset as last sent; `None` before that, and after an error.
-    pub told: Option<(Offset, Offset)>,
+    pub last_sent: Option<(Offset, Offset)>,
     /// Partitions are read in ascending order of this.
-    pub(super) turn: u64,
+    pub(super) order: u64,
 }
 
 impl FetchSession {
@@ -64,17 +64,17 @@ impl FetchSession {
             epoch: 1,
             partitions: Map::new(),
             active: Set::new(),
-            last_turn: 0,
+            last_order: 0,
         }
     }
 
     /// Source: FetchSession.update.
-    pub(super) fn update(&mut self, named: &[FetchPartition], forgotten: &[TopicPartition]) {
-        for &asked in named {
-            self.last_turn += 1;
-            let added = CachedPartition { asked, told: None, turn: self.last_turn };
-            self.partitions.entry(asked.partition).or_insert_with(|| added).asked = asked;
-            self.active.insert(asked.partition);
+    pub(super) fn update(&mut self, updated: &[FetchPartition], forgotten: &[TopicPartition]) {
+        for &requested in updated {
+            self.last_order += 1;
+            let added = CachedPartition { requested, last_sent: None, order: self.last_order };
+            self.partitions.entry(requested.partition).or_insert_with(|| added).requested = requested;
+            self.active.insert(requested.partition);
         }
         for id in forgotten {
             self.partitions.remove(id);
@@ -82,20 +82,21 @@ impl FetchSession {
         }
     }
 
-    /// What the session asks of these partitions, in the order in which they are read.
-    pub(super) fn in_turn<'a>(&self, ids: impl Iterator<Item = &'a TopicPartition>) -> Vec<FetchPartition> {
-        let by_turn: Map<_, _> = ids.map(|id| &self.partitions[id]).map(|cached| (cached.turn, cached.asked)).collect();
-        by_turn.into_values().collect()
+    /// The cached requests for these partitions, in the order in which they are read.
+    pub(super) fn in_read_order<'a>(&self, ids: impl Iterator<Item = &'a TopicPartition>) -> Vec<FetchPartition> {
+        let by_order: Map<_, _> =
+            ids.map(|id| &self.partitions[id]).map(|cached| (cached.order, cached.requested)).collect();
+        by_order.into_values().collect()
     }
 
-    /// Remembers what an answer says of a partition, and returns whether that is news. A high watermark counts as told even
-    /// when it came with a divergence, from which the follower does not take it.
+    /// Caches a partition's response data, and returns whether the response must include the partition. A high
+    /// watermark counts as sent even if it came with a diverging epoch, in which case the follower ignores it.
     /// Source: CachedPartition.maybeUpdateResponseData.
-    pub(super) fn tell(&mut self, fetched: &FetchedPartition) -> bool {
+    pub(super) fn update_response_data(&mut self, fetched: &FetchedPartition) -> bool {
         let Some(cached) = self.partitions.get_mut(&fetched.partition) else { return false };
-        let told = (!fetched.error.is_error()).then_some((fetched.high_watermark, fetched.log_start_offset));
-        std::mem::replace(&mut cached.told, told) != told
-            || told.is_none()
+        let last_sent = (!fetched.error.is_error()).then_some((fetched.high_watermark, fetched.log_start_offset));
+        std::mem::replace(&mut cached.last_sent, last_sent) != last_sent
+            || last_sent.is_none()
             || !fetched.records.is_empty()
             || fetched.diverging_epoch.is_some()
             || fetched.preferred_read_replica.is_some()
@@ -104,8 +105,8 @@ impl FetchSession {
     /// A partition that returned records is read last next time, so that it cannot starve the others.
     pub(super) fn move_to_end(&mut self, id: TopicPartition) {
         if let Some(cached) = self.partitions.get_mut(&id) {
-            self.last_turn += 1;
-            cached.turn = self.last_turn;
+            self.last_order += 1;
+            cached.order = self.last_order;
         }
     }
 
@@ -118,8 +119,8 @@ impl FetchSession {
     }
 }
 
-/// A place for a new session.
-pub(super) struct Vacancy {
+/// The id for a new session, and the session to evict for it.
+pub(super) struct Slot {
     pub id: SessionId,
     pub evict: Option<SessionId>,
 }
@@ -156,15 +157,16 @@ impl FetchSessionCache {
         self.unprivileged.iter().copied().filter(|id| self.sessions[id].is_idle(partition)).collect()
     }
 
-    /// Finds room in the next shard. A full shard gives up a session unused for two minutes, or else its lowest-ranked one if
-    /// the newcomer outranks it. A young session is safe, except a consumer's from a follower.
+    /// Finds a slot in the next shard. A full shard evicts a session that was unused for two minutes, or else its
+    /// lowest-ranked one if the new session outranks it. Sessions younger than two minutes are not evicted, except that
+    /// a follower may evict a consumer.
     /// Source: FetchSessionCacheShard.maybeCreateSession, tryEvict, touch.
-    pub(super) fn find_vacancy(&mut self, new: &FetchSession, slots: i32) -> Option<Vacancy> {
+    pub(super) fn find_slot(&mut self, new: &FetchSession, slots: i32) -> Option<Slot> {
         self.last_id.0 += 1;
         let id = self.last_id;
         let shard = self.sessions.iter().filter(|(other, _)| other.0 % SHARDS == id.0 % SHARDS);
         if (shard.clone().count() as i32) < slots / SHARDS {
-            return Some(Vacancy { id, evict: None });
+            return Some(Slot { id, evict: None });
         }
         let is_long = |from: SimTime, to: SimTime| to.since(from) > MIN_EVICTION_AGE.micros();
         let stale =
@@ -173,6 +175,6 @@ impl FetchSessionCache {
             .filter(|(_, old)| is_long(old.created, old.last_used) || (new.privileged && !old.privileged))
             .min_by_key(|(_, old)| old.rank())
             .filter(|(_, old)| old.rank() < new.rank());
-        stale.or(outranked).map(|(evicted, _)| Vacancy { id, evict: Some(*evicted) })
+        stale.or(outranked).map(|(evicted, _)| Slot { id, evict: Some(*evicted) })
     }
 }

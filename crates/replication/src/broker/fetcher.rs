@@ -1,7 +1,7 @@
-//! What a follower remembers of its fetching from one broker.
+//! The state of the replica fetcher for one source broker.
 //!
-//! One fetcher per source broker fetches for all partitions that this broker follows there: one request at a time, for all
-//! that are ready, those that made progress last. A partition with an error waits by itself; the others go on.
+//! A fetcher has one request in flight at a time, for all partitions that are ready. Partitions that received records
+//! move to the end of the next request. After an error only that partition backs off.
 //!
 //! Simplified: `num.replica.fetchers` is 1.
 //!
@@ -25,15 +25,15 @@ use crate::message::fetch_session::{FetchRequestData, FetchSessionHandler};
 pub struct Fetcher {
     pub partitions: Map<TopicPartition, FetchState>,
     /// The request in flight. Nothing else is sent until it is answered.
-    pub awaited: Option<Awaited>,
+    pub in_flight: Option<InFlightRequest>,
     pub session: FetchSessionHandler,
     /// Partitions whose offset the leader does not have; it will be asked where its log begins and ends.
     pub out_of_range: Vec<TopicPartition>,
     /// Partitions that are delayed, or were changed or removed since the last Fetch. An incremental Fetch looks at no others.
     changed: Set<TopicPartition>,
-    /// Those of the last Fetch.
+    /// The settings of the last Fetch. If they change, all partitions are sent again.
     settings: FetchSettings,
-    last_turn: u64,
+    last_order: u64,
     /// Set while the thread sleeps because no partition was ready. Only a new partition wakes it earlier.
     pub sleeps_until: Option<SimTime>,
     /// Whether the timer for an overdue answer is running.
@@ -53,31 +53,31 @@ pub struct FetchState {
     /// The same at the latest response; this is the metric.
     /// Source: FetcherLagStats.
     pub reported_lag: i64,
-    /// Left out until then, after an error.
+    /// After an error, the partition is not fetched until then.
     pub delayed_until: Option<SimTime>,
     /// It was delayed and has made no progress since. A truncation then starts the delay again.
     pub was_delayed: bool,
     /// A Fetch names partitions in ascending order of this.
-    pub(super) turn: u64,
+    pub(super) order: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Awaited {
+pub struct InFlightRequest {
     pub correlation: CorrelationId,
     pub since: SimTime,
-    pub question: Question,
+    pub kind: RequestKind,
 }
 
-/// What a fetcher has asked.
+/// The kinds of request that a fetcher sends.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Question {
-    Records,
-    /// Out of range: where does the leader's log end?
+pub enum RequestKind {
+    Fetch,
+    /// ListOffsets for the leader's log end, after OFFSET_OUT_OF_RANGE.
     LeaderEnd {
         partition: TopicPartition,
         leader_epoch: LeaderEpoch,
     },
-    /// The leader's log ends further on: where does it begin?
+    /// ListOffsets for the leader's log start, if its log end is not below the follower's.
     LeaderStart {
         partition: TopicPartition,
         leader_epoch: LeaderEpoch,
@@ -85,7 +85,7 @@ pub enum Question {
     },
 }
 
-/// What a Fetch says alike for every partition.
+/// The fields of a Fetch that are the same for every partition.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct FetchSettings {
     pub partition_max_bytes: i32,
@@ -99,11 +99,11 @@ impl FetchState {
 }
 
 impl Fetcher {
-    /// Where the request on its way reads a partition; none when it was sent without it.
-    pub fn asks_for(&self, id: TopicPartition) -> Option<Offset> {
-        let awaited = self.awaited.filter(|awaited| awaited.question == Question::Records);
+    /// The partition's offset in the Fetch in flight, if that includes it.
+    pub fn in_flight_offset(&self, id: TopicPartition) -> Option<Offset> {
+        let in_flight = self.in_flight.filter(|in_flight| in_flight.kind == RequestKind::Fetch);
         let requested = self.session.partitions().get(&id);
-        Some(requested.filter(|_| awaited.is_some())?.fetch_offset)
+        Some(requested.filter(|_| in_flight.is_some())?.fetch_offset)
     }
 
     pub fn state(&self, partition: TopicPartition) -> Option<&FetchState> {
@@ -132,16 +132,15 @@ impl Fetcher {
         }
     }
 
-    /// Its turn comes after all others. Source: PartitionStates.moveToEnd.
+    /// Puts the partition last in the next request. Source: PartitionStates.moveToEnd.
     pub(super) fn move_to_end(&mut self, partition: TopicPartition) {
         if let Some(state) = self.partitions.get_mut(&partition) {
-            self.last_turn += 1;
-            state.turn = self.last_turn;
+            self.last_order += 1;
+            state.order = self.last_order;
         }
     }
 
-    /// Leaves a partition out for a while; one that is left out already is not left out longer.
-    /// Source: AbstractFetcherThread.delayPartitions.
+    /// Backs a partition off, unless it is backing off already. Source: AbstractFetcherThread.delayPartitions.
     pub(super) fn delay(&mut self, partition: TopicPartition, at: SimTime, until: SimTime) {
         if let Some(state) = self.state_mut(partition)
             && !state.is_delayed(at)
@@ -154,8 +153,8 @@ impl Fetcher {
 
     /// Delays every partition, keeping their order.
     pub(super) fn delay_all(&mut self, at: SimTime, until: SimTime) {
-        let by_turn: Map<_, _> = self.partitions.iter().map(|(id, state)| (state.turn, *id)).collect();
-        by_turn.into_values().for_each(|partition| self.delay(partition, at, until));
+        let by_order: Map<_, _> = self.partitions.iter().map(|(id, state)| (state.order, *id)).collect();
+        by_order.into_values().for_each(|partition| self.delay(partition, at, until));
     }
 
     /// Prepares the next Fetch; `None` if no partition is ready. Source: RemoteLeaderEndPoint.buildFetch.
@@ -172,7 +171,7 @@ impl Fetcher {
         self.changed.retain(|&partition| match self.partitions.get_mut(&partition) {
             Some(state) if !state.is_delayed(at) => {
                 state.delayed_until = None;
-                let asked = FetchPartition {
+                let entry = FetchPartition {
                     partition,
                     fetch_offset: state.fetch_offset,
                     current_leader_epoch: Some(state.current_leader_epoch),
@@ -180,7 +179,7 @@ impl Fetcher {
                     log_start_offset: disk.log(partition).map_or(Offset::ZERO, Log::log_start_offset),
                     partition_max_bytes: settings.partition_max_bytes,
                 };
-                wanted.insert(state.turn, asked);
+                wanted.insert(state.order, entry);
                 false
             }
             delayed => {
@@ -196,9 +195,10 @@ impl Fetcher {
         Some(request)
     }
 
-    /// Whether an answer for this partition is about the present state: still fetched here, not delayed meanwhile, asked for at
-    /// the present offset and in the present epoch. Source: AbstractFetcherThread.processFetchRequest.
-    pub(super) fn answer_fits(&self, partition: TopicPartition, at: SimTime, rules: &Rules) -> bool {
+    /// Whether a response still applies: the partition is fetched here, is not backing off, and its offset and epoch
+    /// are those of the request.
+    /// Source: AbstractFetcherThread.processFetchRequest.
+    pub(super) fn response_applies(&self, partition: TopicPartition, at: SimTime, rules: &Rules) -> bool {
         let Some(state) = self.state(partition) else {
             return false;
         };

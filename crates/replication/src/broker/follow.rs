@@ -1,16 +1,16 @@
-//! Following: sends fetches to leaders, appends what comes, truncates what leaders do not have.
+//! The replica fetcher: sends fetches to leaders, appends the responses, and truncates where logs diverge.
 //!
-//! Nothing is assumed about the time between a request and its answer: an answer counts for a partition only if the partition
-//! still stands where it stood when it was asked.
+//! Roles can change while a request is in flight, so a response is used only if the partition's offset and epoch are
+//! unchanged.
 //!
-//! Differs: for an offset out of range Kafka's thread asks the leader while it holds the partition's lock; here answers to the
-//! two questions are checked against the present epoch instead.
+//! Differs: after OFFSET_OUT_OF_RANGE, Kafka's thread sends ListOffsets while it holds the partition's lock. Here the
+//! responses are checked against the current epoch instead.
 //!
 //! Source: AbstractFetcherThread, ReplicaFetcherThread, ReplicaFetcherManager.
 
 use std::sync::Arc;
 
-use super::fetcher::{Awaited, FetchSettings, FetchState, Fetcher, Question};
+use super::fetcher::{FetchSettings, FetchState, Fetcher, InFlightRequest, RequestKind};
 use super::storage::write_recovery_points;
 use super::{Broker, Context};
 use crate::base::epoch::LeaderEpoch;
@@ -28,8 +28,8 @@ use crate::outbox::Delay;
 use crate::partition::Partition;
 use crate::partition::truncation::truncation_target;
 
-/// What an answer means for one partition.
-enum Reaction {
+/// What the fetcher must do after processing one partition of a response.
+enum PartitionOutcome {
     Nothing,
     HighWatermarkChanged,
     Diverging(EpochEndOffset),
@@ -41,7 +41,7 @@ enum Reaction {
 }
 
 impl Broker {
-    /// Begins to fetch a partition from its own end. The leader will say if that is not where their logs agree.
+    /// Starts fetching a partition from the local log end. The leader reports it if the logs have diverged.
     /// Source: AbstractFetcherManager.addFetcherForPartitions, ReplicaManager.initialFetchOffset.
     pub(super) fn add_fetcher(&mut self, source: BrokerId, partition: TopicPartition, epoch: LeaderEpoch, log: &Log) {
         self.failed_partitions.remove(&partition);
@@ -53,15 +53,15 @@ impl Broker {
             reported_lag: 0,
             delayed_until: None,
             was_delayed: false,
-            turn: 0,
+            order: 0,
         };
         let fetcher = self.fetchers.entry(source).or_default();
         fetcher.add(partition, state);
         fetcher.sleeps_until = None;
     }
 
-    /// A log without any leader epoch cannot be compared with the leader's, so it is cut to what is known to be committed; all
-    /// followers did that before they knew leader epochs.
+    /// A log without leader epochs cannot be compared with the leader's, so it is truncated to its high watermark.
+    /// Before KIP-101 every follower did this.
     /// Source: AbstractFetcherThread.partitionFetchState, truncateToHighWatermark.
     pub(super) fn truncate_to_high_watermark(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         let rules = &context.config.rules;
@@ -69,7 +69,7 @@ impl Broker {
             let is_empty = log.log_start_offset() == log.log_end_offset();
             is_empty || log.latest_epoch().is_some()
         });
-        if has_epochs && knows_epochs(rules) {
+        if has_epochs && truncates_by_epoch(rules) {
             return;
         }
         let expired_until = context.producers_expired_until();
@@ -93,7 +93,7 @@ impl Broker {
             if !fetcher.partitions.is_empty() {
                 return true;
             }
-            if fetcher.awaited.is_some() {
+            if fetcher.in_flight.is_some() {
                 context.out.disconnect(connection(local, source));
             }
             if fetcher.timeout_timer {
@@ -113,24 +113,24 @@ impl Broker {
         }
     }
 
-    /// Sends the next request to this source if none is on its way and there is something to ask.
+    /// Sends the next request to this source, unless one is in flight or the fetcher is sleeping.
     /// Source: AbstractFetcherThread.doWork, ReplicaFetcherThread's LeaderEndPoint.buildFetch.
     fn run_fetcher(&mut self, context: &mut Context<'_>, source: BrokerId) {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        if fetcher.awaited.is_some() || fetcher.sleeps_until.is_some() {
+        if fetcher.in_flight.is_some() || fetcher.sleeps_until.is_some() {
             return;
         }
         if let Some(&partition) = fetcher.out_of_range.first() {
             fetcher.out_of_range.remove(0);
             if let Some(leader_epoch) = fetcher.state(partition).map(|state| state.current_leader_epoch) {
-                let question = Question::LeaderEnd { partition, leader_epoch };
-                return self.ask_leader_offset(context, source, question, OffsetSpec::Latest);
+                let kind = RequestKind::LeaderEnd { partition, leader_epoch };
+                return self.request_leader_offset(context, source, kind, OffsetSpec::Latest);
             }
         }
         let config = context.config.broker();
-        let compares_epochs = knows_epochs(&context.config.rules);
+        let compares_epochs = truncates_by_epoch(&context.config.rules);
         let settings = FetchSettings { partition_max_bytes: config.replica_fetch_max_bytes, compares_epochs };
         let Some(FetchRequestData { session, partitions, forgotten }) =
             fetcher.build_fetch(context.disk, context.at, settings)
@@ -146,25 +146,25 @@ impl Broker {
             partitions,
             forgotten,
         };
-        self.ask(context, source, Question::Records, Request::Fetch(request));
+        self.send_request(context, source, RequestKind::Fetch, Request::Fetch(request));
     }
 
     fn as_replica(&self) -> Reader {
         Reader::Replica { broker: self.id, broker_epoch: self.broker_epoch() }
     }
 
-    fn ask(&mut self, context: &mut Context<'_>, source: BrokerId, question: Question, request: Request) {
+    fn send_request(&mut self, context: &mut Context<'_>, source: BrokerId, kind: RequestKind, request: Request) {
         let correlation = self.next_correlation();
         let Connection { from, to, purpose } = connection(self.id, source);
         context.out.send(from, to, purpose, correlation, request);
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        fetcher.awaited = Some(Awaited { correlation, since: context.at, question });
+        fetcher.in_flight = Some(InFlightRequest { correlation, since: context.at, kind });
         if !fetcher.timeout_timer {
             fetcher.timeout_timer = true;
-            let patience = context.config.broker().request_timeout;
-            context.out.set_timer(Timer::FetchTimeout(source), patience);
+            let timeout = context.config.broker().request_timeout;
+            context.out.set_timer(Timer::FetchTimeout(source), timeout);
         }
     }
 
@@ -175,15 +175,16 @@ impl Broker {
         }
     }
 
-    /// The timer is set once and looks at what is awaited when it fires. The limit is `request.timeout.ms`;
-    /// `replica.socket.timeout.ms` only bounds connecting. Source: BrokerBlockingSender.sendRequest.
+    /// One timer serves all requests: when it fires early for the current one, it is set again. The limit is
+    /// `request.timeout.ms`; `replica.socket.timeout.ms` only bounds connecting.
+    /// Source: BrokerBlockingSender.sendRequest.
     pub(super) fn check_fetch_timeout(&mut self, context: &mut Context<'_>, source: BrokerId) {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
         fetcher.timeout_timer = false;
-        let Some(awaited) = fetcher.awaited else { return };
-        let overdue_at = awaited.since + context.config.broker().request_timeout;
+        let Some(in_flight) = fetcher.in_flight else { return };
+        let overdue_at = in_flight.since + context.config.broker().request_timeout;
         if overdue_at > context.at {
             fetcher.timeout_timer = true;
             let left = Delay::Exactly(overdue_at.since(context.at));
@@ -193,20 +194,20 @@ impl Broker {
         self.fetch_failed(context, source);
     }
 
-    /// The request on its way will not be answered: all its partitions wait for the back-off.
+    /// The request in flight has failed, so all its partitions back off.
     /// Source: AbstractFetcherThread.processFetchRequest, handlePartitionsWithErrors.
     pub(super) fn fetch_failed(&mut self, context: &mut Context<'_>, source: BrokerId) {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        let Some(awaited) = fetcher.awaited.take() else { return };
+        let Some(in_flight) = fetcher.in_flight.take() else { return };
         let until = context.at + context.config.broker().replica_fetch_backoff;
-        match awaited.question {
-            Question::Records => {
+        match in_flight.kind {
+            RequestKind::Fetch => {
                 fetcher.session.start_over();
                 fetcher.delay_all(context.at, until);
             }
-            Question::LeaderEnd { partition, .. } | Question::LeaderStart { partition, .. } => {
+            RequestKind::LeaderEnd { partition, .. } | RequestKind::LeaderStart { partition, .. } => {
                 fetcher.delay(partition, context.at, until);
             }
         }
@@ -224,10 +225,10 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        if fetcher.awaited.is_none_or(|awaited| awaited.correlation != correlation) {
+        if fetcher.in_flight.is_none_or(|in_flight| in_flight.correlation != correlation) {
             return;
         }
-        fetcher.awaited = None;
+        fetcher.in_flight = None;
         // After an error of the session there are no partitions, and a full Fetch follows at once.
         fetcher.session.handle_response(response);
         let until = context.at + context.config.broker().replica_fetch_backoff;
@@ -235,17 +236,19 @@ impl Broker {
         let mut high_watermarks_changed = Vec::new();
         for fetched in &response.partitions {
             let id = fetched.partition;
-            if !fetcher.answer_fits(id, context.at, &context.config.rules) {
+            if !fetcher.response_applies(id, context.at, &context.config.rules) {
                 continue;
             }
             match process_partition(&mut self.partitions, fetcher, context, fetched) {
-                Reaction::Nothing => {}
-                Reaction::HighWatermarkChanged if self.fetches.is_watched(id) => high_watermarks_changed.push(id),
-                Reaction::HighWatermarkChanged => {}
-                Reaction::Diverging(end) => diverging.push((id, end)),
-                Reaction::OutOfRange => fetcher.out_of_range.push(id),
-                Reaction::Delay => fetcher.delay(id, context.at, until),
-                Reaction::Failed => {
+                PartitionOutcome::Nothing => {}
+                PartitionOutcome::HighWatermarkChanged if self.fetches.is_watched(id) => {
+                    high_watermarks_changed.push(id)
+                }
+                PartitionOutcome::HighWatermarkChanged => {}
+                PartitionOutcome::Diverging(end) => diverging.push((id, end)),
+                PartitionOutcome::OutOfRange => fetcher.out_of_range.push(id),
+                PartitionOutcome::Delay => fetcher.delay(id, context.at, until),
+                PartitionOutcome::Failed => {
                     fetcher.remove(id);
                     self.failed_partitions.insert(id);
                 }
@@ -260,7 +263,8 @@ impl Broker {
         self.run_fetcher(context, source);
     }
 
-    /// Nothing but the divergence is taken from such an answer. Source: AbstractFetcherThread.truncateOnFetchResponse.
+    /// Truncates after a response with a diverging epoch. The rest of that response is ignored.
+    /// Source: AbstractFetcherThread.truncateOnFetchResponse.
     fn truncate_on_fetch_response(
         &mut self,
         context: &mut Context<'_>,
@@ -286,7 +290,7 @@ impl Broker {
         }
     }
 
-    /// Cuts a log and writes the recovery points, as a log never is flushed further than it reaches.
+    /// Truncates a log, and checkpoints the recovery points if this lowered one.
     /// Source: LogManager.truncateTo, truncateFullyAndStartAt.
     fn truncate(&mut self, context: &mut Context<'_>, id: TopicPartition, cut: impl FnOnce(&mut Partition, &mut Log)) {
         let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log_mut(id)) else {
@@ -299,7 +303,7 @@ impl Broker {
         }
     }
 
-    /// Fetching goes on from the log as it is now.
+    /// Continues fetching from the current log end.
     fn reset_fetch_state(
         &mut self,
         context: &Context<'_>,
@@ -321,9 +325,15 @@ impl Broker {
         }
     }
 
-    fn ask_leader_offset(&mut self, context: &mut Context<'_>, source: BrokerId, question: Question, spec: OffsetSpec) {
-        let (Question::LeaderEnd { partition, leader_epoch } | Question::LeaderStart { partition, leader_epoch, .. }) =
-            question
+    fn request_leader_offset(
+        &mut self,
+        context: &mut Context<'_>,
+        source: BrokerId,
+        kind: RequestKind,
+        spec: OffsetSpec,
+    ) {
+        let (RequestKind::LeaderEnd { partition, leader_epoch }
+        | RequestKind::LeaderStart { partition, leader_epoch, .. }) = kind
         else {
             return;
         };
@@ -331,11 +341,12 @@ impl Broker {
             reader: self.as_replica(),
             partitions: vec![ListOffsetsPartition { partition, current_leader_epoch: Some(leader_epoch), spec }],
         });
-        self.ask(context, source, question, request);
+        self.send_request(context, source, kind, request);
     }
 
-    /// The leader has said where its log ends, or begins. If the follower's goes further than the leader's, it is cut there
-    /// (after an unclean election); if it ends before the leader's begins, it starts anew.
+    /// Handles a ListOffsets response after OFFSET_OUT_OF_RANGE. A follower that is ahead of the leader (after an
+    /// unclean election) truncates to the leader's end. One that is behind the leader's log start empties its log and
+    /// restarts there.
     /// Source: AbstractFetcherThread.fetchOffsetAndTruncate, handleOutOfRangeError.
     pub(super) fn handle_leader_offset(
         &mut self,
@@ -347,21 +358,21 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        let Some(awaited) = fetcher.awaited.filter(|awaited| awaited.correlation == correlation) else {
+        let Some(in_flight) = fetcher.in_flight.filter(|in_flight| in_flight.correlation == correlation) else {
             return;
         };
-        fetcher.awaited = None;
-        let (Question::LeaderEnd { partition: id, leader_epoch }
-        | Question::LeaderStart { partition: id, leader_epoch, .. }) = awaited.question
+        fetcher.in_flight = None;
+        let (RequestKind::LeaderEnd { partition: id, leader_epoch }
+        | RequestKind::LeaderStart { partition: id, leader_epoch, .. }) = in_flight.kind
         else {
             return;
         };
-        let fits = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
+        let is_current = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
         let answer = response.partitions.first();
         let end = context.disk.log(id).map(Log::log_end_offset);
-        if let (true, Some(answer), Some(end)) = (fits, answer, end) {
-            match (answer.error, awaited.question) {
-                (ErrorCode::None, Question::LeaderEnd { .. }) if answer.offset < end => {
+        if let (true, Some(answer), Some(end)) = (is_current, answer, end) {
+            match (answer.error, in_flight.kind) {
+                (ErrorCode::None, RequestKind::LeaderEnd { .. }) if answer.offset < end => {
                     let rules = &context.config.rules;
                     let expired_until = context.producers_expired_until();
                     self.truncate(context, id, |partition, log| {
@@ -369,11 +380,11 @@ impl Broker {
                     });
                     self.resume_in_range(context, source, id, 0);
                 }
-                (ErrorCode::None, Question::LeaderEnd { .. }) => {
-                    let question = Question::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
-                    return self.ask_leader_offset(context, source, question, OffsetSpec::Earliest);
+                (ErrorCode::None, RequestKind::LeaderEnd { .. }) => {
+                    let kind = RequestKind::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
+                    return self.request_leader_offset(context, source, kind, OffsetSpec::Earliest);
                 }
-                (ErrorCode::None, Question::LeaderStart { leader_end, .. }) => {
+                (ErrorCode::None, RequestKind::LeaderStart { leader_end, .. }) => {
                     if answer.offset > end {
                         self.truncate(context, id, |partition, log| {
                             partition.truncate_fully_and_start_at(log, answer.offset);
@@ -397,7 +408,7 @@ impl Broker {
 }
 
 /// Whether the follower truncates by leader epoch. Before KIP-101 it sent no epoch.
-fn knows_epochs(rules: &Rules) -> bool {
+fn truncates_by_epoch(rules: &Rules) -> bool {
     rules.on(Rule::TruncationByEpoch)
 }
 
@@ -421,34 +432,34 @@ fn process_partition(
     fetcher: &mut Fetcher,
     context: &mut Context<'_>,
     fetched: &FetchedPartition,
-) -> Reaction {
+) -> PartitionOutcome {
     match fetched.error {
         ErrorCode::None => {}
-        ErrorCode::OffsetOutOfRange => return Reaction::OutOfRange,
-        // The epoch asked with is still this follower's (`answer_fits`): only newer metadata can help.
-        ErrorCode::FencedLeaderEpoch => return Reaction::Failed,
-        _ => return Reaction::Delay,
+        ErrorCode::OffsetOutOfRange => return PartitionOutcome::OutOfRange,
+        // The request had the follower's current epoch (`response_applies`), so only newer metadata can help.
+        ErrorCode::FencedLeaderEpoch => return PartitionOutcome::Failed,
+        _ => return PartitionOutcome::Delay,
     }
     if let Some(end) = fetched.diverging_epoch {
-        return Reaction::Diverging(end);
+        return PartitionOutcome::Diverging(end);
     }
     let id = fetched.partition;
     let (Some(partition), Some(log)) = (partitions.get_mut(&id), context.disk.logs.get_mut(&id)) else {
-        return Reaction::Failed;
+        return PartitionOutcome::Failed;
     };
     let Some(state) = fetcher.state_mut(id) else {
-        return Reaction::Nothing;
+        return PartitionOutcome::Nothing;
     };
     if state.fetch_offset != log.log_end_offset() {
-        return Reaction::Failed;
+        return PartitionOutcome::Failed;
     }
     if !fetched.records.is_empty() {
         let (partition, log) = (Arc::make_mut(partition), Arc::make_mut(log));
         match partition.append_as_follower(log, &fetched.records, &context.config.rules) {
             Ok(()) => {}
-            // The next copy may be whole.
-            Err(ErrorCode::CorruptMessage) => return Reaction::Delay,
-            Err(_) => return Reaction::Failed,
+            // The corruption may be transient.
+            Err(ErrorCode::CorruptMessage) => return PartitionOutcome::Delay,
+            Err(_) => return PartitionOutcome::Failed,
         }
     }
     let high_watermark = partition.bounded_high_watermark(log, fetched.high_watermark);
@@ -461,7 +472,7 @@ fn process_partition(
     }
     if fetched.log_start_offset > log.log_start_offset() {
         if fetched.log_start_offset > high_watermark {
-            return Reaction::Failed;
+            return PartitionOutcome::Failed;
         }
         Arc::make_mut(log).maybe_increment_log_start_offset(fetched.log_start_offset);
     }
@@ -474,5 +485,5 @@ fn process_partition(
         state.was_delayed = false;
         fetcher.move_to_end(id);
     }
-    if changed { Reaction::HighWatermarkChanged } else { Reaction::Nothing }
+    if changed { PartitionOutcome::HighWatermarkChanged } else { PartitionOutcome::Nothing }
 }

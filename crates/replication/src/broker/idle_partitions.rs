@@ -1,10 +1,10 @@
 //! Skips the partitions of a fetch session in which nothing happens.
 //!
-//! Kafka reads every partition of a session on every Fetch. If the follower is in sync, has everything and has been told
-//! everything, the only effect is that two timestamps advance. Such a partition is marked idle and not visited. Before anything
-//! changes it, it is woken: it takes its timestamps from the session's last request and joins that request if it is still parked.
-//! A consumer's partition is idle if it has read all of the leader's log; reading that again has no effect at all.
-//! The result is the same as in Kafka, and a Fetch costs what has changed.
+//! Kafka reads every partition of a session on every Fetch. If a follower is in sync, is at the log end and knows the
+//! high watermark, that read only advances two timestamps. Such a partition is marked idle and skipped. It is woken
+//! before anything changes it: it takes its timestamps from the session's last request, and joins that request if it is
+//! still parked. A consumer's partition is idle when it has read the leader's whole log. The results are Kafka's, but
+//! the cost of a Fetch depends only on the partitions that changed.
 
 use std::sync::Arc;
 
@@ -57,28 +57,29 @@ impl Broker {
         else {
             return;
         };
-        for asked in &request.partitions {
-            if let Some(partition) = self.partitions.get(&asked.partition).filter(|held| held.as_leader().is_some())
-                && let Some(log) = context.disk.log(asked.partition)
-                && let Some(cached) = session.partitions.get(&asked.partition)
-                && cached.told == Some((asked.fetch_offset, log.log_start_offset()))
-                && [partition.last_stable_offset(log), log.log_end_offset()] == [asked.fetch_offset; 2]
-                && (asked.current_leader_epoch, asked.last_fetched_epoch) == (Some(partition.leader_epoch), None)
+        for requested in &request.partitions {
+            if let Some(partition) = self.partitions.get(&requested.partition).filter(|held| held.as_leader().is_some())
+                && let Some(log) = context.disk.log(requested.partition)
+                && let Some(cached) = session.partitions.get(&requested.partition)
+                && cached.last_sent == Some((requested.fetch_offset, log.log_start_offset()))
+                && [partition.last_stable_offset(log), log.log_end_offset()] == [requested.fetch_offset; 2]
+                && (requested.current_leader_epoch, requested.last_fetched_epoch)
+                    == (Some(partition.leader_epoch), None)
             {
-                session.active.remove(&asked.partition);
+                session.active.remove(&requested.partition);
             }
         }
     }
 
     fn mark_idle_for_follower(&mut self, context: &Context<'_>, request: &FetchRequest, follower: BrokerId) {
-        for asked in &request.partitions {
-            if self.is_idle(context, request.session.id, follower, asked) == Some(true)
+        for requested in &request.partitions {
+            if self.is_idle(context, request.session.id, follower, requested) == Some(true)
                 && let Some(session) = self.fetch_sessions.get_mut(request.session.id)
-                && let Some(partition) = self.partitions.get_mut(&asked.partition)
+                && let Some(partition) = self.partitions.get_mut(&requested.partition)
                 && let Some(replica) =
                     Arc::make_mut(partition).remote_replicas_mut().find(|replica| replica.broker == follower)
             {
-                session.active.remove(&asked.partition);
+                session.active.remove(&requested.partition);
                 replica.idle_in = Some(request.session.id);
             }
         }
@@ -90,40 +91,41 @@ impl Broker {
         context: &Context<'_>,
         session: SessionId,
         follower: BrokerId,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
     ) -> Option<bool> {
-        let log = context.disk.log(asked.partition).filter(|log| log.log_end_offset() == asked.fetch_offset)?;
-        let partition = self.partitions.get(&asked.partition)?;
+        let log = context.disk.log(requested.partition).filter(|log| log.log_end_offset() == requested.fetch_offset)?;
+        let partition = self.partitions.get(&requested.partition)?;
         let leader = partition.as_leader()?;
         let replica = leader.replica(follower)?;
         let session = self.fetch_sessions.get(session)?;
-        let last_fetch_counted = replica.log_end_offset == asked.fetch_offset
+        let last_fetch_counted = replica.log_end_offset == requested.fetch_offset
             && replica.last_fetch_time == Some(session.last_used)
             && replica.idle_in.is_none();
-        let next_fetch_counts = asked.current_leader_epoch == Some(partition.leader_epoch)
+        let next_fetch_counts = requested.current_leader_epoch == Some(partition.leader_epoch)
             && replica.broker_epoch == Some(self.metadata.image.brokers.get(&follower)?.broker_epoch)
-            && !partition.has_diverged(log, asked, &Rules::default());
+            && !partition.has_diverged(log, requested, &Rules::default());
         let is_in_sync = leader.isr_state.isr().contains(&follower) && leader.isr_state.sent().is_none();
         // An immediate answer has the high watermark from before the fetch moved it.
-        let is_told =
-            session.partitions.get(&asked.partition)?.told == Some((partition.high_watermark, log.log_start_offset()));
-        Some(last_fetch_counted && next_fetch_counts && is_in_sync && is_told)
+        let knows_offsets = session.partitions.get(&requested.partition)?.last_sent
+            == Some((partition.high_watermark, log.log_start_offset()));
+        Some(last_fetch_counted && next_fetch_counts && is_in_sync && knows_offsets)
     }
 
     /// Wakes the partitions that an input may change.
     pub(super) fn wake_before(&mut self, context: &Context<'_>, input: &Input<'_>) {
         match input {
-            // A Fetch wakes a partition for other followers only if it moves the high watermark, or two followers would keep
-            // each other busy for ever. Answers concern partitions followed here, and no timer affects a follower that has everything.
+            // A Fetch wakes a partition for other followers only if it moves the high watermark; otherwise two
+            // followers would keep waking each other. Fetch responses concern partitions that are followed here, and no
+            // timer affects an idle follower.
             Input::Message(Envelope {
                 body: Body::Request(Request::Fetch(_)) | Body::Response(Response::Fetch(_)),
                 ..
             })
             | Input::Timer(_) => {}
             _ => {
-                let mut reached = Vec::new();
-                self.reach(context.disk, input, &mut reached);
-                reached.into_iter().for_each(|id| self.wake(id));
+                let mut affected = Vec::new();
+                self.affected_partitions(context.disk, input, &mut affected);
+                affected.into_iter().for_each(|id| self.wake(id));
             }
         }
     }
@@ -131,7 +133,7 @@ impl Broker {
     /// The replica selector compares the followers' timestamps, so they must be current before a read with a rack.
     pub(super) fn wake_for_replica_selector(&mut self, request: &FetchRequest) {
         if matches!(request.reader, Reader::Consumer { rack: Some(_), .. }) {
-            request.partitions.iter().for_each(|asked| self.wake(asked.partition));
+            request.partitions.iter().for_each(|requested| self.wake(requested.partition));
         }
     }
 
@@ -152,8 +154,8 @@ impl Broker {
     }
 
     /// Wakes a partition in the sessions of some of its followers.
-    pub(super) fn wake_for(&mut self, id: TopicPartition, is_meant: impl Fn(&Replica) -> bool) {
-        let is_due = |replica: &Replica| replica.idle_in.is_some() && is_meant(replica);
+    pub(super) fn wake_for(&mut self, id: TopicPartition, is_selected: impl Fn(&Replica) -> bool) {
+        let is_due = |replica: &Replica| replica.idle_in.is_some() && is_selected(replica);
         let Some(partition) = self.partitions.get_mut(&id) else { return };
         if !partition.as_leader().is_some_and(|leader| leader.remote_replicas.iter().any(is_due)) {
             return;
@@ -180,10 +182,10 @@ fn activate(
     }
     let parked = fetches.iter().find(|(_, parked)| parked.request.session.id == session_id).map(|(key, _)| key);
     if let Some(parked) = parked.and_then(|key| fetches.also_watch(key, id)) {
-        let (asked, cached) = (&mut parked.request.partitions, session.partitions[&id]);
+        let (requested, cached) = (&mut parked.request.partitions, session.partitions[&id]);
         let is_earlier = |other: &FetchPartition| {
-            session.partitions.get(&other.partition).is_none_or(|other| other.turn < cached.turn)
+            session.partitions.get(&other.partition).is_none_or(|other| other.order < cached.order)
         };
-        asked.insert(asked.partition_point(is_earlier), cached.asked);
+        requested.insert(requested.partition_point(is_earlier), cached.requested);
     }
 }

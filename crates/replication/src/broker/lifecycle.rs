@@ -1,8 +1,8 @@
 //! How a broker joins the cluster, stays in it and leaves.
 //!
-//! STARTING: registers, then waits to have read its own registration in the metadata log. RECOVERY: asks to be unfenced.
-//! RUNNING. PENDING_CONTROLLED_SHUTDOWN: asks to be relieved of its leaderships and goes when the controller says so.
-//! One request to the controller at a time. A broker opens its port once it has caught up with the metadata.
+//! In STARTING a broker registers and reads the metadata log up to its own registration. In RECOVERY it loads its logs,
+//! opens its port and asks to be unfenced. It is then RUNNING. In PENDING_CONTROLLED_SHUTDOWN it asks the controller to
+//! move its leaderships, and exits when the controller agrees. At most one request to the controller is in flight.
 //!
 //! Source: BrokerLifecycleManager, BrokerServer.startup, BrokerServer.shutdown, NodeToControllerChannelManager.
 
@@ -19,7 +19,7 @@ use crate::message::broker_lifecycle::{
 use crate::message::{Purpose, Request};
 use crate::outbox::Delay;
 
-/// While it waits to have caught up a broker asks again this soon. Source: BrokerLifecycleManager.
+/// The heartbeat delay while a starting broker catches up with the metadata. Source: BrokerLifecycleManager.
 const CATCH_UP_HEARTBEAT: Millis = Millis(10);
 /// Heartbeat delay after the first response in controlled shutdown.
 /// Source: BrokerLifecycleManager.
@@ -50,11 +50,11 @@ pub struct Lifecycle {
     pub previous_broker_epoch: BrokerEpoch,
     /// The port is open.
     pub accepts_requests: bool,
-    /// A stop was asked for: replicas that lost their place are not fetched for any more.
+    /// A shutdown has begun, so replicas that leave the ISR stop fetching.
     pub in_controlled_shutdown: bool,
     in_flight: Option<InFlight>,
     /// The next request goes out as soon as the one in flight is answered.
-    next_at_once: bool,
+    send_next_immediately: bool,
     got_controlled_shutdown_response: bool,
 }
 
@@ -76,7 +76,7 @@ impl Lifecycle {
             accepts_requests: false,
             in_controlled_shutdown: false,
             in_flight: None,
-            next_at_once: false,
+            send_next_immediately: false,
             got_controlled_shutdown_response: false,
         }
     }
@@ -90,7 +90,7 @@ impl Broker {
     /// Registers, or sends a heartbeat once registered. Source: BrokerLifecycleManager.CommunicationEvent.
     pub(super) fn send_lifecycle_request(&mut self, context: &mut Context<'_>) {
         if self.lifecycle.in_flight.is_some_and(|in_flight| in_flight.correlation.is_some()) {
-            self.lifecycle.next_at_once = true;
+            self.lifecycle.send_next_immediately = true;
             return;
         }
         let request = match self.heartbeat() {
@@ -107,11 +107,11 @@ impl Broker {
         let since = self.lifecycle.in_flight.map_or(context.at, |in_flight| in_flight.since);
         self.lifecycle.in_flight = Some(InFlight { correlation: Some(correlation), since });
         // Source: BrokerServer.startup, which gives the heartbeat channel this time-out; observed on 4.3.1.
-        let patience = context.config.broker().heartbeat_interval.min(SOCKET_TIMEOUT);
-        context.out.set_timer(Timer::RequestTimeout(correlation), patience);
+        let timeout = context.config.broker().heartbeat_interval.min(SOCKET_TIMEOUT);
+        context.out.set_timer(Timer::RequestTimeout(correlation), timeout);
     }
 
-    /// What a heartbeat of this moment says. `None` until registered.
+    /// The heartbeat that the broker would send now. `None` until it is registered.
     pub fn heartbeat(&self) -> Option<BrokerHeartbeatRequest> {
         Some(BrokerHeartbeatRequest {
             broker: self.id,
@@ -128,7 +128,7 @@ impl Broker {
         correlation: CorrelationId,
         response: &BrokerRegistrationResponse,
     ) {
-        if !self.answered(context, correlation) {
+        if !self.take_in_flight(context, correlation) {
             return;
         }
         if response.error.is_error() {
@@ -145,7 +145,7 @@ impl Broker {
         correlation: CorrelationId,
         response: &BrokerHeartbeatResponse,
     ) {
-        if !self.answered(context, correlation) {
+        if !self.take_in_flight(context, correlation) {
             return;
         }
         let interval = context.config.broker().heartbeat_interval;
@@ -162,7 +162,7 @@ impl Broker {
                         self.publish_first(context);
                     }
                     self.lifecycle.accepts_requests = true;
-                    self.lifecycle.next_at_once = true;
+                    self.lifecycle.send_next_immediately = true;
                 }
                 self.schedule_heartbeat(context, CATCH_UP_HEARTBEAT);
             }
@@ -185,32 +185,34 @@ impl Broker {
         }
     }
 
-    /// Whether this is the answer waited for.
-    fn answered(&mut self, context: &mut Context<'_>, correlation: CorrelationId) -> bool {
-        let awaited = self.lifecycle.awaits(correlation);
-        if awaited {
+    /// Clears the request in flight if this is its response, and returns whether it is.
+    fn take_in_flight(&mut self, context: &mut Context<'_>, correlation: CorrelationId) -> bool {
+        let is_in_flight = self.lifecycle.awaits(correlation);
+        if is_in_flight {
             self.lifecycle.in_flight = None;
             context.out.cancel_timer(Timer::RequestTimeout(correlation));
         }
-        awaited
+        is_in_flight
     }
 
-    /// Never at once, even if a stop was asked for meanwhile. Source: BrokerLifecycleManager.scheduleNextCommunicationAfterFailure.
+    /// Waits a whole interval, even if a shutdown has begun meanwhile.
+    /// Source: BrokerLifecycleManager.scheduleNextCommunicationAfterFailure.
     fn schedule_after_failure(&mut self, context: &mut Context<'_>) {
-        self.lifecycle.next_at_once = false;
+        self.lifecycle.send_next_immediately = false;
         self.schedule_heartbeat(context, context.config.broker().heartbeat_interval);
     }
 
     fn schedule_heartbeat(&mut self, context: &mut Context<'_>, delay: Millis) {
-        if std::mem::take(&mut self.lifecycle.next_at_once) {
+        if std::mem::take(&mut self.lifecycle.send_next_immediately) {
             context.out.cancel_timer(Timer::BrokerHeartbeat);
             return self.send_lifecycle_request(context);
         }
         context.out.set_timer(Timer::BrokerHeartbeat, Delay::from(delay));
     }
 
-    /// The same request goes out again over a new connection; after one heartbeat interval it is given up, and a new one follows at the
-    /// usual interval. Source: NodeToControllerRequestThread.handleResponse.
+    /// Resends the request over a new connection. After one heartbeat interval it is abandoned, and the next follows at
+    /// the usual interval.
+    /// Source: NodeToControllerRequestThread.handleResponse.
     pub(super) fn lifecycle_disconnected(&mut self, context: &mut Context<'_>) {
         let Some(in_flight) = &mut self.lifecycle.in_flight else {
             return;
@@ -242,7 +244,7 @@ impl Broker {
         }
     }
 
-    /// Leaves everything on disk as a clean stop does, and ends. Source: BrokerServer.shutdown, LogManager.shutdown.
+    /// Closes the logs cleanly and exits. Source: BrokerServer.shutdown, LogManager.shutdown.
     pub(super) fn shut_down(&mut self, context: &mut Context<'_>) {
         self.lifecycle.state = BrokerState::ShuttingDown;
         self.close_logs(context.disk);

@@ -1,7 +1,7 @@
-//! How a broker follows the metadata log, and does what it says.
+//! Fetches the metadata log, and applies it to the broker's replicas.
 //!
-//! A broker pulls records and applies them to its image; then to its replicas, in a fixed order: partitions it lost, partitions
-//! it leads, partitions it follows, and only then the topics' settings. It does none of that before it has caught up.
+//! A broker applies the records to its image, and then to its replicas in a fixed order: removed partitions, leaders,
+//! followers, and last the topic settings. Replicas are not touched until the broker has caught up with the log.
 //!
 //! Differs: with the default single controller, a starting broker also waits until it is registered. Kafka does not.
 //!
@@ -9,7 +9,7 @@
 
 use std::sync::Arc;
 
-use super::{Broker, Context, surroundings};
+use super::{Broker, Context, partition_context};
 use crate::base::config::ConfigResource;
 use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
@@ -35,10 +35,10 @@ const RECONNECT_MAX: Millis = Millis(500);
 pub struct MetadataLoader {
     /// The cluster as this broker knows it. Shared with earlier copies of this broker until written.
     pub image: Arc<MetadataImage>,
-    /// The whole log has been read once since the start; from then on the image is in force.
+    /// The broker has caught up since it started, and applies the image to its replicas.
     pub published: bool,
     pub(super) published_at: SimTime,
-    awaited: Option<CorrelationId>,
+    in_flight: Option<CorrelationId>,
     /// Wait before the next attempt to connect.
     reconnect: Option<Millis>,
 }
@@ -55,13 +55,13 @@ struct Delta {
 
 impl MetadataLoader {
     pub(super) fn awaits(&self, correlation: CorrelationId) -> bool {
-        self.awaited == Some(correlation)
+        self.in_flight == Some(correlation)
     }
 }
 
 impl Broker {
     pub(super) fn fetch_metadata(&mut self, context: &mut Context<'_>) {
-        if self.metadata.awaited.is_some() {
+        if self.metadata.in_flight.is_some() {
             return;
         }
         let request = Request::MetadataFetch(MetadataFetchRequest {
@@ -70,12 +70,12 @@ impl Broker {
             max_wait: MAX_FETCH_WAIT,
         });
         let correlation = self.send_to_controller(context, Purpose::Metadata, request);
-        self.metadata.awaited = Some(correlation);
+        self.metadata.in_flight = Some(correlation);
         context.out.set_timer(Timer::RequestTimeout(correlation), REQUEST_TIMEOUT);
     }
 
     pub(super) fn metadata_disconnected(&mut self, context: &mut Context<'_>) {
-        if let Some(correlation) = self.metadata.awaited.take() {
+        if let Some(correlation) = self.metadata.in_flight.take() {
             context.out.cancel_timer(Timer::RequestTimeout(correlation));
             let wait = self.metadata.reconnect.unwrap_or(RECONNECT);
             self.metadata.reconnect = Some(Millis(wait.0 * 2).min(RECONNECT_MAX));
@@ -92,7 +92,7 @@ impl Broker {
         if !self.metadata.awaits(correlation) {
             return;
         }
-        self.metadata.awaited = None;
+        self.metadata.in_flight = None;
         self.metadata.reconnect = None;
         context.out.cancel_timer(Timer::RequestTimeout(correlation));
         self.apply_metadata(context, response.base_offset, &response.records);
@@ -108,7 +108,7 @@ impl Broker {
         let mut delta = Delta::default();
         for (record, offset) in records.iter().zip(base_offset..) {
             if offset == self.metadata.image.end_offset {
-                self.note(&mut delta, record);
+                self.add_to_delta(&mut delta, record);
                 Arc::make_mut(&mut self.metadata.image).apply(record);
             }
         }
@@ -118,7 +118,7 @@ impl Broker {
     }
 
     /// Notes what a record is about to change. Source: MetadataDelta.replay.
-    fn note(&self, delta: &mut Delta, record: &MetadataRecord) {
+    fn add_to_delta(&self, delta: &mut Delta, record: &MetadataRecord) {
         let image = &self.metadata.image;
         match record {
             MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
@@ -130,9 +130,9 @@ impl Broker {
                 delta.partitions.extend(of_topic.copied());
             }
             MetadataRecord::ClearElr { topic } => {
-                let meant = topic.as_ref().and_then(|name| image.topic_ids.get(name));
+                let topic_id = topic.as_ref().and_then(|name| image.topic_ids.get(name));
                 let cleared = image.partitions.iter().filter(|(id, registration)| {
-                    (topic.is_none() || meant == Some(&id.topic))
+                    (topic.is_none() || topic_id == Some(&id.topic))
                         && !(registration.elr.is_empty() && registration.last_known_elr.is_empty())
                 });
                 delta.partitions.extend(cleared.map(|(id, _)| *id));
@@ -181,11 +181,11 @@ impl Broker {
             self.run_fetchers(context);
         }
         self.apply_configs(delta);
-        let is_concerned = match self.coordinators {
+        let affects_coordinators = match self.coordinators {
             Some(_) => !delta.partitions.is_empty(),
             None => leaders.iter().any(|(id, _)| self.has_coordinator_records(context, *id)),
         };
-        if is_concerned {
+        if affects_coordinators {
             self.update_coordinators(context);
             delta.deleted_topics.iter().for_each(|topic| self.delete_group_offsets(context, topic));
         }
@@ -215,21 +215,21 @@ impl Broker {
         }
         for (id, registration) in leaders {
             self.host(context, *id);
-            let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
+            let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
             let Some(partition) = self.partitions.get_mut(id) else {
                 continue;
             };
             let log = context.disk.log_or_new(*id);
-            let change = Arc::make_mut(partition).make_leader(log, registration, &around);
+            let change = Arc::make_mut(partition).make_leader(log, registration, &partition_ctx);
             if change.high_watermark_rose {
                 self.complete_delayed_requests(context, *id);
             }
         }
     }
 
-    /// Fetching begins anew only with a new leader epoch, then for all such partitions together: first every fetcher is taken
-    /// away, then the offsets are read, then the fetchers are put back. A broker that is shutting down does not follow where it
-    /// has lost its place. Source: ReplicaManager.applyLocalFollowersDelta.
+    /// Fetching restarts only with a new leader epoch. All fetchers of such partitions are removed before any is added
+    /// again. During a controlled shutdown, a replica that has left the ISR stops fetching.
+    /// Source: ReplicaManager.applyLocalFollowersDelta.
     fn apply_followers(
         &mut self,
         context: &mut Context<'_>,
@@ -246,11 +246,12 @@ impl Broker {
                 continue;
             };
             let same_leader = former_leader == registration.leader;
-            let anew = is_new_epoch && (!same_leader || context.config.rules.on(Rule::NewEpochRestartsFetching));
-            let lost_place = registration.leader.is_none() || !registration.isr.contains(&self.id);
-            if self.lifecycle.in_controlled_shutdown && lost_place {
+            let restarts_fetching =
+                is_new_epoch && (!same_leader || context.config.rules.on(Rule::NewEpochRestartsFetching));
+            let left_isr = registration.leader.is_none() || !registration.isr.contains(&self.id);
+            if self.lifecycle.in_controlled_shutdown && left_isr {
                 stop.push(*id);
-            } else if anew {
+            } else if restarts_fetching {
                 start.push((*id, registration));
             }
         }

@@ -1,7 +1,7 @@
 //! What this broker would report to JMX, by Kafka's own names.
 //!
-//! Gauges are computed when asked for; meters are counts since the process started (Kafka shows rates of them as well). Of
-//! a partition without a leader nobody reports anything but the controller's `OfflinePartitionsCount`.
+//! Gauges are computed on request, and meters are counts since the process started. A partition without a leader
+//! appears only in the controller's `OfflinePartitionsCount`.
 //!
 //! Simplified: rates are counts. Directories do not fail, so `OfflineReplicaCount` and `OfflineLogDirectoryCount` are not here.
 //!
@@ -15,16 +15,17 @@ use crate::partition::{Leader, Partition};
 /// Counts since the process started.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Meters {
-    /// Shrinks of an ISR that the controller confirmed by its answer; not those it made itself, nor those that metadata told first.
+    /// ISR shrinks confirmed by an AlterPartition response. Those that the controller makes, or that arrive first by
+    /// metadata, do not count.
     pub isr_shrinks: u32,
     pub isr_expands: u32,
-    /// Answers to AlterPartition that were errors, and proposals not attempted. Not answers that metadata overtook.
+    /// AlterPartition errors and proposals not attempted. Responses that arrive after newer metadata do not count.
     pub failed_isr_updates: u32,
-    /// Partitions of produces that waited for the high watermark until their time was over.
+    /// Partitions of parked produces that timed out.
     pub produce_expires: u32,
-    /// Fetches of followers that were parked until their time was over.
+    /// Parked follower fetches that timed out.
     pub follower_fetch_expires: u32,
-    /// The same of consumers.
+    /// Parked consumer fetches that timed out.
     pub consumer_fetch_expires: u32,
 }
 
@@ -37,7 +38,6 @@ const FOLLOWER_EXPIRES: &str = "kafka.server:type=DelayedFetchMetrics,fetcherTyp
 const CONSUMER_EXPIRES: &str = "kafka.server:type=DelayedFetchMetrics,fetcherType=consumer";
 
 impl Broker {
-    /// Every figure of the process.
     pub fn metrics(&self, disk: &Disk) -> Vec<Metric> {
         let count = |is: fn(&Broker, &Partition, &Leader) -> bool| {
             let counted = |partition: &&std::sync::Arc<Partition>| {
@@ -89,7 +89,8 @@ impl Broker {
         .to_vec()
     }
 
-    /// Assigned replicas besides those being added are not all in the ISR. Source: Partition.isUnderReplicated.
+    /// Whether the ISR is smaller than the assignment, not counting replicas that are being added.
+    /// Source: Partition.isUnderReplicated.
     fn is_under_replicated(&self, partition: &Partition, leader: &Leader) -> bool {
         let registration = self.metadata.image.partitions.get(&partition.id);
         let adding = registration.map_or(0, |registration| registration.adding_replicas.len() as i32);

@@ -1,7 +1,7 @@
 //! A broker process: it hosts replicas, serves clients and followers, follows the metadata log.
 //!
-//! What a broker knows of the cluster it knows from its metadata image, which may be behind. What it holds in memory (roles,
-//! high watermarks, parked requests) dies with the process; logs and checkpoints lie on its disk.
+//! A broker knows the cluster only from its metadata image, which may be stale. Roles, high watermarks and parked
+//! requests are in memory and are lost in a crash. Logs and checkpoints are on its `Disk`.
 //!
 //! | file | Kafka |
 //! | --- | --- |
@@ -18,11 +18,10 @@
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
 //! | `group/` | GroupCoordinatorService, GroupMetadataManager, OffsetMetadataManager |
-//! | `why.rs`, `reach.rs` | none: they serve observers |
+//! | `why.rs`, `affected.rs` | none: they serve observers |
 
+mod affected;
 pub mod alter_partition;
-#[cfg(test)]
-mod bench;
 pub mod coordinator;
 pub mod delayed;
 pub mod delete_records;
@@ -33,6 +32,8 @@ pub mod fetch_session_cache;
 pub mod fetcher;
 mod follow;
 pub mod group;
+#[cfg(test)]
+mod harness;
 mod held_back;
 mod idle_partitions;
 pub mod lifecycle;
@@ -43,13 +44,12 @@ mod offsets;
 mod produce;
 pub mod producer_ids;
 pub mod raft;
-mod reach;
 mod storage;
+#[cfg(test)]
+mod tests;
 mod topics;
 mod transaction_markers;
 pub mod txn;
-#[cfg(test)]
-mod vectors;
 mod why;
 
 use std::sync::Arc;
@@ -69,7 +69,7 @@ use crate::message::api_versions::ApiVersionsResponse;
 use crate::message::metadata::CurrentLeader;
 use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
 use crate::outbox::Outbox;
-use crate::partition::{Partition, Surroundings};
+use crate::partition::{Partition, PartitionContext};
 use alter_partition::AlterPartitionQueue;
 use delayed::{ParkedFetch, ParkedProduce, Purgatory, Requester};
 use delete_records::ParkedDelete;
@@ -87,9 +87,9 @@ pub struct Broker {
     pub metadata: MetadataLoader,
     /// Hosted replicas. Shared with earlier copies of this broker until written.
     pub partitions: Map<TopicPartition, Arc<Partition>>,
-    /// One per broker that this one follows in some partition.
+    /// One fetcher per source broker.
     pub fetchers: Map<BrokerId, Fetcher>,
-    /// Partitions whose replication stopped for an error; only a new leader epoch begins it again.
+    /// Partitions that stopped replicating after an error. Only a new leader epoch restarts them.
     pub failed_partitions: Set<TopicPartition>,
     /// acks=all requests that wait for the high watermark.
     pub produces: Purgatory<ParkedProduce>,
@@ -252,7 +252,7 @@ impl Broker {
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {
                 transaction_version: self.metadata.image.transaction_version(),
             }),
-            // For a controller: a broker does not know the API.
+            // A controller API, which a broker does not implement.
             _ => return context.out.disconnect(connection),
         };
         context.out.reply(connection, correlation, response);
@@ -400,7 +400,8 @@ impl Broker {
         }
     }
 
-    /// Who leads, as a hint to a client that asked the wrong broker. Source: KafkaApis.getCurrentLeader; KIP-951.
+    /// The leader hint for a client that sent its request to the wrong broker.
+    /// Source: KafkaApis.getCurrentLeader; KIP-951.
     fn current_leader(&self, partition: TopicPartition, error: ErrorCode) -> Option<CurrentLeader> {
         if !matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) {
             return None;
@@ -413,13 +414,13 @@ impl Broker {
     }
 }
 
-fn surroundings<'a>(
+fn partition_context<'a>(
     metadata: &'a MetadataLoader,
     lifecycle: &Lifecycle,
     at: SimTime,
     config: &'a NodeConfig,
-) -> Surroundings<'a> {
-    Surroundings {
+) -> PartitionContext<'a> {
+    PartitionContext {
         at,
         config,
         brokers: &metadata.image.brokers,

@@ -1,4 +1,4 @@
-//! ListOffsets and OffsetForLeaderEpoch: questions about one replica's log, answered at once.
+//! Handles ListOffsets and OffsetForLeaderEpoch. Neither is ever parked.
 //!
 //! Source: KafkaApis.handleListOffsetRequest, handleOffsetForLeaderEpochRequest.
 
@@ -12,7 +12,7 @@ use crate::log::log::Log;
 use crate::message::fetch::Reader;
 use crate::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, ListedOffset};
 use crate::message::offset_for_leader_epoch::{
-    EpochAnswer, EpochQuestion, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
+    EpochEndOffsetResult, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse, OffsetForLeaderPartition,
 };
 use crate::partition::Partition;
 use crate::partition::read::FoundOffset;
@@ -23,13 +23,13 @@ impl Broker {
         context: &Context<'_>,
         request: &ListOffsetsRequest,
     ) -> ListOffsetsResponse {
-        let list = |asked| self.list_offset(context, &request.reader, asked);
+        let list = |requested| self.list_offset(context, &request.reader, requested);
         ListOffsetsResponse { partitions: request.partitions.iter().map(list).collect() }
     }
 
-    fn list_offset(&self, context: &Context<'_>, reader: &Reader, asked: &ListOffsetsPartition) -> ListedOffset {
-        let found = self.hosted_log(context, asked.partition).and_then(|(partition, log)| {
-            partition.find_offset(log, reader, asked.current_leader_epoch, asked.spec, &context.config.rules)
+    fn list_offset(&self, context: &Context<'_>, reader: &Reader, requested: &ListOffsetsPartition) -> ListedOffset {
+        let found = self.hosted_log(context, requested.partition).and_then(|(partition, log)| {
+            partition.find_offset(log, reader, requested.current_leader_epoch, requested.spec, &context.config.rules)
         });
         let (error, found) = match found {
             Ok(found) => (ErrorCode::None, found),
@@ -41,7 +41,7 @@ impl Broker {
             leader_epoch: LeaderEpoch::UNDEFINED,
         });
         ListedOffset {
-            partition: asked.partition,
+            partition: requested.partition,
             error,
             offset: found.offset,
             timestamp: found.timestamp,
@@ -59,16 +59,30 @@ impl Broker {
         OffsetForLeaderEpochResponse { partitions: request.partitions.iter().map(answer).collect() }
     }
 
-    fn end_offset_for_epoch(&self, context: &Context<'_>, asked: &EpochQuestion) -> EpochAnswer {
-        let end = self.hosted_log(context, asked.partition).and_then(|(partition, log)| {
-            partition.end_offset_for_epoch(log, asked.current_leader_epoch, asked.leader_epoch, &context.config.rules)
+    fn end_offset_for_epoch(
+        &self,
+        context: &Context<'_>,
+        requested: &OffsetForLeaderPartition,
+    ) -> EpochEndOffsetResult {
+        let end = self.hosted_log(context, requested.partition).and_then(|(partition, log)| {
+            partition.end_offset_for_epoch(
+                log,
+                requested.current_leader_epoch,
+                requested.leader_epoch,
+                &context.config.rules,
+            )
         });
         let (error, end) = match end {
             Ok(end) => (ErrorCode::None, end),
             Err(error) => (error, None),
         };
         let end = end.unwrap_or(EpochEndOffset { epoch: LeaderEpoch::UNDEFINED, end_offset: Offset::UNKNOWN });
-        EpochAnswer { partition: asked.partition, error, leader_epoch: end.epoch, end_offset: end.end_offset }
+        EpochEndOffsetResult {
+            partition: requested.partition,
+            error,
+            leader_epoch: end.epoch,
+            end_offset: end.end_offset,
+        }
     }
 
     fn hosted_log<'a>(

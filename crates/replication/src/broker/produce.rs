@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::delayed::{ParkedProduce, ParkedProducePartition, Reply, Requester};
-use super::{Broker, Context, surroundings};
+use super::{Broker, Context, partition_context};
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::TopicPartition;
@@ -16,7 +16,7 @@ use crate::log::producer_state_manager::AppendOrigin;
 use crate::log::record_batch::RecordBatch;
 use crate::message::Response;
 use crate::message::produce::{ProduceRequest, ProduceResponse, ProducedPartition};
-use crate::partition::append::Appended;
+use crate::partition::append::AppendInfo;
 
 impl Broker {
     /// `unverified` are the partitions that a transaction may not write to, with their errors.
@@ -40,12 +40,13 @@ impl Broker {
             partitions.push(self.produced(context, *partition, result));
         }
         self.answer_produce(context, requester, request, partitions, !appends.is_empty());
-        self.examine_after_appends(context, appends);
+        self.complete_after_appends(context, appends);
     }
 
-    /// What waited for these partitions is looked at only after the produce is parked, and so before the fetches that its
-    /// records release. Source: ReplicaManager.addCompletePurgatoryAction.
-    pub(super) fn examine_after_appends(&mut self, context: &mut Context<'_>, appends: Vec<(TopicPartition, bool)>) {
+    /// Checks the requests that wait on these partitions. This runs after the produce is parked, so that it can
+    /// complete at once too.
+    /// Source: ReplicaManager.addCompletePurgatoryAction.
+    pub(super) fn complete_after_appends(&mut self, context: &mut Context<'_>, appends: Vec<(TopicPartition, bool)>) {
         for (partition, high_watermark_rose) in appends {
             if high_watermark_rose {
                 self.complete_delayed_requests(context, partition);
@@ -62,16 +63,16 @@ impl Broker {
         batch: &RecordBatch,
         origin: AppendOrigin,
         acks: Acks,
-    ) -> Result<Appended, ErrorCode> {
+    ) -> Result<AppendInfo, ErrorCode> {
         self.check_known(partition)?;
         if matches!(acks, Acks::Invalid(_)) {
             return Err(ErrorCode::InvalidRequiredAcks);
         }
         self.hosted(partition)?;
-        let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
+        let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let hosted = self.partitions.get_mut(&partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let log = context.disk.log_or_new(partition);
-        let appended = Arc::make_mut(hosted).append_as_leader(log, batch, origin, acks, &around);
+        let appended = Arc::make_mut(hosted).append_as_leader(log, batch, origin, acks, &partition_ctx);
         match (&appended, batch.producer) {
             (Ok(appended), Some(producer)) if appended.is_duplicate => context.out.explain(Why::DuplicateBatch {
                 partition,
@@ -96,7 +97,7 @@ impl Broker {
         &self,
         context: &Context<'_>,
         partition: TopicPartition,
-        result: Result<Appended, ErrorCode>,
+        result: Result<AppendInfo, ErrorCode>,
     ) -> ParkedProducePartition {
         let (required_offset, pending, answer) = match result {
             Ok(appended) => {
@@ -123,7 +124,8 @@ impl Broker {
         ParkedProducePartition { required_offset, pending, answer }
     }
 
-    /// Told when the log itself refused a batch, so that a producer can see whether its records were deleted meanwhile.
+    /// The log start offset is returned if the log itself refused the batch, so that a producer can see whether its
+    /// earlier records were deleted.
     /// Source: ReplicaManager.appendToLocalLog, processFailedRecord.
     fn log_start_after_failure(&self, context: &Context<'_>, partition: TopicPartition, error: ErrorCode) -> Offset {
         let is_of_the_log = matches!(

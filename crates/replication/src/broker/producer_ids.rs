@@ -23,48 +23,47 @@ use crate::message::{Purpose, Request};
 /// Wait after a failed request for a block. Source: RPCProducerIdManager.RETRY_BACKOFF_MS.
 const RETRY_BACKOFF: Millis = Millis(50);
 
-/// A block in use.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Claimed {
+struct BlockInUse {
     block: ProducerIdsBlock,
     next: i64,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ProducerIdManager {
-    current: Option<Claimed>,
-    /// Asked for in advance.
-    following: Option<ProducerIdsBlock>,
-    awaited: Option<CorrelationId>,
-    /// After a failure: not to be asked again before.
+    current: Option<BlockInUse>,
+    /// The prefetched next block.
+    next_block: Option<ProducerIdsBlock>,
+    in_flight: Option<CorrelationId>,
+    /// The end of the back-off after a failed request.
     backoff_until: Option<SimTime>,
 }
 
 impl ProducerIdManager {
     pub(super) fn awaits(&self, correlation: CorrelationId) -> bool {
-        self.awaited == Some(correlation)
+        self.in_flight == Some(correlation)
     }
 
     /// The next unused id, if any, and whether to request another block.
     /// Source: RPCProducerIdManager.generateProducerId.
     fn claim(&mut self) -> (Option<i64>, bool) {
-        let used_up = self.current.is_none_or(|claimed| claimed.next >= claimed.end());
-        if used_up && let Some(block) = self.following.take() {
-            self.current = Some(Claimed { block, next: block.first_producer_id });
+        let used_up = self.current.is_none_or(|current| current.next >= current.end());
+        if used_up && let Some(block) = self.next_block.take() {
+            self.current = Some(BlockInUse { block, next: block.first_producer_id });
         }
         match &mut self.current {
-            Some(claimed) if claimed.next < claimed.end() => {
-                let id = claimed.next;
-                claimed.next += 1;
+            Some(current) if current.next < current.end() => {
+                let id = current.next;
+                current.next += 1;
                 // Equality, so that the next block is requested once and usually arrives before this one runs out.
-                (Some(id), id == claimed.prefetch_at())
+                (Some(id), id == current.prefetch_at())
             }
             _ => (None, true),
         }
     }
 }
 
-impl Claimed {
+impl BlockInUse {
     fn end(&self) -> i64 {
         self.block.first_producer_id + i64::from(self.block.size)
     }
@@ -94,7 +93,7 @@ impl Broker {
     fn maybe_request_producer_ids(&mut self, context: &mut Context<'_>) {
         let ids = &self.producer_ids;
         let backs_off = ids.backoff_until.is_some_and(|until| context.at < until);
-        if backs_off || ids.following.is_some() || ids.awaited.is_some() {
+        if backs_off || ids.next_block.is_some() || ids.in_flight.is_some() {
             return;
         }
         let request = Request::AllocateProducerIds(AllocateProducerIdsRequest {
@@ -102,7 +101,7 @@ impl Broker {
             broker_epoch: self.broker_epoch(),
         });
         let correlation = self.send_to_controller(context, Purpose::Forwarding, request);
-        self.producer_ids.awaited = Some(correlation);
+        self.producer_ids.in_flight = Some(correlation);
         self.producer_ids.backoff_until = None;
 
         context.out.set_timer(Timer::RequestTimeout(correlation), SOCKET_TIMEOUT);
@@ -119,18 +118,18 @@ impl Broker {
         }
         match response.block {
             Some(block) => {
-                self.producer_ids.awaited = None;
-                self.producer_ids.following = Some(block);
+                self.producer_ids.in_flight = None;
+                self.producer_ids.next_block = Some(block);
                 context.out.cancel_timer(Timer::RequestTimeout(correlation));
             }
             None => self.producer_ids_failed(context),
         }
     }
 
-    /// It is asked for again when the next producer wants an id, and the back-off is over.
+    /// The request is repeated when a producer next needs an id and the back-off has ended.
     /// Source: RPCProducerIdManager.handleUnsuccessfulResponse.
     pub(super) fn producer_ids_failed(&mut self, context: &mut Context<'_>) {
-        if let Some(correlation) = self.producer_ids.awaited.take() {
+        if let Some(correlation) = self.producer_ids.in_flight.take() {
             context.out.cancel_timer(Timer::RequestTimeout(correlation));
             self.producer_ids.backoff_until = Some(context.at + RETRY_BACKOFF);
         }

@@ -1,10 +1,11 @@
-//! What a broker writes to its disk beside the logs, and how it finds it again.
+//! Loads and closes a broker's logs, and writes its checkpoint files.
 //!
-//! High watermarks are written every five seconds, so a crashed broker starts with older ones; that costs no record, since
-//! truncation does not use them. A clean stop writes everything and leaves a marker; the start takes the marker away.
+//! High watermarks are checkpointed every five seconds, so a crashed broker starts with older ones. That loses no
+//! record, because truncation does not use them. A clean stop writes all checkpoints and a marker file, which the next
+//! start deletes.
 //!
-//! Differs: what is flushed is the log's own `recovery_point`, which a restart does not forget; Kafka goes back to the
-//! checkpointed one, because it only decides how much is scanned.
+//! Differs: a log keeps its own `recovery_point` across a restart. Kafka goes back to the checkpointed one, which only
+//! decides how much it scans.
 //!
 //! Source: LogManager, ReplicaManager.checkpointHighWatermarks, CleanShutdownFileHandler.
 
@@ -22,8 +23,9 @@ pub(super) fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
     disk.clean_shutdown.unwrap_or(BrokerEpoch::UNKNOWN)
 }
 
-/// Opens every log, and takes the marker away, so that a crash from now on counts as unclean. It happens with the first image
-/// of the metadata. Source: LogManager.startup, loadLogs.
+/// Opens every log when the first metadata image is published. It deletes the clean-shutdown marker, so that a later
+/// crash counts as unclean.
+/// Source: LogManager.startup, loadLogs.
 pub(super) fn load(context: &mut Context<'_>) {
     let expired_until = context.producers_expired_until();
     let disk = &mut *context.disk;
@@ -47,7 +49,7 @@ impl Broker {
         context.out.set_timer(Timer::ProducerIdExpiration, interval);
     }
 
-    /// Differs: Kafka looks at each log by itself, counting from when it was opened.
+    /// Differs: Kafka has one timer per log, which starts when the log is opened.
     /// Source: UnifiedLog.removeExpiredProducers.
     pub(super) fn remove_expired_producers(&mut self, context: &mut Context<'_>) {
         let expired_until = context.producers_expired_until();

@@ -1,6 +1,6 @@
-//! Metadata: which brokers are alive and who leads what, as this broker's own image has it. It may be behind.
+//! Answers Metadata requests from this broker's own image, which may be stale.
 //!
-//! A leader whose broker is fenced in the image is answered as none.
+//! A partition whose leader is fenced in the image is reported without a leader.
 //!
 //! Source: KafkaApis.handleTopicMetadataRequest, KRaftMetadataCache.getPartitionMetadata.
 

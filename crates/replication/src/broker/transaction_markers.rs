@@ -1,4 +1,4 @@
-//! WriteTxnMarkers: writes how transactions ended into partitions led here, as an acks=all produce of the coordinator.
+//! Handles WriteTxnMarkers: appends commit and abort markers to partitions led here, like a produce with acks=all.
 //!
 //! `kafka-transactions abort` sends the same request. A marker in `__consumer_offsets` is written by the group
 //! coordinator, which appends without checking min ISR and then waits for the high watermark.
@@ -70,6 +70,6 @@ impl Broker {
                 partitions,
             },
         );
-        self.examine_after_appends(context, appends);
+        self.complete_after_appends(context, appends);
     }
 }

@@ -1,4 +1,4 @@
-//! Answers to "why?", from the state alone; the functions that give them are the ones that decide.
+//! Read-only queries for the *Why* panel. They call the same functions that make the decisions.
 
 use super::Broker;
 use crate::base::config::{Acks, NodeConfig};
@@ -10,9 +10,9 @@ use crate::log::disk::Disk;
 impl Broker {
     /// Why the high watermark of a partition led here is where it is.
     pub fn why_high_watermark(&self, disk: &Disk, id: TopicPartition, at: SimTime, config: &NodeConfig) -> Option<Why> {
-        let around = super::surroundings(&self.metadata, &self.lifecycle, at, config);
+        let partition_ctx = super::partition_context(&self.metadata, &self.lifecycle, at, config);
         let log_end_offset = disk.log(id)?.log_end_offset();
-        self.partitions.get(&id)?.why_high_watermark(log_end_offset, &around)
+        self.partitions.get(&id)?.why_high_watermark(log_end_offset, &partition_ctx)
     }
 
     /// Whether the high watermark of a partition led here waits for a follower.
@@ -24,11 +24,11 @@ impl Broker {
         at: SimTime,
         config: &NodeConfig,
     ) -> bool {
-        let around = super::surroundings(&self.metadata, &self.lifecycle, at, config);
+        let partition_ctx = super::partition_context(&self.metadata, &self.lifecycle, at, config);
         let (Some(log), Some(partition)) = (disk.log(id), self.partitions.get(&id)) else {
             return false;
         };
-        partition.high_watermark_waits_for(follower, log.log_end_offset(), &around)
+        partition.high_watermark_waits_for(follower, log.log_end_offset(), &partition_ctx)
     }
 
     /// Why a follower is not in the ISR of a partition led here, or is about to be taken out of it. `None`: it is in it.
@@ -45,8 +45,8 @@ impl Broker {
             let leaving = |why: &Why| matches!(why, Why::OutOfSync { replica, .. } if *replica == follower);
             return partition.why_out_of_sync().into_iter().find(leaving);
         }
-        let around = super::surroundings(&self.metadata, &self.lifecycle, at, config);
-        let because = partition.may_join_isr(follower, &around).err()?;
+        let partition_ctx = super::partition_context(&self.metadata, &self.lifecycle, at, config);
+        let because = partition.may_join_isr(follower, &partition_ctx).err()?;
         Some(Why::NotYetInSync { partition: id, replica: follower, because })
     }
 
@@ -75,9 +75,9 @@ impl Broker {
         let Some(fetch) = self.fetches.get(key) else {
             return Vec::new();
         };
-        let waits = |asked: &crate::message::fetch::FetchPartition| Why::FetchWaits {
-            partition: asked.partition,
-            fetch_offset: asked.fetch_offset,
+        let waits = |requested: &crate::message::fetch::FetchPartition| Why::FetchWaits {
+            partition: requested.partition,
+            fetch_offset: requested.fetch_offset,
             until: fetch.until,
         };
         self.awaited_by(fetch).iter().map(waits).collect()

@@ -1,4 +1,5 @@
-//! The client of administrators and of raw requests. It opens no connection beforehand and keeps no metadata.
+//! The admin client, which sends admin calls and the raw requests of stories. It connects on demand and keeps no
+//! metadata.
 //!
 //! A raw request shows exactly what one process answers, so it is never repeated: a lost connection, or no answer within
 //! `request.timeout.ms`, is reported as such. An admin call is sent again in both cases, until `default.api.timeout.ms` is over.
@@ -23,7 +24,7 @@ pub const API_TIMEOUT: Millis = Millis(60_000);
 const RETRY_BACKOFF: Millis = Millis(100);
 const RETRY_BACKOFF_MAX: Millis = Millis(1_000);
 
-/// An admin call that has not ended.
+/// An admin call in progress, with its retry state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Call {
     to: NodeId,
@@ -33,17 +34,17 @@ struct Call {
 }
 
 impl Call {
-    /// A wait, cut short at the deadline.
+    /// Shortens a wait so that it ends at the deadline.
     fn bounded(&self, wait: Millis, at: SimTime) -> Delay {
         Delay::Exactly(wait.micros().min(self.deadline.since(at)))
     }
 }
 
-/// A request whose answer has not come.
+/// A request that has not been answered yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct OpenRequest {
     pub to: NodeId,
-    /// Given by the application; comes back with the answer.
+    /// Chosen by the application, and returned to it with the response.
     pub tag: u32,
     pub sent_at: SimTime,
 }
@@ -53,7 +54,7 @@ pub struct Admin {
     id: ClientId,
     next_correlation: u64,
     open: Map<CorrelationId, OpenRequest>,
-    /// By tag.
+    /// The admin calls in progress, by their tag.
     calls: Map<u32, Call>,
     /// A call that failed at one broker is tried at the next.
     bootstrap: Vec<BrokerId>,
@@ -136,7 +137,7 @@ impl Admin {
             // A tool whose broker stays silent sends nothing again: it times out after one attempt. Source: observed on 4.3.1.
             (Some(call), _) if request.is_forwarded() && to.broker().is_some() => call.bounded(API_TIMEOUT, at),
             (Some(call), _) => call.bounded(REQUEST_TIMEOUT, at),
-            // The answer that its own time-out gives is waited for.
+            // Wait for the response that the request's own timeout produces.
             (None, Request::DeleteRecords(delete)) => Millis(delete.timeout.0.saturating_add(REQUEST_TIMEOUT.0)).into(),
             (None, _) => REQUEST_TIMEOUT.into(),
         };
@@ -144,7 +145,7 @@ impl Admin {
         self.open.insert(correlation, OpenRequest { to, tag, sent_at: at });
     }
 
-    /// Everything open on this connection ends without an answer, oldest first.
+    /// Fails every unanswered request on this connection, oldest first.
     fn lose(&mut self, connection: Connection, at: SimTime, out: &mut Outbox) {
         let lost = self.open.iter().filter(|(_, open)| open.to == connection.to);
         for (correlation, tag) in lost.map(|(correlation, open)| (*correlation, open.tag)).collect::<Vec<_>>() {
@@ -154,7 +155,7 @@ impl Admin {
         }
     }
 
-    /// An attempt got no answer: a call with time left backs off, anything else ends.
+    /// Handles an attempt without a response. A call with time left is retried after a back-off; anything else fails.
     fn fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.get_mut(&tag).filter(|call| at < call.deadline) {
             out.set_timer(Timer::AdminRetry(tag), call.bounded(call.backoff, at));

@@ -1,10 +1,11 @@
-//! The one back-off of all Java clients: it doubles from a base to a cap, with 20 % of jitter to either side.
+//! The exponential back-off that all Java clients use: it doubles from a base to a cap, with 20 % jitter either way.
 //!
-//! A handler cannot draw, so a back-off is a range here; the world draws within it when a timer is set. Kafka evaluates
-//! the function afresh every time it looks at a batch; one draw per wait is the closest reading that can be repeated.
+//! Handlers have no randomness, so a back-off is a range here, and the simulation picks a value in it when the timer is
+//! set. Kafka draws a new value every time it checks a batch; one value per wait is the closest deterministic
+//! equivalent.
 //!
-//! Differs: drawn in µs, not truncated to ms, because nothing else here is; near the cap a draw is spread over 0.8 ×
-//! max to max, where Kafka's has half its weight on the cap itself.
+//! Differs: drawn in µs, not truncated to ms, like all other times here; near the cap a draw is spread over 0.8 × max
+//! to max, where Kafka's has half its weight on the cap itself.
 //!
 //! Source: ExponentialBackoff.
 
@@ -34,7 +35,7 @@ pub fn exponential_backoff(base: Millis, max: Millis, n: u32) -> BackoffRange {
 }
 
 impl BackoffRange {
-    /// What is left of the wait after `elapsed`; `None` if it is over whatever had been drawn.
+    /// The remaining wait after `elapsed`, or `None` if even the longest wait is over.
     pub fn after(self, elapsed: Micros) -> Option<Delay> {
         let left = |bound: Micros| Micros(bound.0.saturating_sub(elapsed.0));
         if self.most <= elapsed {

@@ -1,9 +1,9 @@
-//! What a client knows of the cluster, and when it asks again.
+//! A client's cached cluster metadata, and when it is refreshed.
 //!
-//! A client keeps one immutable snapshot: the brokers, and per partition its leader, leader epoch and ISR as some
-//! broker's own image had them. Beside it the newest leader epoch seen of each partition, which can be ahead of the
-//! snapshot; an entry with an older epoch is ignored, so a slow broker cannot lead a client back. Requests for more are
-//! spaced by `retry.backoff.ms`, growing while answers fail or bring nothing new.
+//! A client keeps one immutable snapshot: the brokers, and each partition's leader, leader epoch and ISR, as reported
+//! by some broker. Separately it keeps the newest leader epoch it has seen for each partition, which can be ahead of
+//! the snapshot. Entries with an older epoch are ignored, so a lagging broker cannot roll a client back. Refreshes are
+//! `retry.backoff.ms` apart, and that back-off grows while responses fail or contain nothing new.
 //!
 //! Differs: a bootstrap broker is known by its own id from the start (Kafka numbers them -1, -2, … until the first
 //! answer and opens separate connections to them). A leader hint names a broker without its address, so it is always
@@ -26,7 +26,7 @@ use crate::base::why::Why;
 use crate::message::metadata::{CurrentLeader, MetadataRequest, MetadataResponse, PartitionMetadata, TopicMetadata};
 use crate::outbox::Outbox;
 
-/// What the last accepted answers said. Never changed in place by an answer: replaced.
+/// The metadata from the accepted responses. An update replaces the snapshot and never mutates it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Snapshot {
     /// Brokers that may be asked, in ascending order.
@@ -40,7 +40,8 @@ pub struct Snapshot {
     pub led_by: Map<BrokerId, Vec<TopicPartition>>,
 }
 
-/// A leader as far as a consumer may use it: no broker while the snapshot is older than an epoch already seen.
+/// A partition's leader as a consumer sees it. `leader` is `None` while the snapshot is older than the newest epoch
+/// seen.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct LeaderAndEpoch {
     pub leader: Option<BrokerId>,
@@ -54,16 +55,16 @@ impl LeaderAndEpoch {
 
 /// A topic that the client wants to know about.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Interest {
+struct TrackedTopic {
     /// No answer has mentioned it yet.
     is_new: bool,
     last_used: SimTime,
 }
 
-/// The wait that must pass before the next request may leave.
+/// The back-off before the next metadata request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum Wait {
-    /// Nobody has wanted an update since the last one.
+    /// No update has been requested since the last one.
     NotStarted,
     /// `Timer::MetadataRefresh` is running.
     Running,
@@ -86,10 +87,10 @@ pub struct Metadata {
     last_seen_leader_epoch: Arc<Map<TopicPartition, LeaderEpoch>>,
     /// Topic-level errors of the last answer that mentioned the topic.
     errors: Map<Arc<str>, ErrorCode>,
-    interest: Map<Arc<str>, Interest>,
+    interest: Map<Arc<str>, TrackedTopic>,
     /// A producer asks for new topics alone and merges the answer; a consumer always asks for everything.
     asks_for_new_topics_alone: bool,
-    /// When the last answer or failure came; `None` when a request may leave at once.
+    /// When the last answer or failure came; `None` when a request may be sent at once.
     last_refresh: Option<SimTime>,
     /// Failures in a row.
     attempts: u32,
@@ -160,12 +161,12 @@ impl Metadata {
         self.need_full_update || self.need_partial_update
     }
 
-    /// An update is wanted and may leave now; nothing else is sent before it.
+    /// Whether an update is requested and its back-off is over. It is sent before any other request.
     pub fn update_due(&self) -> bool {
         self.update_requested() && self.in_flight.is_none() && self.wait == Wait::Over
     }
 
-    /// The leader to whom a consumer may turn. Source: Metadata.currentLeader.
+    /// The leader that a consumer may send requests to. Source: Metadata.currentLeader.
     pub fn current_leader(&self, partition: TopicPartition) -> LeaderAndEpoch {
         let seen = self.last_seen_leader_epoch(partition);
         match self.snapshot.partitions.get(&partition) {
@@ -177,7 +178,7 @@ impl Metadata {
         }
     }
 
-    /// Wants all topics of interest anew. Source: Metadata.requestUpdate.
+    /// Requests a full update. Source: Metadata.requestUpdate.
     pub fn request_update(&mut self, reset_equivalent_count: bool) {
         self.need_full_update = true;
         if reset_equivalent_count && self.equivalent_count > 0 {
@@ -186,18 +187,18 @@ impl Metadata {
         }
     }
 
-    /// The metadata has grown old. Source: Metadata.timeToNextUpdate.
+    /// Called when `metadata.max.age.ms` has passed. Source: Metadata.timeToNextUpdate.
     pub fn expire(&mut self) {
         self.request_update(true);
     }
 
-    /// A topic is used; the first time, its metadata is wanted at once. Source: ProducerMetadata.add.
+    /// Marks a topic as used. Its first use requests an immediate update. Source: ProducerMetadata.add.
     pub fn add_topic(&mut self, topic: &Arc<str>, at: SimTime) {
         if let Some(interest) = self.interest.get_mut(topic) {
             interest.last_used = at;
             return;
         }
-        let interest = Interest { is_new: true, last_used: at };
+        let interest = TrackedTopic { is_new: true, last_used: at };
         self.interest.insert(topic.clone(), interest);
         self.request_update_for_new_topics();
     }
@@ -220,7 +221,7 @@ impl Metadata {
         self.wait = Wait::NotStarted;
     }
 
-    /// Starts the wait before the next request, once one is wanted. Source: Metadata.timeToAllowUpdate.
+    /// Starts the back-off before the next request, if an update is requested. Source: Metadata.timeToAllowUpdate.
     pub fn start_wait(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
         if !self.update_requested() || self.in_flight.is_some() || self.wait != Wait::NotStarted {
             return;
@@ -256,7 +257,7 @@ impl Metadata {
         request
     }
 
-    /// The request was lost, or its answer was of no use. Source: Metadata.failedUpdate.
+    /// Called when the request was lost or its response was unusable. Source: Metadata.failedUpdate.
     pub fn failed(&mut self, at: SimTime) {
         self.in_flight = None;
         self.last_refresh = Some(at);
@@ -326,8 +327,8 @@ impl Metadata {
         }
     }
 
-    /// Which entry of a partition holds after an answer: the answer's, unless its leader epoch is older than one
-    /// already seen of the same topic. Source: Metadata.updateLatestMetadata; KIP-320.
+    /// The partition's entry after a response: the response's, unless its leader epoch is older than one already seen
+    /// for this topic id. Source: Metadata.updateLatestMetadata; KIP-320.
     fn newer_entry(
         &mut self,
         partition: TopicPartition,
@@ -359,8 +360,8 @@ impl Metadata {
 
     /// Source: ProducerMetadata.retainTopic.
     fn forget_idle_topics(&mut self, at: SimTime, max_idle: Millis) {
-        let idle_for = |interest: &Interest| at.since(interest.last_used);
-        let forgotten = |interest: &Interest| !interest.is_new && idle_for(interest) >= max_idle.micros();
+        let idle_for = |interest: &TrackedTopic| at.since(interest.last_used);
+        let forgotten = |interest: &TrackedTopic| !interest.is_new && idle_for(interest) >= max_idle.micros();
         if !self.interest.values().any(forgotten) {
             return;
         }
@@ -374,8 +375,8 @@ impl Metadata {
         }
     }
 
-    /// An epoch heard of outside metadata answers. Until an answer is as new, the partition has no leader for a
-    /// consumer. Source: Metadata.updateLastSeenEpochIfNewer.
+    /// Records an epoch learned from another API. A consumer sees no leader until the metadata has caught up with it.
+    /// Source: Metadata.updateLastSeenEpochIfNewer.
     pub fn update_last_seen_epoch_if_newer(&mut self, partition: TopicPartition, epoch: LeaderEpoch) -> bool {
         match self.last_seen_leader_epoch.get(&partition) {
             Some(known) if epoch > *known => {
@@ -387,8 +388,8 @@ impl Metadata {
         }
     }
 
-    /// A broker that refused a request named the leader it knows: taken if its epoch is newer. A full update is asked
-    /// for all the same. Source: Metadata.updatePartitionLeadership; KIP-951.
+    /// Applies the leader named in an error response, if its epoch is newer. A full update is requested as well.
+    /// Source: Metadata.updatePartitionLeadership; KIP-951.
     pub fn apply_leader_hint(&mut self, partition: TopicPartition, hint: CurrentLeader) -> bool {
         let (Some(leader), true) = (hint.leader, hint.leader_epoch >= LeaderEpoch::ZERO) else {
             return false;
@@ -480,7 +481,7 @@ mod tests {
     use super::*;
     use crate::base::config::ProducerConfig;
     use crate::base::time::Micros;
-    use crate::client::stand::{TOPIC, cluster, partition};
+    use crate::client::harness::{TOPIC, cluster, partition};
     use crate::outbox::{Delay, Effect};
 
     /// Metadata that wants topic `t`, asked as a consumer does: all topics every time.
@@ -550,7 +551,8 @@ mod tests {
         assert!(metadata.update_due());
     }
 
-    /// Failures and answers that teach nothing make the wait grow; a user's need starts it anew.
+    /// Failures and responses without new information increase the back-off; an update that the application needs
+    /// resets it.
     #[test]
     fn the_wait_grows_with_failures_and_with_answers_that_teach_nothing() {
         let mut metadata = interested();
@@ -568,7 +570,7 @@ mod tests {
         assert_eq!(wait(&mut metadata, SimTime::ZERO), about(100));
     }
 
-    /// With topic ids, once the topic was gone, any epoch is news.
+    /// With topic ids, any epoch is accepted after the topic has disappeared.
     #[test]
     fn an_older_epoch_is_ignored_and_outlives_the_entry() {
         let mut metadata = interested();

@@ -1,4 +1,4 @@
-//! What uses the cluster from outside: producers, consumers, admin clients and raw requests.
+//! The clients: producers, consumers and the admin client.
 //!
 //! | file | Kafka |
 //! | --- | --- |
@@ -11,10 +11,10 @@
 pub mod admin;
 pub mod backoff;
 pub mod consumer;
+#[cfg(test)]
+mod harness;
 pub mod metadata;
 pub mod network;
 pub mod partitioner;
 pub mod producer;
 pub mod settings;
-#[cfg(test)]
-mod stand;

@@ -1,9 +1,9 @@
 //! A client's connections: one per broker, opened when first needed, with its unanswered requests in order.
 //!
-//! A connection is ready once ApiVersions is answered; until then nothing else is sent over it, so what cannot be sent
-//! stays where it was. A request that is not answered in time closes its whole connection: all its requests are lost
-//! together, oldest first. Each loss waits `reconnect.backoff.ms`, growing, and makes the client ask for metadata
-//! again; metadata goes before anything else, to the least loaded broker.
+//! A connection is ready once ApiVersions is answered; until then other requests stay with the caller. A request that
+//! times out closes its connection, and all requests on it fail, oldest first. After a disconnect the client waits
+//! `reconnect.backoff.ms`, which grows with each failure, and refreshes its metadata. Metadata requests go first, to
+//! the least loaded broker.
 //!
 //! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
 //! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions is answered, or lies in
@@ -38,9 +38,9 @@ pub enum ConnectionState {
     Ready,
 }
 
-/// What an unanswered request was for: the client's own, or the application's `A`.
+/// The kind of an unanswered request. `A` is the state that the producer or consumer keeps for its own requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Asked<A> {
+pub enum RequestKind<A> {
     ApiVersions,
     Metadata,
     Application(A),
@@ -50,15 +50,15 @@ pub enum Asked<A> {
 pub struct InFlightRequest<A> {
     pub correlation: CorrelationId,
     pub sent_at: SimTime,
-    pub asked: Asked<A>,
+    pub kind: RequestKind<A>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct BrokerConnection<A> {
     pub state: ConnectionState,
-    /// Losses in a row since it was last ready.
+    /// Consecutive disconnects since the connection was last ready.
     failed_attempts: u32,
-    /// Of these, losses before it became ready.
+    /// How many of those happened while connecting.
     failed_connects: u32,
     /// When it was last opened or lost.
     last_attempt: SimTime,
@@ -78,14 +78,14 @@ pub struct NetworkClient<A> {
 
 /// The application's request that a response answers.
 #[derive(Debug)]
-pub struct Answered<A> {
+pub struct CompletedRequest<A> {
     pub broker: BrokerId,
-    pub asked: A,
+    pub kind: A,
 }
 
-/// The application's requests that a lost connection took with it, oldest first.
+/// The application's requests that failed with a lost connection, oldest first.
 #[derive(Debug)]
-pub struct Lost<A> {
+pub struct LostRequests<A> {
     pub broker: BrokerId,
     pub requests: Vec<(CorrelationId, A)>,
     /// Closed by this client because an answer did not come in time.
@@ -99,8 +99,8 @@ enum LeastLoaded {
     None,
 }
 
-/// A consumer's second connection to the broker that coordinates its group goes by an id that no broker has. Kafka does the
-/// same with `Integer.MAX_VALUE - id`. Applied twice it gives the broker.
+/// The node id of a consumer's separate connection to its group coordinator. As in Kafka it is `Integer.MAX_VALUE -
+/// id`, so the function is its own inverse.
 pub fn coordinator_node(broker: BrokerId) -> BrokerId {
     BrokerId(!broker.0)
 }
@@ -137,19 +137,19 @@ impl<A> NetworkClient<A> {
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &A)> {
         let busy = self.connections.iter().filter(|(_, connection)| !connection.in_flight.is_empty());
         busy.flat_map(|(broker, connection)| {
-            connection.in_flight.iter().filter_map(|request| match &request.asked {
-                Asked::Application(asked) => Some((*broker, request.sent_at, asked)),
-                Asked::ApiVersions | Asked::Metadata => None,
+            connection.in_flight.iter().filter_map(|request| match &request.kind {
+                RequestKind::Application(kind) => Some((*broker, request.sent_at, kind)),
+                RequestKind::ApiVersions | RequestKind::Metadata => None,
             })
         })
     }
 
-    /// The same, to be changed in place.
+    /// Like `in_flight`, but mutable.
     pub fn in_flight_mut(&mut self) -> impl Iterator<Item = &mut A> {
         self.connections.values_mut().filter(|connection| !connection.in_flight.is_empty()).flat_map(|connection| {
-            connection.in_flight.iter_mut().filter_map(|request| match &mut request.asked {
-                Asked::Application(asked) => Some(asked),
-                Asked::ApiVersions | Asked::Metadata => None,
+            connection.in_flight.iter_mut().filter_map(|request| match &mut request.kind {
+                RequestKind::Application(kind) => Some(kind),
+                RequestKind::ApiVersions | RequestKind::Metadata => None,
             })
         })
     }
@@ -177,7 +177,7 @@ impl<A> NetworkClient<A> {
         }
     }
 
-    /// The same, and opens the connection if that is what is missing. Source: NetworkClient.ready.
+    /// Like `can_send`, and starts connecting if there is no connection. Source: NetworkClient.ready.
     pub fn ready(
         &mut self,
         broker: BrokerId,
@@ -197,13 +197,13 @@ impl<A> NetworkClient<A> {
         &mut self,
         broker: BrokerId,
         request: Request,
-        asked: A,
+        kind: A,
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
     ) {
         let timeout = Delay::from(settings.request_timeout);
-        self.transmit(broker, request, Asked::Application(asked), at, timeout, out);
+        self.transmit(broker, request, RequestKind::Application(kind), at, timeout, out);
     }
 
     /// Sends a request that is not answered (acks=0): it is complete when it has left.
@@ -217,7 +217,7 @@ impl<A> NetworkClient<A> {
         &mut self,
         broker: BrokerId,
         request: Request,
-        asked: Asked<A>,
+        kind: RequestKind<A>,
         at: SimTime,
         timeout: Delay,
         out: &mut Outbox,
@@ -226,7 +226,7 @@ impl<A> NetworkClient<A> {
         let Connection { from, to, purpose } = connection_to(self.id, broker);
         out.send(from, to, purpose, correlation, request);
         out.set_timer(Timer::RequestTimeout(correlation), timeout);
-        self.connection_mut(broker).in_flight.push_back(InFlightRequest { correlation, sent_at: at, asked });
+        self.connection_mut(broker).in_flight.push_back(InFlightRequest { correlation, sent_at: at, kind });
     }
 
     fn next_correlation(&mut self) -> CorrelationId {
@@ -255,7 +255,7 @@ impl<A> NetworkClient<A> {
             connection.failed_connects,
         );
         let request = Request::ApiVersions(ApiVersionsRequest {});
-        self.transmit(broker, request, Asked::ApiVersions, at, timeout.into(), out);
+        self.transmit(broker, request, RequestKind::ApiVersions, at, timeout.into(), out);
     }
 
     /// Asks for metadata if that is due and possible. Source: NetworkClient.DefaultMetadataUpdater.maybeUpdate.
@@ -272,7 +272,7 @@ impl<A> NetworkClient<A> {
         match self.least_loaded(settings) {
             LeastLoaded::Ready(broker) => {
                 let request = Request::Metadata(self.metadata.new_request());
-                self.transmit(broker, request, Asked::Metadata, at, settings.request_timeout.into(), out);
+                self.transmit(broker, request, RequestKind::Metadata, at, settings.request_timeout.into(), out);
             }
             LeastLoaded::Connectable(broker) if !self.any_connecting() => self.connect(broker, at, settings, out),
             LeastLoaded::Connectable(_) | LeastLoaded::Connecting | LeastLoaded::None => {}
@@ -293,8 +293,8 @@ impl<A> NetworkClient<A> {
         out.set_timer(Timer::Rebootstrap, Millis(settings.rebootstrap_trigger.0.saturating_add(1)));
     }
 
-    /// The broker that a request for any broker would go to, once it takes one; it is connected to if that is what is missing.
-    /// Source: Sender.awaitNodeReady.
+    /// The least loaded broker, if it is ready for a request. Starts connecting to it if needed. Source:
+    /// Sender.awaitNodeReady.
     pub fn ready_least_loaded(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) -> Option<BrokerId> {
         if self.metadata.update_due() {
             return None;
@@ -341,14 +341,15 @@ impl<A> NetworkClient<A> {
             .map_or(LeastLoaded::None, |(broker, _)| LeastLoaded::Connectable(broker))
     }
 
-    /// Takes an answer; the application's own is handed on. Source: NetworkClient.handleCompletedReceives.
+    /// Handles a response. One to a request of the application is returned to the caller. Source:
+    /// NetworkClient.handleCompletedReceives.
     pub fn receive(
         &mut self,
         envelope: &Envelope,
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Option<Answered<A>> {
+    ) -> Option<CompletedRequest<A>> {
         let (Some(broker), Body::Response(response)) = (node_of(envelope.connection), &envelope.body) else {
             return None;
         };
@@ -356,14 +357,14 @@ impl<A> NetworkClient<A> {
         let place = connection.in_flight.iter().position(|request| request.correlation == envelope.correlation)?;
         let request = connection.in_flight.remove(place)?;
         out.cancel_timer(Timer::RequestTimeout(request.correlation));
-        match request.asked {
-            Asked::ApiVersions => {
+        match request.kind {
+            RequestKind::ApiVersions => {
                 connection.state = ConnectionState::Ready;
                 connection.failed_attempts = 0;
                 connection.failed_connects = 0;
                 None
             }
-            Asked::Metadata => {
+            RequestKind::Metadata => {
                 match response {
                     Response::Metadata(metadata) => self.metadata.accept(metadata, at, settings, out),
                     _ => self.metadata.failed(at),
@@ -374,18 +375,18 @@ impl<A> NetworkClient<A> {
                 }
                 None
             }
-            Asked::Application(asked) => Some(Answered { broker, asked }),
+            RequestKind::Application(kind) => Some(CompletedRequest { broker, kind }),
         }
     }
 
-    /// Handles the timers of connections and metadata, and gives the requests that were lost by it.
+    /// Handles the timers of connections and metadata, and returns the requests that failed as a result.
     pub fn timer_fired(
         &mut self,
         timer: Timer,
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Vec<Lost<A>> {
+    ) -> Vec<LostRequests<A>> {
         let mut lost = Vec::new();
         match timer {
             Timer::MetadataRefresh => self.metadata.wait_is_over(),
@@ -404,8 +405,8 @@ impl<A> NetworkClient<A> {
         lost
     }
 
-    /// The broker's machine has accepted: ApiVersions is now waited for like any request.
-    /// Source: ClusterConnectionStates.checkingApiVersions.
+    /// Called when the TCP connection is accepted. From now on ApiVersions times out like any request. Source:
+    /// ClusterConnectionStates.checkingApiVersions.
     pub fn connected(&mut self, connection: Connection, settings: &ClientSettings, out: &mut Outbox) {
         if let Some(connection) = node_of(connection).and_then(|broker| self.connections.get_mut(&broker))
             && connection.state == ConnectionState::Connecting
@@ -424,7 +425,7 @@ impl<A> NetworkClient<A> {
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Option<Lost<A>> {
+    ) -> Option<LostRequests<A>> {
         let waits = |c: &BrokerConnection<A>| c.in_flight.iter().any(|request| request.correlation == correlation);
         let broker = *self.connections.iter().find(|(_, connection)| waits(connection))?.0;
         self.disconnect(broker, out);
@@ -442,7 +443,7 @@ impl<A> NetworkClient<A> {
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Option<Lost<A>> {
+    ) -> Option<LostRequests<A>> {
         self.disconnect(broker, out);
         self.lose(broker, false, at, settings, out)
     }
@@ -454,7 +455,7 @@ impl<A> NetworkClient<A> {
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Option<Lost<A>> {
+    ) -> Option<LostRequests<A>> {
         self.lose(node_of(connection)?, false, at, settings, out)
     }
 
@@ -466,7 +467,7 @@ impl<A> NetworkClient<A> {
         at: SimTime,
         settings: &ClientSettings,
         out: &mut Outbox,
-    ) -> Option<Lost<A>> {
+    ) -> Option<LostRequests<A>> {
         let connection = self.connections.get_mut(&broker)?;
         if matches!(connection.state, ConnectionState::Disconnected | ConnectionState::BackingOff) {
             return None;
@@ -484,17 +485,17 @@ impl<A> NetworkClient<A> {
         let mut metadata_failed = self.metadata.update_due();
         for request in connection.in_flight.drain(..) {
             out.cancel_timer(Timer::RequestTimeout(request.correlation));
-            match request.asked {
-                Asked::ApiVersions => {}
-                Asked::Metadata => metadata_failed = true,
-                Asked::Application(asked) => requests.push((request.correlation, asked)),
+            match request.kind {
+                RequestKind::ApiVersions => {}
+                RequestKind::Metadata => metadata_failed = true,
+                RequestKind::Application(kind) => requests.push((request.correlation, kind)),
             }
         }
         if metadata_failed {
             self.metadata.failed(at);
         }
         self.metadata.request_update(false);
-        Some(Lost { broker, requests, timed_out })
+        Some(LostRequests { broker, requests, timed_out })
     }
 
     /// `Timer::Reconnect` fired: the broker may be connected to again.
@@ -512,7 +513,7 @@ mod tests {
     use super::*;
     use crate::base::config::ProducerConfig;
     use crate::base::time::{Micros, Millis};
-    use crate::client::stand::{ME, cluster, to};
+    use crate::client::harness::{ME, cluster, to};
     use crate::message::api_versions::ApiVersionsResponse;
     use crate::message::metadata::MetadataRequest;
     use crate::outbox::Effect;
@@ -566,9 +567,9 @@ mod tests {
         client
     }
 
-    fn send(client: &mut NetworkClient<&'static str>, asked: &'static str) {
+    fn send(client: &mut NetworkClient<&'static str>, kind: &'static str) {
         let request = Request::Metadata(MetadataRequest { topics: None });
-        client.send(B1, request, asked, SimTime::ZERO, &settings(), &mut Outbox::default());
+        client.send(B1, request, kind, SimTime::ZERO, &settings(), &mut Outbox::default());
     }
 
     #[test]
@@ -590,12 +591,12 @@ mod tests {
         send(&mut client, "first");
         send(&mut client, "second");
         let lost = client.disconnected(to(1), SimTime(1), &settings(), &mut Outbox::default()).unwrap();
-        let asked: Vec<_> = lost.requests.iter().map(|(_, asked)| *asked).collect();
-        assert_eq!(asked, ["first", "second"]);
+        let kind: Vec<_> = lost.requests.iter().map(|(_, kind)| *kind).collect();
+        assert_eq!(kind, ["first", "second"]);
         assert!(!lost.timed_out);
         assert_eq!(client.in_flight().count(), 0);
         assert!(client.metadata.update_requested());
-        // Nobody is told twice.
+        // No request is reported as failed twice.
         assert!(client.disconnected(to(1), SimTime(2), &settings(), &mut Outbox::default()).is_none());
     }
 
@@ -668,7 +669,7 @@ mod tests {
         assert_eq!(chosen(&three), Some(2));
     }
 
-    /// Without any broker to turn to, or without an answer for too long, the client starts anew.
+    /// The client bootstraps again when no broker is reachable, or when metadata is overdue.
     #[test]
     fn a_client_that_knows_no_way_starts_again_from_its_bootstrap_brokers() {
         let mut client = connected();

@@ -42,11 +42,11 @@ pub struct StickyPartition {
     pub partition: i32,
     /// Bytes appended there since it became the current one.
     pub produced_bytes: i64,
-    /// How many partitions were chosen for this topic so far: what stands in for Kafka's random number.
+    /// How many partitions were chosen for this topic so far: it replaces Kafka's random number.
     pub choices: u32,
 }
 
-/// What a choice among the partitions of one topic depends on.
+/// The state of a topic's partitions that the sticky partitioner chooses from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidates {
     /// Partitions of the topic, leaderless ones included.
@@ -63,8 +63,8 @@ impl StickyPartition {
         StickyPartition { partition: next_partition(0, candidates), produced_bytes: 0, choices: 1 }
     }
 
-    /// Whether the next record goes elsewhere: `batch.size` bytes are through and no batch is left half full, or twice
-    /// as many. Source: BuiltInPartitioner.updatePartitionInfo.
+    /// Whether to switch partitions: after `batch.size` bytes if no batch is left half full, and always after twice as
+    /// many. Source: BuiltInPartitioner.updatePartitionInfo.
     pub fn wants_switch(&self, batch_size: i64, all_batches_full: bool) -> bool {
         let sticky_size = batch_size.max(1);
         (self.produced_bytes >= sticky_size && all_batches_full) || self.produced_bytes >= 2 * sticky_size

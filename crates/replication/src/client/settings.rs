@@ -13,7 +13,7 @@ pub struct ClientSettings {
     pub connection_setup_timeout: Millis,
     pub connection_setup_timeout_max: Millis,
     pub metadata_max_age: Millis,
-    /// For ever in a consumer, which keeps what it is assigned.
+    /// Unlimited in a consumer, which keeps the metadata of its assigned topics.
     pub metadata_max_idle: Millis,
     pub rebootstrap_trigger: Millis,
     /// `max.in.flight.requests.per.connection`; 100 in a consumer.

@@ -1,14 +1,15 @@
-//! AlterPartition: a leader proposes an ISR; the controller is the one who decides.
+//! AlterPartition: a leader proposes an ISR, and the controller accepts or rejects it.
 //!
-//! The checks tell an outdated leader from one that is merely late, and refuse members that the leader cannot know to be
-//! gone. Partitions of one request succeed or fail each for itself. An accepted ISR may complete a reassignment, and with
-//! it take the leadership from the sender: then the change is written although the answer is an error.
+//! The checks distinguish a deposed leader from one whose metadata merely lags, and reject members that are fenced or
+//! have restarted without the leader knowing. Each partition of a request succeeds or fails independently. An accepted
+//! ISR may complete a reassignment that removes the sender as leader; then the change is written although the response
+//! is an error.
 //!
 //! Source: ReplicationControlManager.alterPartition, validateAlterPartitionData; KIP-497, KIP-841, KIP-903.
 
 use super::fencing::{change_rules, election_allowed};
 use super::partition_change::{AcceptableLeaders, PartitionChangeBuilder};
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
@@ -23,7 +24,7 @@ impl Controller {
     pub(super) fn alter_partition(
         &mut self,
         request: &AlterPartitionRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> AlterPartitionResponse {
         let registered = self.image.brokers.get(&request.broker).map(|r| r.broker_epoch);
         if registered != Some(request.broker_epoch) {
@@ -33,9 +34,9 @@ impl Controller {
         let partitions = request
             .partitions
             .iter()
-            .map(|proposal| apply(&self.image, turn.rules, request.broker, proposal, &mut batch))
+            .map(|proposal| apply(&self.image, context.rules, request.broker, proposal, &mut batch))
             .collect();
-        self.write(batch, turn);
+        self.write(batch, context);
         AlterPartitionResponse { error: ErrorCode::None, partitions }
     }
 }
@@ -128,7 +129,7 @@ fn validate_epochs(
     Ok(())
 }
 
-/// Whether the proposed list makes sense at all.
+/// Checks the proposed ISR against the assignment and the recovery state.
 fn validate_isr(
     current: &PartitionRegistration,
     sender: BrokerId,
@@ -189,7 +190,7 @@ fn altered(proposal: &ProposedIsr, now: &PartitionRegistration) -> AlteredPartit
     }
 }
 
-/// An answer with an error has the protocol's defaults beside it.
+/// An error response. Its other fields have the protocol's defaults.
 fn refused(proposal: &ProposedIsr, error: ErrorCode) -> AlteredPartition {
     AlteredPartition {
         partition: proposal.partition,
@@ -206,162 +207,162 @@ fn refused(proposal: &ProposedIsr, error: ErrorCode) -> AlteredPartition {
 mod tests {
     use super::*;
     use crate::base::id::{TopicId, TopicPartition};
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
     use crate::log::metadata_record::{MetadataRecord, PartitionChange};
     use crate::message::{Purpose, Request, Response};
 
-    fn led_by_0() -> Bench {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1, 2, 3]);
-        bench.create("foo", &[&[0, 1, 2]], &[]);
-        bench
+    fn led_by_0() -> ControllerHarness {
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1, 2, 3]);
+        harness.create("foo", &[&[0, 1, 2]], &[]);
+        harness
     }
 
     #[test]
     fn a_proposal_is_checked_in_kafkas_order() {
-        let mut bench = led_by_0();
-        let good = |bench: &Bench, isr: &[i32]| bench.proposal("foo-0", isr);
+        let mut harness = led_by_0();
+        let good = |harness: &ControllerHarness, isr: &[i32]| harness.proposal("foo-0", isr);
         let ahead = LeaderEpoch(500);
         let recovering =
             |proposal: ProposedIsr| ProposedIsr { leader_recovery_state: LeaderRecoveryState::Recovering, ..proposal };
         let unknown_topic = TopicPartition::new(TopicId(99), 0);
-        let unknown_partition = TopicPartition::new(bench.partition_id("foo-0").topic, 9);
-        let at = |partition, bench: &Bench| ProposedIsr { partition, ..good(bench, &[0, 1]) };
+        let unknown_partition = TopicPartition::new(harness.partition_id("foo-0").topic, 9);
+        let at = |partition, harness: &ControllerHarness| ProposedIsr { partition, ..good(harness, &[0, 1]) };
         let cases = [
-            ("not from the leader", 1, good(&bench, &[0, 1]), ErrorCode::InvalidRequest),
+            ("not from the leader", 1, good(&harness, &[0, 1]), ErrorCode::InvalidRequest),
             (
                 "an epoch ahead of the controller",
                 0,
-                ProposedIsr { leader_epoch: ahead, ..good(&bench, &[0, 1]) },
+                ProposedIsr { leader_epoch: ahead, ..good(&harness, &[0, 1]) },
                 ErrorCode::NotController,
             ),
             (
                 "an epoch ahead of the controller",
                 0,
-                ProposedIsr { partition_epoch: PartitionEpoch(500), ..good(&bench, &[0, 1]) },
+                ProposedIsr { partition_epoch: PartitionEpoch(500), ..good(&harness, &[0, 1]) },
                 ErrorCode::NotController,
             ),
-            ("an impossible ISR", 0, good(&bench, &[0, 1, 3]), ErrorCode::InvalidRequest),
-            ("an impossible ISR", 0, good(&bench, &[1, 2]), ErrorCode::InvalidRequest),
-            ("twice the same", 0, good(&bench, &[0, 1, 1]), ErrorCode::InvalidRequest),
-            ("an impossible recovery state", 0, recovering(good(&bench, &[0, 1])), ErrorCode::InvalidRequest),
-            ("an impossible recovery state", 0, recovering(good(&bench, &[0])), ErrorCode::InvalidRequest),
-            ("unknown topic", 0, at(unknown_topic, &bench), ErrorCode::UnknownTopicId),
-            ("3.1", 0, at(unknown_partition, &bench), ErrorCode::UnknownTopicOrPartition),
+            ("an impossible ISR", 0, good(&harness, &[0, 1, 3]), ErrorCode::InvalidRequest),
+            ("an impossible ISR", 0, good(&harness, &[1, 2]), ErrorCode::InvalidRequest),
+            ("twice the same", 0, good(&harness, &[0, 1, 1]), ErrorCode::InvalidRequest),
+            ("an impossible recovery state", 0, recovering(good(&harness, &[0, 1])), ErrorCode::InvalidRequest),
+            ("an impossible recovery state", 0, recovering(good(&harness, &[0])), ErrorCode::InvalidRequest),
+            ("unknown topic", 0, at(unknown_topic, &harness), ErrorCode::UnknownTopicId),
+            ("3.1", 0, at(unknown_partition, &harness), ErrorCode::UnknownTopicOrPartition),
         ];
         for (id, sender, proposal, expected) in cases {
-            let end = bench.end();
-            let answer = bench.propose(sender, proposal.clone());
+            let end = harness.end();
+            let answer = harness.propose(sender, proposal.clone());
             assert_eq!(answer.error, expected, "{id} {proposal:?}");
-            assert_eq!(bench.end(), end, "{id}");
-            assert!(matches!(bench.reasons()[..], [Why::IsrProposalRefused { .. }]), "{id}");
+            assert_eq!(harness.end(), end, "{id}");
+            assert!(matches!(harness.reasons()[..], [Why::IsrProposalRefused { .. }]), "{id}");
         }
     }
 
     #[test]
     fn a_late_leader_is_told_apart_from_a_deposed_one() {
-        let mut bench = led_by_0();
-        let old = bench.proposal("foo-0", &[0, 1]);
-        bench.alter("foo-0", &[0, 1]);
-        assert_eq!(bench.propose(0, old.clone()).error, ErrorCode::InvalidUpdateVersion);
-        bench.fence(0);
-        assert_eq!(bench.propose(0, old).error, ErrorCode::FencedLeaderEpoch);
+        let mut harness = led_by_0();
+        let old = harness.proposal("foo-0", &[0, 1]);
+        harness.alter("foo-0", &[0, 1]);
+        assert_eq!(harness.propose(0, old.clone()).error, ErrorCode::InvalidUpdateVersion);
+        harness.fence(0);
+        assert_eq!(harness.propose(0, old).error, ErrorCode::FencedLeaderEpoch);
     }
 
     #[test]
     fn a_sender_that_registered_anew_is_refused_as_a_whole() {
-        let mut bench = led_by_0();
+        let mut harness = led_by_0();
         let request = AlterPartitionRequest {
             broker: BrokerId(0),
-            broker_epoch: BrokerEpoch(bench.epoch(0).0 - 1),
-            partitions: vec![bench.proposal("foo-0", &[0, 1])],
+            broker_epoch: BrokerEpoch(harness.epoch(0).0 - 1),
+            partitions: vec![harness.proposal("foo-0", &[0, 1])],
         };
-        bench.send(Bench::connection(0, Purpose::AlterPartition), Request::AlterPartition(request));
+        harness.send(ControllerHarness::connection(0, Purpose::AlterPartition), Request::AlterPartition(request));
         let refused = AlterPartitionResponse { error: ErrorCode::StaleBrokerEpoch, partitions: Vec::new() };
-        assert_eq!(bench.responses(), [Response::AlterPartition(refused)]);
+        assert_eq!(harness.responses(), [Response::AlterPartition(refused)]);
     }
 
     #[test]
     fn members_that_are_fenced_stopping_or_restarted_are_not_let_in() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3, 4]);
-        bench.create("foo", &[&[1, 2, 3, 4]], &[]);
-        bench.fence(3);
-        assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe1");
-        let all = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        assert_eq!(bench.propose(1, all.clone()).error, ErrorCode::IneligibleReplica);
-        bench.unfence(3);
-        let answer = bench.propose(1, all);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3, 4]);
+        harness.create("foo", &[&[1, 2, 3, 4]], &[]);
+        harness.fence(3);
+        assert_eq!(harness.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe1");
+        let all = harness.proposal("foo-0", &[1, 2, 3, 4]);
+        assert_eq!(harness.propose(1, all.clone()).error, ErrorCode::IneligibleReplica);
+        harness.unfence(3);
+        let answer = harness.propose(1, all);
         let epochs = (answer.error, answer.leader_epoch, answer.partition_epoch);
         assert_eq!(epochs, (ErrorCode::None, LeaderEpoch(0), PartitionEpoch(2)));
-        assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,3,4] L1 le0 pe2");
+        assert_eq!(harness.partition("foo-0"), "R[1,2,3,4] I[1,2,3,4] L1 le0 pe2");
         // Broker 4 restarts between the leader's fetches and the proposal.
-        bench.fence(4);
-        let stale = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        bench.register(4, None);
-        bench.unfence(4);
-        assert_eq!(bench.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica);
+        harness.fence(4);
+        let stale = harness.proposal("foo-0", &[1, 2, 3, 4]);
+        harness.register(4, None);
+        harness.unfence(4);
+        assert_eq!(harness.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica);
         let unknown =
             ProposedIsr { new_isr: stale.new_isr.iter().map(|(id, _)| (*id, BrokerEpoch::UNKNOWN)).collect(), ..stale };
-        assert_eq!(bench.propose(1, unknown).error, ErrorCode::None);
-        bench.create("bar", &[&[4, 1]], &[]);
-        bench.heartbeat(4, false, true);
-        let with_4 = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        assert_eq!(bench.propose(1, with_4).error, ErrorCode::IneligibleReplica);
+        assert_eq!(harness.propose(1, unknown).error, ErrorCode::None);
+        harness.create("bar", &[&[4, 1]], &[]);
+        harness.heartbeat(4, false, true);
+        let with_4 = harness.proposal("foo-0", &[1, 2, 3, 4]);
+        assert_eq!(harness.propose(1, with_4).error, ErrorCode::IneligibleReplica);
     }
 
     #[test]
     fn without_their_rules_they_are_let_in() {
         // With the check of broker epochs switched off (KIP-903).
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2]);
-        bench.create("foo", &[&[1, 2]], &[]);
-        bench.fence(2);
-        let stale = bench.proposal("foo-0", &[1, 2]);
-        bench.register(2, None);
-        bench.config.rules.switch_off(Rule::IsrMembersAreActive);
-        assert_eq!(bench.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica);
-        bench.config.rules.switch_off(Rule::IsrMembersAreCurrent);
-        assert_eq!(bench.propose(1, stale).error, ErrorCode::None);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2]);
+        harness.create("foo", &[&[1, 2]], &[]);
+        harness.fence(2);
+        let stale = harness.proposal("foo-0", &[1, 2]);
+        harness.register(2, None);
+        harness.config.rules.switch_off(Rule::IsrMembersAreActive);
+        assert_eq!(harness.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica);
+        harness.config.rules.switch_off(Rule::IsrMembersAreCurrent);
+        assert_eq!(harness.propose(1, stale).error, ErrorCode::None);
     }
 
     #[test]
     fn the_isr_shrinks_and_expands_under_the_same_leader() {
         // As Kafka's testShrinkAndExpandIsr.
-        let mut bench = led_by_0();
-        bench.alter("foo-0", &[0, 1]);
-        bench.alter("foo-0", &[0, 1, 2]);
-        assert_eq!(bench.partition("foo-0"), "R[0,1,2] I[0,1,2] L0 le0 pe2");
+        let mut harness = led_by_0();
+        harness.alter("foo-0", &[0, 1]);
+        harness.alter("foo-0", &[0, 1, 2]);
+        assert_eq!(harness.partition("foo-0"), "R[0,1,2] I[0,1,2] L0 le0 pe2");
     }
 
     #[test]
     fn a_proposal_of_what_holds_already_is_answered_without_a_record() {
-        let mut bench = led_by_0();
-        let end = bench.end();
-        let answer = bench.propose(0, bench.proposal("foo-0", &[0, 1, 2]));
+        let mut harness = led_by_0();
+        let end = harness.end();
+        let answer = harness.propose(0, harness.proposal("foo-0", &[0, 1, 2]));
         assert_eq!((answer.error, answer.partition_epoch), (ErrorCode::None, PartitionEpoch(0)));
-        assert_eq!(bench.end(), end);
+        assert_eq!(harness.end(), end);
     }
 
     #[test]
     fn a_proposal_that_completes_a_reassignment_can_cost_the_sender_its_leadership() {
         // Record by record as in recording a_partition_is_reassigned_away_from_its_leader.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3, 4]);
-        bench.create("t", &[&[1, 2, 3]], &[]);
-        let id = bench.partition_id("t-0");
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3, 4]);
+        harness.create("t", &[&[1, 2, 3]], &[]);
+        let id = harness.partition_id("t-0");
         let started = PartitionChange {
             replicas: Some([4, 2, 3, 1].map(BrokerId).to_vec()),
             removing_replicas: Some(vec![BrokerId(1)]),
             adding_replicas: Some(vec![BrokerId(4)]),
             ..Default::default()
         };
-        bench.write(vec![MetadataRecord::PartitionChange { partition: id, change: started }]);
-        let end = bench.end();
-        let answer = bench.propose(1, bench.proposal("t-0", &[1, 2, 3, 4]));
+        harness.write(vec![MetadataRecord::PartitionChange { partition: id, change: started }]);
+        let end = harness.end();
+        let answer = harness.propose(1, harness.proposal("t-0", &[1, 2, 3, 4]));
         assert_eq!(answer.error, ErrorCode::NewLeaderElected);
         let record = "t-0 {isr [2,3,4] leader [4] replicas [4,2,3] removing [] adding []}";
-        assert_eq!(bench.records_from(end), [record]);
-        assert_eq!(bench.partition("t-0"), "R[4,2,3] I[2,3,4] L4 le1 pe2");
+        assert_eq!(harness.records_from(end), [record]);
+        assert_eq!(harness.partition("t-0"), "R[4,2,3] I[2,3,4] L4 le1 pe2");
     }
 }

@@ -1,17 +1,18 @@
 //! Starting, cancelling and listing reassignments.
 //!
-//! A start only writes the lists; added replicas then fetch like any follower, and the leader's proposals bring the end. A
-//! cancel takes the added ones out again, and needs the topic's consent to unclean elections when only they are in sync.
-//! The targets need not be alive, only registered. Partitions succeed or fail each for itself, in one batch.
+//! Starting a reassignment only writes the replica lists. The added replicas then fetch like any follower, and it
+//! completes when the leader adds them to the ISR. Cancelling removes them again; if only they are in sync, the topic
+//! must allow unclean elections. Target brokers must be registered, but need not be alive. Each partition succeeds or
+//! fails independently, and all records form one batch.
 //!
 //! Source: ReplicationControlManager.alterPartitionReassignments, listPartitionReassignments; KIP-455, KIP-860.
 
 use super::election::{builder, find_partition};
 use super::fencing::election_allowed;
-use super::partition_change::{Built, Election};
+use super::partition_change::{BuildResult, Election};
 use super::reassignment::{Replicas, without};
 use super::topic_creation::validate_assignment;
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::rule::Rules;
@@ -27,14 +28,14 @@ impl Controller {
     pub(super) fn alter_partition_reassignments(
         &mut self,
         request: &AlterPartitionReassignmentsRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> AlterPartitionReassignmentsResponse {
         let mut batch = Batch::default();
         let mut partitions = Vec::new();
         for wanted in &request.partitions {
             let allow_change = request.allow_replication_factor_change;
             let target = wanted.replicas.as_deref();
-            let result = alter(&self.image, turn.rules, &wanted.partition, target, allow_change);
+            let result = alter(&self.image, context.rules, &wanted.partition, target, allow_change);
             let (error, message) = match result {
                 Ok((id, built)) => {
                     batch.change(id, built);
@@ -46,11 +47,11 @@ impl Controller {
             };
             partitions.push((wanted.partition.clone(), error, message));
         }
-        self.write(batch, turn);
+        self.write(batch, context);
         AlterPartitionReassignmentsResponse { partitions }
     }
 
-    /// Partitions that are unknown or at rest are left out.
+    /// Omits partitions that are unknown or not being reassigned.
     pub(super) fn list_partition_reassignments(
         &self,
         request: &ListPartitionReassignmentsRequest,
@@ -58,7 +59,7 @@ impl Controller {
         let wanted = request.partitions.clone().unwrap_or_else(|| self.all_partitions());
         let ongoing = |named: NamedPartition| {
             let (_, partition) = find_partition(&self.image, &named).ok()?;
-            is_under_way(partition).then(|| OngoingReassignment {
+            is_in_progress(partition).then(|| OngoingReassignment {
                 partition: named.clone(),
                 replicas: partition.replicas.clone(),
                 adding_replicas: partition.adding_replicas.clone(),
@@ -70,7 +71,7 @@ impl Controller {
 }
 
 /// Source: PartitionReassignmentReplicas.isReassignmentInProgress.
-fn is_under_way(partition: &PartitionRegistration) -> bool {
+fn is_in_progress(partition: &PartitionRegistration) -> bool {
     !partition.removing_replicas.is_empty() || !partition.adding_replicas.is_empty()
 }
 
@@ -81,7 +82,7 @@ fn alter(
     named: &NamedPartition,
     target: Option<&[BrokerId]>,
     allow_change: bool,
-) -> Result<(TopicPartition, Built), (ErrorCode, String)> {
+) -> Result<(TopicPartition, BuildResult), (ErrorCode, String)> {
     let NamedPartition { topic, partition } = named;
     if !image.topic_ids.contains_key(topic) {
         let text = format!("Unable to find a topic named {topic}.");
@@ -106,7 +107,7 @@ fn start(
     current: &PartitionRegistration,
     target: &[BrokerId],
     allow_change: bool,
-) -> Result<Built, (ErrorCode, String)> {
+) -> Result<BuildResult, (ErrorCode, String)> {
     validate_assignment(image, target, target.len()).map_err(|text| (ErrorCode::InvalidReplicaAssignment, text))?;
     // The target replication factor, if a reassignment is under way.
     let factor = without(&current.replicas, &current.removing_replicas).len();
@@ -133,8 +134,8 @@ fn cancel(
     id: TopicPartition,
     current: &PartitionRegistration,
     named: &NamedPartition,
-) -> Result<Built, (ErrorCode, String)> {
-    if !is_under_way(current) {
+) -> Result<BuildResult, (ErrorCode, String)> {
+    if !is_in_progress(current) {
         return Err((ErrorCode::NoReassignmentInProgress, String::new()));
     }
     let election = election_allowed(image, rules, id.topic);
@@ -155,80 +156,80 @@ fn cancel(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
     use crate::log::metadata_record::{MetadataRecord, PartitionChange};
     use crate::message::admin::ElectionType;
 
-    fn cluster(brokers: &[i32], assignment: &[&[i32]]) -> Bench {
-        let mut bench = Bench::without_elr();
-        bench.join(brokers);
-        bench.create("foo", assignment, &[]);
-        bench
+    fn cluster(brokers: &[i32], assignment: &[&[i32]]) -> ControllerHarness {
+        let mut harness = ControllerHarness::without_elr();
+        harness.join(brokers);
+        harness.create("foo", assignment, &[]);
+        harness
     }
 
     #[test]
     fn a_reassignment_starts_by_its_lists_and_a_reorder_is_done_at_once() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
+        let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
         let answers = [
-            bench.reassign("foo-0", Some(&[3, 2, 1])),
-            bench.reassign("foo-1", Some(&[0, 2, 1])),
-            bench.reassign("foo-2", Some(&[0, 2, 1])),
+            harness.reassign("foo-0", Some(&[3, 2, 1])),
+            harness.reassign("foo-1", Some(&[0, 2, 1])),
+            harness.reassign("foo-2", Some(&[0, 2, 1])),
         ];
         let unknown = "UNKNOWN_TOPIC_OR_PARTITION Unable to find partition foo:2.";
         assert_eq!(answers, ["NONE", "NONE", unknown]);
-        assert_eq!(bench.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1");
-        assert_eq!(bench.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1");
-        assert_eq!(bench.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"]);
-        let end = bench.end();
-        let answers = ["foo-0", "foo-1"].map(|name| bench.reassign(name, None));
+        assert_eq!(harness.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1");
+        assert_eq!(harness.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1");
+        assert_eq!(harness.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"]);
+        let end = harness.end();
+        let answers = ["foo-0", "foo-1"].map(|name| harness.reassign(name, None));
         assert_eq!(answers, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"]);
         let record = "foo-1 {leader [3] replicas [2,1,3] removing [] adding []}";
-        assert_eq!(bench.records_from(end), [record]);
+        assert_eq!(harness.records_from(end), [record]);
         let missing = "UNKNOWN_TOPIC_OR_PARTITION Unable to find a topic named bar.";
-        assert_eq!(bench.reassign("bar-0", None), missing);
+        assert_eq!(harness.reassign("bar-0", None), missing);
     }
 
     #[test]
     fn the_leader_that_goes_is_told_so_when_it_brings_the_last_added_one_in() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
-        bench.reassign("foo-1", Some(&[0, 2, 1]));
-        let answer = bench.propose(3, bench.proposal("foo-1", &[3, 0, 2, 1]));
+        let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
+        harness.reassign("foo-1", Some(&[0, 2, 1]));
+        let answer = harness.propose(3, harness.proposal("foo-1", &[3, 0, 2, 1]));
         assert_eq!(answer.error, ErrorCode::NewLeaderElected);
-        assert_eq!(bench.partition("foo-1"), "R[0,2,1] I[0,2,1] L0 le1 pe2");
-        assert_eq!(bench.reassignments(), [""; 0]);
+        assert_eq!(harness.partition("foo-1"), "R[0,2,1] I[0,2,1] L0 le1 pe2");
+        assert_eq!(harness.reassignments(), [""; 0]);
     }
 
     #[test]
     fn removals_reorders_and_additions_end_where_they_should() {
-        let mut bench = Bench::without_elr();
-        bench.join(&[0, 1, 2, 4]);
-        bench.register(3, None);
-        bench.create("foo", &[&[1, 2, 3, 4], &[0, 1, 2, 3]], &[]);
-        bench.create("bar", &[&[4, 3, 2]], &[]);
+        let mut harness = ControllerHarness::without_elr();
+        harness.join(&[0, 1, 2, 4]);
+        harness.register(3, None);
+        harness.create("foo", &[&[1, 2, 3, 4], &[0, 1, 2, 3]], &[]);
+        harness.create("bar", &[&[4, 3, 2]], &[]);
         // In Kafka's test broker 3 is fenced after the creation; here before it, so partition epochs are one lower.
-        assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe0");
-        bench.reassign("foo-0", Some(&[1, 2, 4]));
-        assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[1,2,4] L1 le1 pe1");
-        bench.reassign("foo-1", Some(&[1, 2, 3, 0]));
-        assert_eq!(bench.partition("foo-1"), "R[1,2,3,0] I[0,1,2] L0 le0 pe1");
-        bench.reassign("bar-0", Some(&[1, 2, 3, 4, 0]));
-        assert_eq!(bench.partition("bar-0"), "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1");
-        bench.reassign("bar-0", None);
-        assert_eq!(bench.partition("bar-0"), "R[2,3,4] I[4,2] L4 le1 pe2");
+        assert_eq!(harness.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe0");
+        harness.reassign("foo-0", Some(&[1, 2, 4]));
+        assert_eq!(harness.partition("foo-0"), "R[1,2,4] I[1,2,4] L1 le1 pe1");
+        harness.reassign("foo-1", Some(&[1, 2, 3, 0]));
+        assert_eq!(harness.partition("foo-1"), "R[1,2,3,0] I[0,1,2] L0 le0 pe1");
+        harness.reassign("bar-0", Some(&[1, 2, 3, 4, 0]));
+        assert_eq!(harness.partition("bar-0"), "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1");
+        harness.reassign("bar-0", None);
+        assert_eq!(harness.partition("bar-0"), "R[2,3,4] I[4,2] L4 le1 pe2");
     }
 
     #[test]
     fn a_second_reassignment_removes_what_the_first_was_adding() {
         // As Kafka's testReassignPartitionsHandlesNewReassignmentThatRemovesPreviouslyAddingReplicas.
-        let mut bench = cluster(&[0, 1, 2, 3, 4, 5], &[&[0, 1]]);
-        bench.reassign("foo-0", Some(&[2, 3]));
-        assert_eq!(bench.partition("foo-0"), "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3] le0 pe1");
-        bench.alter("foo-0", &[0, 1, 2]);
-        bench.elect(ElectionType::Preferred, Some(&["foo-0"]));
-        assert_eq!(bench.state("foo-0"), "I[0,1,2] L2 rm[0,1] ad[2,3]");
-        bench.reassign("foo-0", Some(&[4, 5]));
+        let mut harness = cluster(&[0, 1, 2, 3, 4, 5], &[&[0, 1]]);
+        harness.reassign("foo-0", Some(&[2, 3]));
+        assert_eq!(harness.partition("foo-0"), "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3] le0 pe1");
+        harness.alter("foo-0", &[0, 1, 2]);
+        harness.elect(ElectionType::Preferred, Some(&["foo-0"]));
+        assert_eq!(harness.state("foo-0"), "I[0,1,2] L2 rm[0,1] ad[2,3]");
+        harness.reassign("foo-0", Some(&[4, 5]));
         let after = "R[4,5,0,1,2,3] I[0,1,2] L2 rm[0,1,2,3] ad[4,5] le1 pe4";
-        assert_eq!(bench.partition("foo-0"), after);
+        assert_eq!(harness.partition("foo-0"), after);
     }
 
     #[test]
@@ -240,59 +241,59 @@ mod tests {
             (&[0, 1, 2, 3], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 4"),
         ];
         for (target, expected) in targets {
-            let mut bench = cluster(&[0, 1, 2, 3], &[&[0, 1, 2]]);
-            assert_eq!(bench.reassign_as("foo-0", Some(target), false), expected);
+            let mut harness = cluster(&[0, 1, 2, 3], &[&[0, 1, 2]]);
+            assert_eq!(harness.reassign_as("foo-0", Some(target), false), expected);
             if expected == "NONE" {
-                assert_eq!(bench.reassign_as("foo-0", Some(&[0, 1, 2]), false), "NONE", "counted on its way");
-                assert_eq!(bench.reassign_as("foo-0", None, false), "NONE", "a cancel is never blocked");
+                assert_eq!(harness.reassign_as("foo-0", Some(&[0, 1, 2]), false), "NONE", "counted on its way");
+                assert_eq!(harness.reassign_as("foo-0", None, false), "NONE", "a cancel is never blocked");
             }
         }
     }
 
     #[test]
     fn a_target_may_be_fenced_but_not_unknown() {
-        let mut bench = cluster(&[1], &[&[1]]);
-        bench.register(2, None);
+        let mut harness = cluster(&[1], &[&[1]]);
+        harness.register(2, None);
         let unknown = "INVALID_REPLICA_ASSIGNMENT The manual partition assignment includes broker 3, but no such broker is \
                        registered.";
-        assert_eq!(bench.reassign("foo-0", Some(&[1, 3])), unknown);
-        assert_eq!(bench.reassign("foo-0", Some(&[1, 2])), "NONE");
+        assert_eq!(harness.reassign("foo-0", Some(&[1, 3])), unknown);
+        assert_eq!(harness.reassign("foo-0", Some(&[1, 2])), "NONE");
     }
 
     #[test]
     fn a_cancel_with_only_added_ones_in_sync_needs_consent() {
-        let mut bench = cluster(&[1, 2], &[&[1]]);
-        bench.reassign("foo-0", Some(&[2, 1]));
+        let mut harness = cluster(&[1, 2], &[&[1]]);
+        harness.reassign("foo-0", Some(&[2, 1]));
         let stuck = PartitionChange {
             isr: Some(vec![BrokerId(2)]),
             adding_replicas: Some(vec![BrokerId(2)]),
             leader: Some(Some(BrokerId(2))),
             ..Default::default()
         };
-        let id = bench.partition_id("foo-0");
-        bench.write(vec![MetadataRecord::PartitionChange { partition: id, change: stuck }]);
+        let id = harness.partition_id("foo-0");
+        harness.write(vec![MetadataRecord::PartitionChange { partition: id, change: stuck }]);
         let refused = "INVALID_REPLICA_ASSIGNMENT Unable to revert partition assignment for foo:0 because it would require \
                        an unclean leader election.";
-        assert_eq!(bench.reassign("foo-0", None), refused);
-        bench.set("foo", "unclean.leader.election.enable", Some("true"));
-        assert_eq!(bench.reassign("foo-0", None), "NONE");
-        assert_eq!(bench.state("foo-0"), "I[1] L1");
+        assert_eq!(harness.reassign("foo-0", None), refused);
+        harness.set("foo", "unclean.leader.election.enable", Some("true"));
+        assert_eq!(harness.reassign("foo-0", None), "NONE");
+        assert_eq!(harness.state("foo-0"), "I[1] L1");
     }
 
     #[test]
     fn a_reassignment_goes_record_by_record_as_in_a_real_cluster() {
         // Recording a_partition_is_reassigned_away_from_its_leader.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3, 4]);
-        bench.create("t", &[&[1, 2, 3]], &[]);
-        let end = bench.end();
-        bench.reassign("t-0", Some(&[4, 2, 3]));
-        bench.propose(1, bench.proposal("t-0", &[1, 2, 3, 4]));
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3, 4]);
+        harness.create("t", &[&[1, 2, 3]], &[]);
+        let end = harness.end();
+        harness.reassign("t-0", Some(&[4, 2, 3]));
+        harness.propose(1, harness.proposal("t-0", &[1, 2, 3, 4]));
         let records = [
             "t-0 {replicas [4,2,3,1] removing [1] adding [4]}",
             "t-0 {isr [2,3,4] leader [4] replicas [4,2,3] removing [] adding []}",
         ];
-        assert_eq!(bench.records_from(end), records);
-        assert_eq!(bench.partition("t-0"), "R[4,2,3] I[2,3,4] L4 le1 pe2");
+        assert_eq!(harness.records_from(end), records);
+        assert_eq!(harness.partition("t-0"), "R[4,2,3] I[2,3,4] L4 le1 pe2");
     }
 }

@@ -7,7 +7,7 @@
 //!
 //! Source: ActivationRecordsGenerator, ClusterControlManager.activate, QuorumController.registerPeriodicTasks.
 
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::{ControllerConfig, TopicConfig};
 use crate::base::time::{Micros, Millis, SimTime};
@@ -22,27 +22,27 @@ pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 
 impl Controller {
     /// Every unfenced broker gets a fresh session; fenced ones have none. Periodic work starts with a full period.
-    pub(super) fn activate(&mut self, turn: &mut Turn<'_>) {
+    pub(super) fn activate(&mut self, context: &mut ControllerContext<'_>) {
         if self.image.metadata_version() == 0 {
-            let mut records = bootstrap_records(turn.config.metadata_version, turn.config.elr_version);
-            if let level @ 0..2 = turn.config.transaction_version as i16 {
+            let mut records = bootstrap_records(context.config.metadata_version, context.config.elr_version);
+            if let level @ 0..2 = context.config.transaction_version as i16 {
                 records.push(MetadataRecord::FeatureLevel { name: TRANSACTION_VERSION_FEATURE.into(), level });
             }
-            self.write(Batch::of(records), turn);
+            self.write(Batch::of(records), context);
         }
         // Sessions start just before the periodic tasks do, so the eighth check finds a silent broker's session expired.
         // Source: QuorumController.claim; observed on 4.3.1.
-        let claimed_at = SimTime(turn.at.0.saturating_sub(1));
+        let claimed_at = SimTime(context.at.0.saturating_sub(1));
         for (broker, registration) in &self.image.brokers {
             if !registration.fenced {
                 self.sessions.touch(*broker, registration.broker_epoch, claimed_at);
             }
         }
-        turn.out.set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
-        if turn.config.auto_leader_rebalance {
-            turn.out.set_timer(Timer::PreferredLeaderCheck, turn.imbalance_check_interval());
+        context.out.set_timer(Timer::FenceStaleBroker, context.session_check_interval());
+        if context.config.auto_leader_rebalance {
+            context.out.set_timer(Timer::PreferredLeaderCheck, context.imbalance_check_interval());
         }
-        turn.out.set_timer(Timer::UncleanElectionCheck, turn.config.unclean_election_interval);
+        context.out.set_timer(Timer::UncleanElectionCheck, context.config.unclean_election_interval);
     }
 }
 
@@ -53,7 +53,7 @@ impl ControllerConfig {
     }
 }
 
-impl Turn<'_> {
+impl ControllerContext<'_> {
     pub(super) fn session_check_interval(&self) -> Delay {
         Delay::Exactly(self.config.session_check_interval())
     }
@@ -87,58 +87,58 @@ mod tests {
     use crate::base::id::BrokerId;
     use crate::base::time::SimTime;
     use crate::base::timer::Timer;
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
 
     #[test]
     fn a_fresh_cluster_has_elr_and_a_cluster_wide_min_isr() {
         // As Kafka's QuorumControllerTest.testElrEnabledByDefault.
-        let bench = Bench::new(&[]);
+        let harness = ControllerHarness::new(&[]);
         let records = [
             "feature metadata.version=30",
             "feature eligible.leader.replicas.version=1",
             "config cluster min.insync.replicas=1",
         ];
-        assert_eq!(bench.records_from(0), records);
+        assert_eq!(harness.records_from(0), records);
         for settings in [
             [("eligible.leader.replicas.version", "0"), ("metadata.version", "30")],
             [("eligible.leader.replicas.version", "1"), ("metadata.version", "22")],
         ] {
-            let bench = Bench::new(&settings);
-            assert_eq!(bench.end(), 1);
-            assert!(!bench.controller.image().elr_enabled());
+            let harness = ControllerHarness::new(&settings);
+            assert_eq!(harness.end(), 1);
+            assert!(!harness.controller.image().elr_enabled());
         }
     }
 
     #[test]
     fn periodic_work_starts_with_a_full_period() {
-        let bench = Bench::new(&[]);
+        let harness = ControllerHarness::new(&[]);
         let set = [Timer::FenceStaleBroker, Timer::PreferredLeaderCheck, Timer::UncleanElectionCheck]
-            .map(|timer| bench.timer_set(timer));
+            .map(|timer| harness.timer_set(timer));
         assert_eq!(set, [Some(1_125), Some(300_000), Some(300_000)]);
-        let bench = Bench::new(&[("auto.leader.rebalance.enable", "false")]);
-        assert_eq!(bench.timer_set(Timer::PreferredLeaderCheck), None);
+        let harness = ControllerHarness::new(&[("auto.leader.rebalance.enable", "false")]);
+        assert_eq!(harness.timer_set(Timer::PreferredLeaderCheck), None);
     }
 
     #[test]
     fn a_restarted_controller_reads_its_log_and_gives_unfenced_brokers_a_fresh_session() {
         // As Kafka's testBrokerContactTimesAreUpdatedOnClusterControlActivation.
-        let mut bench = Bench::new(&[]);
-        bench.register(0, None);
-        bench.join(&[1]);
-        bench.create("t", &[&[1, 0]], &[]);
-        bench.wait(3_000);
-        let (before, end) = (bench.controller.image().clone(), bench.end());
-        bench.restart_controller();
-        assert_eq!(bench.controller.image(), &before);
-        assert_eq!(bench.end(), end);
-        let contact = |bench: &Bench, broker: i32, epoch: BrokerEpoch| {
-            bench.controller.sessions().last_contact(BrokerId(broker), epoch)
+        let mut harness = ControllerHarness::new(&[]);
+        harness.register(0, None);
+        harness.join(&[1]);
+        harness.create("t", &[&[1, 0]], &[]);
+        harness.wait(3_000);
+        let (before, end) = (harness.controller.image().clone(), harness.end());
+        harness.restart_controller();
+        assert_eq!(harness.controller.image(), &before);
+        assert_eq!(harness.end(), end);
+        let contact = |harness: &ControllerHarness, broker: i32, epoch: BrokerEpoch| {
+            harness.controller.sessions().last_contact(BrokerId(broker), epoch)
         };
-        assert_eq!(contact(&bench, 0, bench.epoch(0)), None);
+        assert_eq!(contact(&harness, 0, harness.epoch(0)), None);
         // Just before the periodic tasks start, at 3 s.
-        assert_eq!(contact(&bench, 1, bench.epoch(1)), Some(SimTime(2_999_999)));
-        bench.unfence(0);
-        bench.create("u", &[&[0]], &[]);
-        assert_ne!(bench.partition_id("u-0").topic, bench.partition_id("t-0").topic);
+        assert_eq!(contact(&harness, 1, harness.epoch(1)), Some(SimTime(2_999_999)));
+        harness.unfence(0);
+        harness.create("u", &[&[0]], &[]);
+        assert_ne!(harness.partition_id("u-0").topic, harness.partition_id("t-0").topic);
     }
 }

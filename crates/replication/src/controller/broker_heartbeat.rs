@@ -1,19 +1,20 @@
-//! BrokerHeartbeat: a broker says it is alive, how far it is with the metadata log, and what it wants next.
+//! BrokerHeartbeat: a broker reports that it is alive, its offset in the metadata log, and whether it wants to be
+//! fenced or to shut down.
 //!
-//! The controller moves the broker between fenced, unfenced, controlled shutdown and "may exit", and answers which it is. A
-//! broker in controlled shutdown may exit only when it leads nothing and every other active broker has applied the records
-//! that took its leaderships away. Log directories are not modelled.
+//! The controller moves the broker between fenced, unfenced, controlled shutdown and "may exit", and returns the new
+//! state. A broker in controlled shutdown may exit only when it leads nothing and every other active broker has applied
+//! the records that took its leaderships away. Log directories are not modelled.
 //!
 //! Source: ReplicationControlManager.processBrokerHeartbeat, BrokerHeartbeatManager, BrokerControlState; KIP-631.
 
 use super::fencing::{begin_controlled_shutdown, fence, unfence};
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
 use crate::base::why::Why;
 use crate::message::broker_lifecycle::{BrokerHeartbeatRequest, BrokerHeartbeatResponse};
 
-/// What heartbeats told of a registered broker, beyond what stands in the metadata log.
+/// The state of a registered broker that comes from its heartbeats and is not in the metadata log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct BrokerHeartbeatState {
     /// Offset of the registration record; the broker has to have applied it before it is unfenced.
@@ -63,7 +64,7 @@ impl BrokerHeartbeatState {
 
 /// What the next state of a broker depends on, besides its heartbeat.
 #[derive(Clone, Copy, Debug)]
-struct Situation {
+struct HeartbeatInputs {
     state: BrokerHeartbeatState,
     fenced: bool,
     leads: bool,
@@ -72,7 +73,7 @@ struct Situation {
 }
 
 /// Source: BrokerHeartbeatManager.calculateNextBrokerState.
-fn next_state(situation: &Situation, request: &BrokerHeartbeatRequest) -> BrokerControlState {
+fn next_state(situation: &HeartbeatInputs, request: &BrokerHeartbeatRequest) -> BrokerControlState {
     use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
     let state = &situation.state;
     match state.current(situation.fenced) {
@@ -100,10 +101,10 @@ impl Controller {
     pub(super) fn process_broker_heartbeat(
         &mut self,
         request: &BrokerHeartbeatRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> BrokerHeartbeatResponse {
         let broker = request.broker;
-        self.sessions.touch(broker, request.broker_epoch, turn.at);
+        self.sessions.touch(broker, request.broker_epoch, context.at);
         let Some(situation) = self.situation(request) else {
             return BrokerHeartbeatResponse {
                 error: ErrorCode::StaleBrokerEpoch,
@@ -115,11 +116,11 @@ impl Controller {
         let current = situation.state.current(situation.fenced);
         let next = next_state(&situation, request);
         if let Some(why) = self.why_kept_waiting(&situation, request, next) {
-            turn.out.explain(why);
+            context.out.explain(why);
         }
         if next != current {
-            let batch = self.transition(broker, next, turn);
-            self.write(batch, turn);
+            let batch = self.transition(broker, next, context);
+            self.write(batch, context);
         }
         self.note_heartbeat(request, next);
         BrokerHeartbeatResponse {
@@ -130,8 +131,8 @@ impl Controller {
         }
     }
 
-    /// Why a broker would not get what it wants if this heartbeat came now. `None`: it would, or it is not the registered
-    /// incarnation.
+    /// Why this heartbeat would not unfence or shut down the broker now. `None` if it would, or if the sender is not
+    /// the registered incarnation.
     pub fn why_heartbeat_waits(&self, request: &BrokerHeartbeatRequest) -> Option<Why> {
         let situation = self.situation(request)?;
         let next = next_state(&situation, request);
@@ -139,7 +140,7 @@ impl Controller {
     }
 
     /// `None` when the sender is not the registered incarnation.
-    fn situation(&self, request: &BrokerHeartbeatRequest) -> Option<Situation> {
+    fn situation(&self, request: &BrokerHeartbeatRequest) -> Option<HeartbeatInputs> {
         let broker = request.broker;
         let registration = self.image.brokers.get(&broker)?;
         let state = *self.heartbeats.get(&broker)?;
@@ -148,7 +149,7 @@ impl Controller {
         }
         // Only a broker that wants to stop makes the controller look at every partition.
         let leads = request.want_shut_down && self.image.partitions.values().any(|p| p.leader == Some(broker));
-        Some(Situation {
+        Some(HeartbeatInputs {
             state,
             fenced: registration.fenced,
             leads,
@@ -156,7 +157,8 @@ impl Controller {
         })
     }
 
-    /// How far each broker is that is unfenced and not shutting down. Source: BrokerHeartbeatManager.lowestActiveOffset.
+    /// The metadata offset of each broker that is unfenced and not shutting down. Source:
+    /// BrokerHeartbeatManager.lowestActiveOffset.
     fn active_offsets(&self) -> impl Iterator<Item = (BrokerId, i64)> + '_ {
         self.heartbeats.iter().filter_map(|(broker, state)| {
             let unfenced = self.image.brokers.get(broker).is_some_and(|r| !r.fenced);
@@ -164,11 +166,11 @@ impl Controller {
         })
     }
 
-    fn transition(&self, broker: BrokerId, next: BrokerControlState, turn: &Turn<'_>) -> Batch {
+    fn transition(&self, broker: BrokerId, next: BrokerControlState, context: &ControllerContext<'_>) -> Batch {
         match next {
-            BrokerControlState::Fenced | BrokerControlState::ShutdownNow => fence(&self.image, turn.rules, broker),
-            BrokerControlState::Unfenced => unfence(&self.image, turn.rules, broker),
-            BrokerControlState::ControlledShutdown => begin_controlled_shutdown(&self.image, turn.rules, broker),
+            BrokerControlState::Fenced | BrokerControlState::ShutdownNow => fence(&self.image, context.rules, broker),
+            BrokerControlState::Unfenced => unfence(&self.image, context.rules, broker),
+            BrokerControlState::ControlledShutdown => begin_controlled_shutdown(&self.image, context.rules, broker),
         }
     }
 
@@ -186,10 +188,10 @@ impl Controller {
         }
     }
 
-    /// Why a broker does not get what it is waiting for.
+    /// Why a broker is not yet unfenced, or not yet allowed to shut down.
     fn why_kept_waiting(
         &self,
-        situation: &Situation,
+        situation: &HeartbeatInputs,
         request: &BrokerHeartbeatRequest,
         next: BrokerControlState,
     ) -> Option<Why> {
@@ -219,12 +221,12 @@ impl Controller {
 mod tests {
     use super::*;
     use crate::base::epoch::BrokerEpoch;
-    use crate::controller::bench::{Bench, ids};
+    use crate::controller::harness::{ControllerHarness, ids};
     use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
 
     /// A broker registered at offset 100, and how far the slowest active one is.
-    fn situation(fenced: bool, shutting_down: Option<i64>, leads: bool, lowest: i64) -> Situation {
-        Situation {
+    fn situation(fenced: bool, shutting_down: Option<i64>, leads: bool, lowest: i64) -> HeartbeatInputs {
+        HeartbeatInputs {
             state: BrokerHeartbeatState {
                 registration_offset: 100,
                 metadata_offset: 99,
@@ -252,7 +254,7 @@ mod tests {
         let unfenced = situation(false, None, false, 98);
         let leading = situation(false, None, true, 98);
         let stopping = |leads, lowest| situation(false, Some(99), leads, lowest);
-        let alone = Situation { lowest_active_offset: None, ..stopping(false, 0) };
+        let alone = HeartbeatInputs { lowest_active_offset: None, ..stopping(false, 0) };
         let cases = [
             ("fenced, wants to stop", fenced, request(100, false, true), ShutdownNow),
             ("fenced, caught up", fenced, request(100, false, false), Unfenced),
@@ -275,75 +277,76 @@ mod tests {
 
     #[test]
     fn a_stopping_broker_exits_when_everybody_has_learnt_of_its_successors() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1, 2]);
-        bench.create("foo", &[&[0, 1, 2]], &[]);
-        let (end, last) = (bench.end(), bench.controller.image().end_offset - 1);
-        let answer = bench.heartbeat(0, false, true);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1, 2]);
+        harness.create("foo", &[&[0, 1, 2]], &[]);
+        let (end, last) = (harness.end(), harness.controller.image().end_offset - 1);
+        let answer = harness.heartbeat(0, false, true);
         assert_eq!((answer.is_fenced, answer.should_shut_down), (false, false));
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
-        assert_eq!(bench.records_from(end), records);
+        assert_eq!(harness.records_from(end), records);
         let moved = last + 2;
-        let offset =
-            |bench: &Bench| bench.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset);
-        assert_eq!(offset(&bench), Some(moved));
+        let offset = |harness: &ControllerHarness| {
+            harness.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset)
+        };
+        assert_eq!(offset(&harness), Some(moved));
         // One of the others has not applied the change yet.
-        bench.heartbeat_at(1, moved, false, false);
-        bench.heartbeat_at(2, moved - 1, false, false);
-        assert!(!bench.heartbeat(0, false, true).should_shut_down);
+        harness.heartbeat_at(1, moved, false, false);
+        harness.heartbeat_at(2, moved - 1, false, false);
+        assert!(!harness.heartbeat(0, false, true).should_shut_down);
         let waits = Why::ShutdownWaits {
             broker: BrokerId(0),
             leads: false,
             controlled_shutdown_offset: moved,
             behind: vec![(BrokerId(2), moved - 1)],
         };
-        assert_eq!(bench.reasons(), [waits]);
-        assert_eq!(offset(&bench), Some(moved), "it is set only once");
-        bench.heartbeat_at(2, moved, false, false);
-        let end = bench.end();
-        let answer = bench.heartbeat(0, false, true);
+        assert_eq!(harness.reasons(), [waits]);
+        assert_eq!(offset(&harness), Some(moved), "it is set only once");
+        harness.heartbeat_at(2, moved, false, false);
+        let end = harness.end();
+        let answer = harness.heartbeat(0, false, true);
         assert_eq!((answer.is_fenced, answer.should_shut_down), (true, true));
-        assert_eq!(bench.records_from(end), ["b0 fenced:true"]);
-        assert_eq!(offset(&bench), None);
+        assert_eq!(harness.records_from(end), ["b0 fenced:true"]);
+        assert_eq!(offset(&harness), None);
     }
 
     #[test]
     fn a_broker_that_leads_nothing_leaves_its_isr_and_exits_at_once() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3]);
-        bench.create("t", &[&[1, 2, 3]], &[]);
-        let end = bench.end();
-        assert!(bench.heartbeat(3, false, true).should_shut_down);
-        assert_eq!(bench.records_from(end), ["t-0 {isr [1,2]}", "b3 fenced:true"]);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3]);
+        harness.create("t", &[&[1, 2, 3]], &[]);
+        let end = harness.end();
+        assert!(harness.heartbeat(3, false, true).should_shut_down);
+        assert_eq!(harness.records_from(end), ["t-0 {isr [1,2]}", "b3 fenced:true"]);
     }
 
     #[test]
     fn only_a_broker_that_has_applied_its_registration_is_unfenced() {
-        let mut bench = Bench::new(&[]);
-        bench.register(1, None);
-        let registered_at = bench.controller.image().end_offset - 1;
-        let answer = bench.heartbeat_at(1, registered_at - 1, false, false);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.register(1, None);
+        let registered_at = harness.controller.image().end_offset - 1;
+        let answer = harness.heartbeat_at(1, registered_at - 1, false, false);
         assert_eq!((answer.is_caught_up, answer.is_fenced), (false, true));
-        let answer = bench.heartbeat_at(1, registered_at, true, false);
+        let answer = harness.heartbeat_at(1, registered_at, true, false);
         assert_eq!((answer.is_caught_up, answer.is_fenced), (true, true));
-        let end = bench.end();
-        assert!(!bench.heartbeat_at(1, registered_at, false, false).is_fenced);
-        assert_eq!(bench.records_from(end), ["b1 fenced:false"]);
-        assert!(bench.controller.image().is_active(ids(&[1])[0]));
+        let end = harness.end();
+        assert!(!harness.heartbeat_at(1, registered_at, false, false).is_fenced);
+        assert_eq!(harness.records_from(end), ["b1 fenced:false"]);
+        assert!(harness.controller.image().is_active(ids(&[1])[0]));
     }
 
     #[test]
     fn a_heartbeat_of_an_old_incarnation_is_refused() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1]);
-        let old = bench.epoch(1);
-        bench.fence(1);
-        bench.register(1, None);
-        assert!(bench.epoch(1) > old);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1]);
+        let old = harness.epoch(1);
+        harness.fence(1);
+        harness.register(1, None);
+        assert!(harness.epoch(1) > old);
         let stale = BrokerHeartbeatRequest { broker: BrokerId(1), broker_epoch: old, ..request(100, false, false) };
-        let refused = bench.heartbeat_of(stale.clone());
+        let refused = harness.heartbeat_of(stale.clone());
         assert_eq!((refused.error, refused.is_fenced), (ErrorCode::StaleBrokerEpoch, true));
         let unknown = BrokerHeartbeatRequest { broker: BrokerId(9), ..stale };
-        assert_eq!(bench.heartbeat_of(unknown).error, ErrorCode::StaleBrokerEpoch);
+        assert_eq!(harness.heartbeat_of(unknown).error, ErrorCode::StaleBrokerEpoch);
     }
 }

@@ -1,7 +1,8 @@
 //! IncrementalAlterConfigs: settings of a topic, and cluster-wide defaults.
 //!
-//! What is written is validated first, so that whoever reads the metadata log can rely on it. While ELR is on, every change
-//! of `min.insync.replicas` empties the ELR it concerns, because the members entered it under the old value.
+//! Values are validated before they are written, so readers of the metadata log can rely on them. While ELR is on,
+//! every change of `min.insync.replicas` empties the ELR it concerns, because the members entered it under the old
+//! value.
 //!
 //! Differs: cluster-wide defaults go by the names of the topic settings (Kafka: `message.max.bytes` for
 //! `max.message.bytes` and so on), because only those reach a topic here; settings of a single broker are static.
@@ -11,7 +12,7 @@
 use std::sync::Arc;
 
 use super::bootstrap::MIN_INSYNC_REPLICAS;
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::{ConfigError, Kind, TopicConfig, broker_setting_name};
 use crate::base::error_code::ErrorCode;
@@ -20,10 +21,14 @@ use crate::message::admin::{AlterConfigsRequest, AlterConfigsResponse};
 use crate::quorum::image::MetadataImage;
 
 impl Controller {
-    pub(super) fn alter_configs(&mut self, request: &AlterConfigsRequest, turn: &mut Turn<'_>) -> AlterConfigsResponse {
+    pub(super) fn alter_configs(
+        &mut self,
+        request: &AlterConfigsRequest,
+        context: &mut ControllerContext<'_>,
+    ) -> AlterConfigsResponse {
         match config_records(&self.image, &request.resource, &request.configs) {
             Ok(records) => {
-                self.write(Batch::of(records), turn);
+                self.write(Batch::of(records), context);
                 AlterConfigsResponse { error: ErrorCode::None, message: None }
             }
             Err((error, message)) => AlterConfigsResponse { error, message: Some(message) },
@@ -96,7 +101,8 @@ pub(super) fn clear_elr_records(image: &MetadataImage, records: &[MetadataRecord
     records.iter().filter_map(clear).collect()
 }
 
-/// What Kafka answers to a setting it does not take. Source: LogConfig.validate, ConfigDef.parseType, ConfigDef.Range.
+/// Kafka's error for an unknown setting or an invalid value. Source: LogConfig.validate, ConfigDef.parseType,
+/// ConfigDef.Range.
 pub(super) fn validate_topic_config(name: &str, value: &str) -> Result<(), String> {
     let text = match TopicConfig::default().set(name, value) {
         Ok(()) => return Ok(()),
@@ -118,84 +124,84 @@ mod tests {
     use super::*;
     use crate::base::id::TopicPartition;
     use crate::base::rule::Rules;
-    use crate::controller::bench::Bench;
     use crate::controller::fencing::change_rules;
+    use crate::controller::harness::ControllerHarness;
 
     /// foo and bar R[1,2,4], R[1,3,4], cluster-wide min ISR 2; 4 and 1 are fenced.
-    fn with_1_in_every_elr() -> Bench {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3, 4]);
-        bench.set("", MIN_INSYNC_REPLICAS, Some("2"));
-        bench.create("foo", &[&[1, 2, 4], &[1, 3, 4]], &[]);
-        bench.create("bar", &[&[1, 2, 4], &[1, 3, 4]], &[]);
-        bench.fence(4);
-        bench.fence(1);
-        assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[2] L2 E[1] le1 pe2");
-        assert_eq!(elrs(&bench), [1; 4]);
-        bench
+    fn with_1_in_every_elr() -> ControllerHarness {
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3, 4]);
+        harness.set("", MIN_INSYNC_REPLICAS, Some("2"));
+        harness.create("foo", &[&[1, 2, 4], &[1, 3, 4]], &[]);
+        harness.create("bar", &[&[1, 2, 4], &[1, 3, 4]], &[]);
+        harness.fence(4);
+        harness.fence(1);
+        assert_eq!(harness.partition("foo-0"), "R[1,2,4] I[2] L2 E[1] le1 pe2");
+        assert_eq!(elrs(&harness), [1; 4]);
+        harness
     }
 
-    fn elrs(bench: &Bench) -> [usize; 4] {
+    fn elrs(harness: &ControllerHarness) -> [usize; 4] {
         ["foo-0", "foo-1", "bar-0", "bar-1"]
-            .map(|name| bench.controller.image().partitions[&bench.partition_id(name)].elr.len())
+            .map(|name| harness.controller.image().partitions[&harness.partition_id(name)].elr.len())
     }
 
     #[test]
     fn a_changed_min_isr_empties_the_elr_it_concerns() {
         // Recording min_isr_above_the_replication_factor_is_capped
-        let mut bench = with_1_in_every_elr();
-        let end = bench.end();
-        assert_eq!(bench.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));
-        assert_eq!(bench.records_from(end), ["config foo min.insync.replicas=1", "clear-elr foo"]);
-        assert_eq!(elrs(&bench), [0, 0, 1, 1]);
-        assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[2] L2 le1 pe3");
-        let mut bench = with_1_in_every_elr();
-        let end = bench.end();
-        bench.set("", MIN_INSYNC_REPLICAS, Some("2"));
-        assert_eq!(bench.records_from(end), ["config cluster min.insync.replicas=2", "clear-elr *"]);
-        assert_eq!(elrs(&bench), [0; 4]);
+        let mut harness = with_1_in_every_elr();
+        let end = harness.end();
+        assert_eq!(harness.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));
+        assert_eq!(harness.records_from(end), ["config foo min.insync.replicas=1", "clear-elr foo"]);
+        assert_eq!(elrs(&harness), [0, 0, 1, 1]);
+        assert_eq!(harness.partition("foo-0"), "R[1,2,4] I[2] L2 le1 pe3");
+        let mut harness = with_1_in_every_elr();
+        let end = harness.end();
+        harness.set("", MIN_INSYNC_REPLICAS, Some("2"));
+        assert_eq!(harness.records_from(end), ["config cluster min.insync.replicas=2", "clear-elr *"]);
+        assert_eq!(elrs(&harness), [0; 4]);
     }
 
     #[test]
     fn a_partition_without_elr_is_not_touched() {
         // As Kafka's testElrsRemovedShouldNotBumpPartitionEpochIfNoChange.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1]);
-        bench.create("t", &[&[1]], &[]);
-        bench.set("", MIN_INSYNC_REPLICAS, Some("1"));
-        assert_eq!(bench.partition("t-0"), "R[1] I[1] L1 le0 pe0");
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1]);
+        harness.create("t", &[&[1]], &[]);
+        harness.set("", MIN_INSYNC_REPLICAS, Some("1"));
+        assert_eq!(harness.partition("t-0"), "R[1] I[1] L1 le0 pe0");
     }
 
     #[test]
     fn without_elr_there_is_nothing_to_clear() {
-        let mut bench = Bench::without_elr();
-        bench.join(&[1]);
-        bench.create("t", &[&[1]], &[("min.insync.replicas", "2")]);
-        let end = bench.end();
-        bench.set("t", MIN_INSYNC_REPLICAS, Some("1"));
-        bench.set("", MIN_INSYNC_REPLICAS, None);
+        let mut harness = ControllerHarness::without_elr();
+        harness.join(&[1]);
+        harness.create("t", &[&[1]], &[("min.insync.replicas", "2")]);
+        let end = harness.end();
+        harness.set("t", MIN_INSYNC_REPLICAS, Some("1"));
+        harness.set("", MIN_INSYNC_REPLICAS, None);
         let records = ["config t min.insync.replicas=1", "config cluster min.insync.replicas=-"];
-        assert_eq!(bench.records_from(end), records);
+        assert_eq!(harness.records_from(end), records);
     }
 
     #[test]
     fn the_effective_min_isr_is_no_larger_than_the_assignment_of_partition_0() {
         // As Kafka's testEligibleLeaderReplicas_EffectiveMinIsr.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3]);
-        bench.create("t", &[&[1, 2, 3], &[1, 2, 3]], &[("min.insync.replicas", "5")]);
-        let topic = bench.partition_id("t-1").topic;
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3]);
+        harness.create("t", &[&[1, 2, 3], &[1, 2, 3]], &[("min.insync.replicas", "5")]);
+        let topic = harness.partition_id("t-1").topic;
         let rules = Rules::default();
-        assert_eq!(change_rules(bench.controller.image(), &rules, topic).min_insync_replicas, 3);
-        assert_eq!(bench.controller.image().effective_min_insync_replicas(TopicPartition::new(topic, 1)), 3);
+        assert_eq!(change_rules(harness.controller.image(), &rules, topic).min_insync_replicas, 3);
+        assert_eq!(harness.controller.image().effective_min_insync_replicas(TopicPartition::new(topic, 1)), 3);
     }
 
     #[test]
     fn what_does_not_fit_is_refused_in_kafkas_words() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1]);
-        bench.create("t", &[&[1]], &[]);
-        let end = bench.end();
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1]);
+        harness.create("t", &[&[1]], &[]);
+        let end = harness.end();
         let cases = [
             (
                 "t",
@@ -230,11 +236,11 @@ mod tests {
             ),
         ];
         for (topic, name, value, text) in cases {
-            assert_eq!(bench.set(topic, name, value), (ErrorCode::InvalidConfig, Some(text.into())));
+            assert_eq!(harness.set(topic, name, value), (ErrorCode::InvalidConfig, Some(text.into())));
         }
-        let answer = bench.set("baz", "min.insync.replicas", Some("1"));
+        let answer = harness.set("baz", "min.insync.replicas", Some("1"));
         let text = "The topic 'baz' does not exist.".to_string();
         assert_eq!(answer, (ErrorCode::UnknownTopicOrPartition, Some(text)));
-        assert_eq!(bench.end(), end);
+        assert_eq!(harness.end(), end);
     }
 }

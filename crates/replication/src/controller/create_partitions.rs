@@ -1,13 +1,13 @@
-//! CreatePartitions: a topic gets more partitions. Those it has stay as they are, and so do the records in them.
+//! CreatePartitions: adds partitions to a topic. Existing partitions and their records are unchanged.
 //!
-//! The new ones get as many replicas as an existing one has, and begin like those of a new topic. A key may belong to
-//! another partition afterwards: the partitioner of a producer counts partitions, and nobody moves records. Not modelled:
-//! quotas, `validateOnly`, several topics in one request.
+//! New partitions get the replication factor of the existing ones, and start like those of a new topic. A key may map
+//! to another partition afterwards, because the partitioner uses the partition count and records are never moved. Not
+//! modelled: quotas, `validateOnly`, several topics in one request.
 //!
 //! Source: ReplicationControlManager.createPartitions; KIP-195.
 
 use super::topic_creation::{ApiError, initial_registration, no_active_replica, validate_assignment};
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -17,12 +17,12 @@ impl Controller {
     pub(super) fn create_partitions(
         &mut self,
         request: &CreatePartitionsRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> CreatePartitionsResponse {
         let result = self.additional_partitions(request);
         let (error, message) = match result {
             Ok(records) => {
-                self.write(Batch::of(records), turn);
+                self.write(Batch::of(records), context);
                 (ErrorCode::None, None)
             }
             Err((error, text)) => (error, Some(text)),
@@ -91,40 +91,40 @@ fn records(topic: TopicId, first: i32, partitions: Vec<PartitionRegistration>) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
 
-    fn cluster() -> Bench {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1, 2]);
-        bench.create("foo", &[&[0, 1], &[1, 2]], &[]);
-        bench
+    fn cluster() -> ControllerHarness {
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1, 2]);
+        harness.create("foo", &[&[0, 1], &[1, 2]], &[]);
+        harness
     }
 
     #[track_caller]
     fn refused(count: i32, assignments: Option<&[&[i32]]>, expected: &str) {
-        let mut bench = cluster();
-        let end = bench.end();
-        assert_eq!(bench.create_partitions("foo", count, assignments), expected);
-        assert_eq!(bench.end(), end, "nothing is written");
+        let mut harness = cluster();
+        let end = harness.end();
+        assert_eq!(harness.create_partitions("foo", count, assignments), expected);
+        assert_eq!(harness.end(), end, "nothing is written");
     }
 
     #[test]
     fn the_first_active_replica_leads_a_new_partition_and_the_old_ones_stay() {
-        let mut bench = cluster();
-        bench.fence(2);
-        let (end, before) = (bench.end(), bench.partition("foo-1"));
-        assert_eq!(bench.create_partitions("foo", 4, Some(&[&[2, 0], &[1, 0]])), "NONE");
-        assert_eq!(bench.records_from(end), ["foo-2 R[2,0] I[0] L0 le0 pe0", "foo-3 R[1,0] I[1,0] L1 le0 pe0"]);
-        assert_eq!(bench.partition("foo-1"), before);
+        let mut harness = cluster();
+        harness.fence(2);
+        let (end, before) = (harness.end(), harness.partition("foo-1"));
+        assert_eq!(harness.create_partitions("foo", 4, Some(&[&[2, 0], &[1, 0]])), "NONE");
+        assert_eq!(harness.records_from(end), ["foo-2 R[2,0] I[0] L0 le0 pe0", "foo-3 R[1,0] I[1,0] L1 le0 pe0"]);
+        assert_eq!(harness.partition("foo-1"), before);
     }
 
     #[test]
     fn without_an_assignment_the_placer_gives_as_many_replicas_as_there_are() {
-        let mut bench = cluster();
-        bench.fence(2);
-        assert_eq!(bench.create_partitions("foo", 5, None), "NONE");
+        let mut harness = cluster();
+        harness.fence(2);
+        assert_eq!(harness.create_partitions("foo", 5, None), "NONE");
         for name in ["foo-2", "foo-3", "foo-4"] {
-            let partition = &bench.controller.image().partitions[&bench.partition_id(name)];
+            let partition = &harness.controller.image().partitions[&harness.partition_id(name)];
             assert_eq!(partition.replicas.len(), 2, "{name}");
             assert!(partition.leader.is_some_and(|leader| leader != BrokerId(2)), "{name}");
         }

@@ -7,7 +7,7 @@
 
 use super::election::builder;
 use super::partition_change::Election;
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::message::broker_lifecycle::{AssignReplicasToDirsRequest, AssignReplicasToDirsResponse};
 
@@ -15,7 +15,7 @@ impl Controller {
     pub(super) fn assign_replicas_to_dirs(
         &mut self,
         request: &AssignReplicasToDirsRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> AssignReplicasToDirsResponse {
         if self.image.brokers.get(&request.broker).is_none_or(|known| known.broker_epoch != request.broker_epoch) {
             return AssignReplicasToDirsResponse { error: ErrorCode::StaleBrokerEpoch };
@@ -25,12 +25,12 @@ impl Controller {
             if let Some(partition) = self.image.partitions.get(id)
                 && partition.in_lost_directory.contains(&request.broker)
             {
-                let mut built = builder(&self.image, turn.rules, *id, partition, Election::Online).build();
+                let mut built = builder(&self.image, context.rules, *id, partition, Election::Online).build();
                 built.change.get_or_insert_default().new_directory_of = Some(request.broker);
                 batch.change(*id, built);
             }
         }
-        self.write(batch, turn);
+        self.write(batch, context);
         AssignReplicasToDirsResponse { error: ErrorCode::None }
     }
 }

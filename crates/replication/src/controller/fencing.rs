@@ -1,8 +1,8 @@
-//! What becomes of partitions when a broker goes or comes: fenced, unfenced, stopping, registered anew.
+//! The partition changes when a broker is fenced, is unfenced, shuts down or registers again.
 //!
-//! Each is one run of the partition change builder per affected partition, with the broker taken out of the ISR or let in
-//! as a candidate, and a record for the broker itself: after the partitions when it goes, before them when it comes.
-//! Unfencing puts nobody into an ISR and moves no leader; it only finds one where there is none.
+//! Each runs the partition change builder once per affected partition, with the broker removed from the ISR or accepted
+//! as a candidate. The broker's own record comes after the partitions' when it leaves, and before them when it returns.
+//! Unfencing adds no replica to an ISR and moves no leader; it only elects one for leaderless partitions.
 //!
 //! Differs: partitions come in the order of topic id and number; in Kafka in that of a hash map, because any order will do.
 //!
@@ -11,7 +11,7 @@
 
 use super::partition_change::{AcceptableLeaders, ChangeRules, Election, PartitionChangeBuilder};
 use super::reassignment::without;
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::epoch::BrokerEpoch;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::rule::{Rule, Rules};
@@ -23,12 +23,12 @@ use crate::quorum::image::MetadataImage;
 
 /// Delay before the next pass when work may be left.
 /// Source: QuorumController, PeriodicTask.
-pub const AGAIN_SOON: Millis = Millis(10);
+pub const NEXT_PASS_DELAY: Millis = Millis(10);
 
-/// What happens to a broker, as far as partitions care.
+/// The change of a broker's state that partitions react to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fate {
-    /// It goes and keeps what it has: its place in an ELR stays.
+enum BrokerTransition {
+    /// It is fenced or shuts down with its log intact, so it keeps its place in an ELR.
     Leaves,
     /// It may have lost records.
     StoppedUncleanly,
@@ -38,35 +38,35 @@ enum Fate {
 impl Controller {
     /// Fences one broker whose session has expired, and checks again soon. Brokers that failed together are thus fenced
     /// one by one, and each election sees the one before.
-    pub(super) fn maybe_fence_stale_broker(&mut self, turn: &mut Turn<'_>) {
-        let expired = self.sessions.maybe_remove_expired(turn.at, turn.config.session_timeout);
+    pub(super) fn maybe_fence_stale_broker(&mut self, context: &mut ControllerContext<'_>) {
+        let expired = self.sessions.maybe_remove_expired(context.at, context.config.session_timeout);
         let Some((broker, epoch, last_contact)) = expired else {
-            turn.out.set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
+            context.out.set_timer(Timer::FenceStaleBroker, context.session_check_interval());
             return;
         };
         let registered = self.image.brokers.get(&broker).is_some_and(|r| r.broker_epoch == epoch);
         if registered {
-            let mut batch = fence(&self.image, turn.rules, broker);
+            let mut batch = fence(&self.image, context.rules, broker);
             batch.reasons.insert(0, Why::SessionExpired { broker, last_contact });
-            self.write(batch, turn);
+            self.write(batch, context);
             if let Some(state) = self.heartbeats.get_mut(&broker) {
                 state.controlled_shutdown_offset = None;
             }
         }
-        turn.out.set_timer(Timer::FenceStaleBroker, AGAIN_SOON);
+        context.out.set_timer(Timer::FenceStaleBroker, NEXT_PASS_DELAY);
     }
 }
 
 /// Source: ReplicationControlManager.handleBrokerFenced.
 pub(super) fn fence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let mut batch = leader_and_isr_updates(image, rules, broker, Fate::Leaves, |p| p.isr.contains(&broker));
+    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, |p| p.isr.contains(&broker));
     batch.records.extend(registration_change(image, broker, Some(true), None));
     batch
 }
 
 /// Source: ReplicationControlManager.handleBrokerUnfenced.
 pub(super) fn unfence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let elections = leader_and_isr_updates(image, rules, broker, Fate::Arrives, |p| p.leader.is_none());
+    let elections = leader_and_isr_updates(image, rules, broker, BrokerTransition::Arrives, |p| p.leader.is_none());
     let mut batch = Batch::of(registration_change(image, broker, Some(false), None).into_iter().collect());
     batch.append(elections);
     batch
@@ -79,7 +79,7 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
     if !entered {
         batch.records.extend(registration_change(image, broker, None, Some(true)));
     }
-    batch.append(leader_and_isr_updates(image, rules, broker, Fate::Leaves, |p| p.isr.contains(&broker)));
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, |p| p.isr.contains(&broker)));
     batch
 }
 
@@ -92,11 +92,11 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
     let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
     let keeps_elr = clean || !image.elr_enabled() || !rules.on(Rule::UncleanShutdownLeavesElr);
     if keeps_elr {
-        return leader_and_isr_updates(image, rules, broker, Fate::Leaves, in_isr);
+        return leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_isr);
     }
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
-    let mut batch = leader_and_isr_updates(image, rules, broker, Fate::StoppedUncleanly, in_isr);
-    batch.append(leader_and_isr_updates(image, rules, broker, Fate::StoppedUncleanly, in_elr));
+    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, in_isr);
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, in_elr));
     batch
 }
 
@@ -104,8 +104,8 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
 pub(super) fn unregister(image: &MetadataImage, rules: &Rules, broker: BrokerId, broker_epoch: BrokerEpoch) -> Batch {
     let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
-    let mut batch = leader_and_isr_updates(image, rules, broker, Fate::Leaves, in_isr);
-    batch.append(leader_and_isr_updates(image, rules, broker, Fate::Leaves, in_elr));
+    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_isr);
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_elr));
     batch.records.push(MetadataRecord::UnregisterBroker { broker, broker_epoch });
     batch
 }
@@ -115,17 +115,17 @@ fn leader_and_isr_updates(
     image: &MetadataImage,
     rules: &Rules,
     broker: BrokerId,
-    fate: Fate,
+    transition: BrokerTransition,
     concerns: impl Fn(&PartitionRegistration) -> bool,
 ) -> Batch {
     let mut batch = Batch::default();
     let acceptable = AcceptableLeaders {
         brokers: &image.brokers,
-        arriving: (fate == Fate::Arrives).then_some(broker),
-        leaving: match fate {
-            Fate::Leaves => Some((broker, NotElected::Leaving)),
-            Fate::StoppedUncleanly => Some((broker, NotElected::UncleanShutdown)),
-            Fate::Arrives => None,
+        arriving: (transition == BrokerTransition::Arrives).then_some(broker),
+        leaving: match transition {
+            BrokerTransition::Leaves => Some((broker, NotElected::Leaving)),
+            BrokerTransition::StoppedUncleanly => Some((broker, NotElected::UncleanShutdown)),
+            BrokerTransition::Arrives => None,
         },
     };
     for (id, partition) in &image.partitions {
@@ -135,10 +135,10 @@ fn leader_and_isr_updates(
         let election = election_allowed(image, rules, id.topic);
         let mut builder =
             PartitionChangeBuilder::new(partition, acceptable, change_rules(image, rules, id.topic), election);
-        if fate != Fate::Arrives {
+        if transition != BrokerTransition::Arrives {
             builder.target.isr = without(&partition.isr, &[broker]);
         }
-        if fate == Fate::StoppedUncleanly {
+        if transition == BrokerTransition::StoppedUncleanly {
             builder.unclean_shutdown_replicas = vec![broker];
         }
         batch.change(*id, builder.build());
@@ -180,176 +180,176 @@ fn registration_change(
 mod tests {
     use super::*;
     use crate::base::error_code::ErrorCode;
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
 
     const MIN_2: &[(&str, &str)] = &[("min.insync.replicas", "2")];
     const MIN_3: &[(&str, &str)] = &[("min.insync.replicas", "3")];
 
-    fn cluster(brokers: &[i32], replicas: &[i32], configs: &[(&str, &str)]) -> Bench {
-        let mut bench = Bench::new(&[]);
-        bench.join(brokers);
-        bench.create("t", &[replicas], configs);
-        bench
+    fn cluster(brokers: &[i32], replicas: &[i32], configs: &[(&str, &str)]) -> ControllerHarness {
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(brokers);
+        harness.create("t", &[replicas], configs);
+        harness
     }
 
     #[test]
     fn the_leader_itself_can_fill_and_empty_the_elr() {
-        let mut bench = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
-        bench.alter("t-0", &[0]);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,2]");
-        bench.alter("t-0", &[0, 1]);
-        assert_eq!(bench.state("t-0"), "I[0,1] L0");
+        let mut harness = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
+        harness.alter("t-0", &[0]);
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[1,2]");
+        harness.alter("t-0", &[0, 1]);
+        assert_eq!(harness.state("t-0"), "I[0,1] L0");
     }
 
     #[test]
     fn who_leaves_while_the_isr_is_full_enough_gets_no_place_in_the_elr() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
-        bench.fence(2);
-        bench.fence(3);
-        assert_eq!(bench.state("t-0"), "I[0,1] L0 E[3]");
-        bench.fence(1);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]");
+        let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
+        harness.fence(2);
+        harness.fence(3);
+        assert_eq!(harness.state("t-0"), "I[0,1] L0 E[3]");
+        harness.fence(1);
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[1,3]");
         for broker in [1, 2, 3] {
-            bench.unfence(broker);
+            harness.unfence(broker);
         }
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]");
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[1,3]");
     }
 
     #[test]
     fn an_elr_member_that_is_alive_is_elected_cleanly() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
+        let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         for broker in [1, 2, 3] {
-            bench.fence(broker);
+            harness.fence(broker);
         }
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[2,3]");
-        bench.unfence(2);
-        bench.fence(0);
-        assert_eq!(bench.partition("t-0"), "R[0,1,2,3] I[2] L2 E[0,3] le1 pe4");
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[2,3]");
+        harness.unfence(2);
+        harness.fence(0);
+        assert_eq!(harness.partition("t-0"), "R[0,1,2,3] I[2] L2 E[0,3] le1 pe4");
     }
 
     #[test]
     fn an_unclean_shutdown_costs_the_place_in_the_elr() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
+        let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         for broker in [1, 2, 3] {
-            bench.fence(broker);
+            harness.fence(broker);
         }
-        bench.shut_down(3, false);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[2]");
-        bench.shut_down(0, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[2] K[0]");
+        harness.shut_down(3, false);
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[2]");
+        harness.shut_down(0, false);
+        assert_eq!(harness.state("t-0"), "I[] L- E[2] K[0]");
     }
 
     #[test]
     fn a_clean_shutdown_of_the_last_member_fills_the_elr() {
-        let mut bench = cluster(&[0, 1, 2], &[0, 1, 2], MIN_3);
-        bench.fence(1);
-        bench.fence(2);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,2]");
-        bench.shut_down(0, true);
-        assert_eq!(bench.state("t-0"), "I[] L- E[0,1,2] K[0]");
+        let mut harness = cluster(&[0, 1, 2], &[0, 1, 2], MIN_3);
+        harness.fence(1);
+        harness.fence(2);
+        assert_eq!(harness.state("t-0"), "I[0] L0 E[1,2]");
+        harness.shut_down(0, true);
+        assert_eq!(harness.state("t-0"), "I[] L- E[0,1,2] K[0]");
     }
 
     #[test]
     fn when_all_sessions_end_the_clean_one_brings_the_partition_back() {
-        let mut bench = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
-        bench.fence_all(&[0, 1, 2]);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1,2] K[2]");
-        assert_eq!(bench.register(2, None), ErrorCode::None);
-        bench.unfence(2);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]");
-        bench.register(1, Some(bench.epoch(1)));
-        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]");
-        bench.unfence(1);
-        assert_eq!(bench.state("t-0"), "I[1] L1");
+        let mut harness = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
+        harness.fence_all(&[0, 1, 2]);
+        assert_eq!(harness.state("t-0"), "I[] L- E[1,2] K[2]");
+        assert_eq!(harness.register(2, None), ErrorCode::None);
+        harness.unfence(2);
+        assert_eq!(harness.state("t-0"), "I[] L- E[1] K[2]");
+        harness.register(1, Some(harness.epoch(1)));
+        assert_eq!(harness.state("t-0"), "I[] L- E[1] K[2]");
+        harness.unfence(1);
+        assert_eq!(harness.state("t-0"), "I[1] L1");
     }
 
     #[test]
     fn sessions_that_end_together_are_acted_upon_one_by_one() {
-        let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], &[]);
-        bench.wait(9_000);
-        bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(bench.timer_set(Timer::FenceStaleBroker), Some(1_125), "a session is over only after 9 s");
-        bench.wait(1);
-        let end = bench.end();
-        bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(bench.records_from(end), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
-        assert_eq!(bench.timer_set(Timer::FenceStaleBroker), Some(10));
-        bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(bench.records_from(end + 2), ["t-0 {isr [3] leader [3]}", "b2 fenced:true"]);
+        let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], &[]);
+        harness.wait(9_000);
+        harness.fire(Timer::FenceStaleBroker);
+        assert_eq!(harness.timer_set(Timer::FenceStaleBroker), Some(1_125), "a session is over only after 9 s");
+        harness.wait(1);
+        let end = harness.end();
+        harness.fire(Timer::FenceStaleBroker);
+        assert_eq!(harness.records_from(end), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
+        assert_eq!(harness.timer_set(Timer::FenceStaleBroker), Some(10));
+        harness.fire(Timer::FenceStaleBroker);
+        assert_eq!(harness.records_from(end + 2), ["t-0 {isr [3] leader [3]}", "b2 fenced:true"]);
     }
 
     #[test]
     fn without_elr_the_last_member_stays_in_the_isr() {
-        let mut bench = Bench::without_elr();
-        bench.join(&[0, 1, 2, 3, 4]);
-        bench.create("foo", &[&[1, 2, 3], &[2, 3, 4], &[0, 2, 1]], &[]);
-        bench.fence_all(&[2, 3]);
-        let states = |bench: &Bench| ["foo-0", "foo-1", "foo-2"].map(|name| bench.state(name));
-        assert_eq!(states(&bench), ["I[1] L1", "I[4] L4", "I[0,1] L0"]);
-        bench.fence(1);
-        assert_eq!(states(&bench), ["I[1] L-", "I[4] L4", "I[0] L0"]);
+        let mut harness = ControllerHarness::without_elr();
+        harness.join(&[0, 1, 2, 3, 4]);
+        harness.create("foo", &[&[1, 2, 3], &[2, 3, 4], &[0, 2, 1]], &[]);
+        harness.fence_all(&[2, 3]);
+        let states = |harness: &ControllerHarness| ["foo-0", "foo-1", "foo-2"].map(|name| harness.state(name));
+        assert_eq!(states(&harness), ["I[1] L1", "I[4] L4", "I[0,1] L0"]);
+        harness.fence(1);
+        assert_eq!(states(&harness), ["I[1] L-", "I[4] L4", "I[0] L0"]);
     }
 
     #[test]
     fn four_of_five_may_go() {
-        let mut bench = cluster(&[1, 2, 3, 4, 5], &[1, 2, 3, 4, 5], &[]);
-        bench.fence_all(&[2, 3, 4, 5]);
-        assert_eq!(bench.state("t-0"), "I[1] L1");
+        let mut harness = cluster(&[1, 2, 3, 4, 5], &[1, 2, 3, 4, 5], &[]);
+        harness.fence_all(&[2, 3, 4, 5]);
+        assert_eq!(harness.state("t-0"), "I[1] L1");
     }
 
     #[test]
     fn elr_members_stop_and_start() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
+        let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         for broker in [0, 1, 2] {
-            bench.stop(broker);
+            harness.stop(broker);
         }
-        assert_eq!(bench.state("t-0"), "I[3] L3 E[1,2]");
-        bench.stop(3);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1,2,3] K[3]");
-        bench.start(1, true);
-        assert_eq!(bench.state("t-0"), "I[1] L1 E[2,3]");
-        bench.start(2, true);
-        bench.alter("t-0", &[1, 2]);
-        bench.start(0, true);
-        bench.alter("t-0", &[0, 1, 2]);
-        assert_eq!(bench.state("t-0"), "I[0,1,2] L1");
+        assert_eq!(harness.state("t-0"), "I[3] L3 E[1,2]");
+        harness.stop(3);
+        assert_eq!(harness.state("t-0"), "I[] L- E[1,2,3] K[3]");
+        harness.start(1, true);
+        assert_eq!(harness.state("t-0"), "I[1] L1 E[2,3]");
+        harness.start(2, true);
+        harness.alter("t-0", &[1, 2]);
+        harness.start(0, true);
+        harness.alter("t-0", &[0, 1, 2]);
+        assert_eq!(harness.state("t-0"), "I[0,1,2] L1");
     }
 
     #[test]
     fn the_last_known_leader_leads_when_the_elr_is_used_up() {
-        let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
+        let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         for broker in [0, 1, 2, 3] {
-            bench.stop(broker);
+            harness.stop(broker);
         }
-        bench.start(1, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[2,3] K[3]");
-        bench.start(0, false);
-        bench.start(2, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[3] K[3]");
-        bench.start(3, false);
-        assert_eq!(bench.state("t-0"), "I[3] L3");
+        harness.start(1, false);
+        assert_eq!(harness.state("t-0"), "I[] L- E[2,3] K[3]");
+        harness.start(0, false);
+        harness.start(2, false);
+        assert_eq!(harness.state("t-0"), "I[] L- E[3] K[3]");
+        harness.start(3, false);
+        assert_eq!(harness.state("t-0"), "I[3] L3");
     }
 
     #[test]
     fn a_leader_crashes_and_returns() {
         // Record by record as in recording a_crashed_leader_returns_and_is_preferred.
-        let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
-        let mut end = bench.end();
-        let mut news = |bench: &Bench| {
-            let records = bench.records_from(end);
-            end = bench.end();
+        let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
+        let mut end = harness.end();
+        let mut news = |harness: &ControllerHarness| {
+            let records = harness.records_from(end);
+            end = harness.end();
             records
         };
-        bench.fence(1);
-        assert_eq!(news(&bench), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
-        bench.register(1, None);
-        bench.unfence(1);
-        assert_eq!(news(&bench), ["b1 registers", "b1 fenced:false"]);
-        bench.alter("t-0", &[1, 2, 3]);
-        assert_eq!(news(&bench), ["t-0 {isr [1,2,3]}"]);
-        bench.fire(Timer::PreferredLeaderCheck);
-        assert_eq!(news(&bench), ["t-0 {leader [1]}"]);
-        assert_eq!(bench.partition("t-0"), "R[1,2,3] I[1,2,3] L1 le2 pe3");
+        harness.fence(1);
+        assert_eq!(news(&harness), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
+        harness.register(1, None);
+        harness.unfence(1);
+        assert_eq!(news(&harness), ["b1 registers", "b1 fenced:false"]);
+        harness.alter("t-0", &[1, 2, 3]);
+        assert_eq!(news(&harness), ["t-0 {isr [1,2,3]}"]);
+        harness.fire(Timer::PreferredLeaderCheck);
+        assert_eq!(news(&harness), ["t-0 {leader [1]}"]);
+        assert_eq!(harness.partition("t-0"), "R[1,2,3] I[1,2,3] L1 le2 pe3");
     }
 
     #[test]
@@ -373,21 +373,23 @@ mod tests {
             "I[1] L1 le2 pe4",
             "I[1,2] L1 le2 pe5",
         ];
-        for (mut bench, expected, isr) in [(Bench::new(&[]), with, &[2, 3]), (Bench::without_elr(), without, &[1, 2])] {
-            bench.join(&[1, 2, 3]);
-            bench.create("t", &[&[1, 2, 3]], MIN_2);
+        for (mut harness, expected, isr) in
+            [(ControllerHarness::new(&[]), with, &[2, 3]), (ControllerHarness::without_elr(), without, &[1, 2])]
+        {
+            harness.join(&[1, 2, 3]);
+            harness.create("t", &[&[1, 2, 3]], MIN_2);
             let mut seen = Vec::new();
-            let mut look = |bench: &Bench| seen.push(bench.partition("t-0").replace("R[1,2,3] ", ""));
+            let mut look = |harness: &ControllerHarness| seen.push(harness.partition("t-0").replace("R[1,2,3] ", ""));
             for broker in [2, 3, 1] {
-                bench.fence(broker);
-                look(&bench);
+                harness.fence(broker);
+                look(&harness);
             }
             for broker in [2, 3, 1] {
-                bench.unfence(broker);
-                look(&bench);
+                harness.unfence(broker);
+                look(&harness);
             }
-            bench.alter("t-0", isr);
-            look(&bench);
+            harness.alter("t-0", isr);
+            look(&harness);
             assert_eq!(seen, expected);
         }
     }
@@ -395,24 +397,24 @@ mod tests {
     #[test]
     fn the_last_of_two_returns_cleanly_or_not() {
         for (clean, expected) in [(true, "R[1,2] I[1] L1 le2 pe3"), (false, "R[1,2] I[1] L1 rec le2 pe4")] {
-            let mut bench = cluster(&[1, 2], &[1, 2], &[]);
-            bench.fence(2);
-            bench.fence(1);
-            assert_eq!(bench.partition("t-0"), "R[1,2] I[] L- E[1] K[1] le1 pe2");
-            bench.unfence(2);
-            assert_eq!(bench.partition("t-0"), "R[1,2] I[] L- E[1] K[1] le1 pe2");
-            bench.start(1, clean);
-            assert_eq!(bench.partition("t-0"), expected);
+            let mut harness = cluster(&[1, 2], &[1, 2], &[]);
+            harness.fence(2);
+            harness.fence(1);
+            assert_eq!(harness.partition("t-0"), "R[1,2] I[] L- E[1] K[1] le1 pe2");
+            harness.unfence(2);
+            assert_eq!(harness.partition("t-0"), "R[1,2] I[] L- E[1] K[1] le1 pe2");
+            harness.start(1, clean);
+            assert_eq!(harness.partition("t-0"), expected);
         }
     }
 
     #[test]
     fn all_stop_cleanly_record_by_record() {
         // Recording stopped_one_by_one_and_started_again: RF 3, min ISR 2.
-        let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
-        let end = bench.end();
+        let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
+        let end = harness.end();
         for broker in [3, 2, 1] {
-            bench.stop(broker);
+            harness.stop(broker);
         }
         let records = [
             "t-0 {isr [1,2]}",
@@ -423,13 +425,13 @@ mod tests {
             "t-0 {isr [] leader [-1] elr [1,2] lastKnownElr [1]}",
             "b1 fenced:true",
         ];
-        assert_eq!(bench.records_from(end), records);
-        let end = bench.end();
-        bench.start(3, true);
-        bench.start(2, true);
-        bench.alter("t-0", &[2, 3]);
+        assert_eq!(harness.records_from(end), records);
+        let end = harness.end();
+        harness.start(3, true);
+        harness.start(2, true);
+        harness.alter("t-0", &[2, 3]);
         // The sessions of those that stopped end one after the other; each is fenced once more.
-        let news: Vec<String> = bench.records_from(end).into_iter().filter(|r| !r.ends_with("fenced:true")).collect();
+        let news: Vec<String> = harness.records_from(end).into_iter().filter(|r| !r.ends_with("fenced:true")).collect();
         let expected = [
             "b3 registers",
             "b3 fenced:false",
@@ -439,20 +441,20 @@ mod tests {
             "t-0 {isr [2,3] elr []}",
         ];
         assert_eq!(news, expected);
-        assert_eq!(bench.partition("t-0"), "R[1,2,3] I[2,3] L2 le2 pe5");
+        assert_eq!(harness.partition("t-0"), "R[1,2,3] I[2,3] L2 le2 pe5");
     }
 
     #[test]
     fn all_crash_record_by_record() {
         // Recording all_killed_and_the_last_known_leader_leads: as before, but nobody leaves a marker.
-        let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
+        let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         for broker in [3, 2, 1] {
-            bench.fence(broker);
+            harness.fence(broker);
         }
-        assert_eq!(bench.partition("t-0"), "R[1,2,3] I[] L- E[1,2] K[1] le1 pe3");
-        let end = bench.end();
+        assert_eq!(harness.partition("t-0"), "R[1,2,3] I[] L- E[1,2] K[1] le1 pe3");
+        let end = harness.end();
         for broker in [3, 2, 1] {
-            bench.start(broker, false);
+            harness.start(broker, false);
         }
         let records = [
             "b3 registers",
@@ -465,51 +467,51 @@ mod tests {
             "b1 fenced:false",
             "t-0 {isr [1] leader [1] lastKnownElr [] Recovering}",
         ];
-        assert_eq!(bench.records_from(end), records);
-        bench.alter("t-0", &[1, 2]);
-        assert_eq!(bench.partition("t-0"), "R[1,2,3] I[1,2] L1 le2 pe7");
+        assert_eq!(harness.records_from(end), records);
+        harness.alter("t-0", &[1, 2]);
+        assert_eq!(harness.partition("t-0"), "R[1,2,3] I[1,2] L1 le2 pe7");
     }
 
     #[test]
     fn a_broker_that_stopped_is_fenced_a_second_time_when_its_session_ends() {
         // Observed on 4.3.1.
-        let mut bench = cluster(&[1, 2], &[1, 2], &[]);
-        bench.stop(2);
-        let end = bench.end();
-        bench.fence(2);
-        assert_eq!(bench.records_from(end), ["b2 fenced:true"]);
+        let mut harness = cluster(&[1, 2], &[1, 2], &[]);
+        harness.stop(2);
+        let end = harness.end();
+        harness.fence(2);
+        assert_eq!(harness.records_from(end), ["b2 fenced:true"]);
     }
 
     #[test]
     fn an_old_incarnations_session_ends_silently() {
-        let mut bench = cluster(&[1], &[1], &[]);
-        bench.config.rules.switch_off(Rule::OldSessionEndsFirst);
-        bench.register(1, None);
-        bench.unfence(1);
-        bench.wait(5_000);
-        bench.heartbeat(1, false, false);
-        bench.wait(4_001);
-        let end = bench.end();
-        bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(bench.timer_set(Timer::FenceStaleBroker), Some(10));
-        assert_eq!(bench.records_from(end), [""; 0]);
+        let mut harness = cluster(&[1], &[1], &[]);
+        harness.config.rules.switch_off(Rule::OldSessionEndsFirst);
+        harness.register(1, None);
+        harness.unfence(1);
+        harness.wait(5_000);
+        harness.heartbeat(1, false, false);
+        harness.wait(4_001);
+        let end = harness.end();
+        harness.fire(Timer::FenceStaleBroker);
+        assert_eq!(harness.timer_set(Timer::FenceStaleBroker), Some(10));
+        assert_eq!(harness.records_from(end), [""; 0]);
     }
 
     #[test]
     fn without_its_rule_an_uncleanly_stopped_broker_keeps_its_place() {
-        let mut bench = cluster(&[1, 2], &[1, 2], MIN_2);
-        bench.config.rules.switch_off(Rule::UncleanShutdownLeavesElr);
-        bench.fence(2);
-        bench.shut_down(2, false);
-        assert_eq!(bench.state("t-0"), "I[1] L1 E[2]");
+        let mut harness = cluster(&[1, 2], &[1, 2], MIN_2);
+        harness.config.rules.switch_off(Rule::UncleanShutdownLeavesElr);
+        harness.fence(2);
+        harness.shut_down(2, false);
+        assert_eq!(harness.state("t-0"), "I[1] L1 E[2]");
     }
 
     #[test]
     fn without_its_rule_any_live_replica_is_elected() {
-        let mut bench = cluster(&[1, 2], &[1, 2], &[]);
-        bench.config.rules.switch_off(Rule::UncleanElectionNeedsConsent);
-        bench.alter("t-0", &[1]);
-        bench.fence(1);
-        assert_eq!(bench.partition("t-0"), "R[1,2] I[2] L2 rec le1 pe2");
+        let mut harness = cluster(&[1, 2], &[1, 2], &[]);
+        harness.config.rules.switch_off(Rule::UncleanElectionNeedsConsent);
+        harness.alter("t-0", &[1]);
+        harness.fence(1);
+        assert_eq!(harness.partition("t-0"), "R[1,2] I[2] L2 rec le1 pe2");
     }
 }

@@ -1,8 +1,8 @@
-//! The active controller: who is registered and alive, who leads what, who is in sync, what topics and settings there are.
+//! The active controller. It manages broker registrations and sessions, leaders and ISRs, topics and settings.
 //!
 //! It turns requests and timers into records of the metadata log, applies them to its own image at once, and answers.
-//! Decisions are pure functions of the image; this file writes their records and routes requests. Brokers pull the log at
-//! their own time (`metadata_fetch.rs`), so their images lag behind this one.
+//! Decisions are pure functions of the image; this file writes their records and routes requests. Brokers fetch the log
+//! asynchronously (`metadata_fetch.rs`), so their images lag behind this one.
 //!
 //! Simplified: the single controller that a story has by default commits what it writes at once, and is active as soon as it
 //! starts. As a member of a quorum (`raft/`) it does neither.
@@ -11,8 +11,6 @@
 
 mod alter_partition;
 mod alter_reassignment;
-#[cfg(test)]
-mod bench;
 mod bootstrap;
 mod broker_heartbeat;
 mod config_control;
@@ -20,6 +18,8 @@ mod create_partitions;
 mod directory;
 mod election;
 mod fencing;
+#[cfg(test)]
+mod harness;
 mod metadata_fetch;
 pub mod metrics;
 pub mod partition_change;
@@ -53,7 +53,7 @@ use crate::quorum::image::MetadataImage;
 pub use broker_heartbeat::{BrokerControlState, BrokerHeartbeatState};
 pub use election::why_leader;
 use metadata_fetch::ParkedMetadataFetch;
-use partition_change::Built;
+use partition_change::BuildResult;
 use placement::Random;
 pub use session::BrokerHeartbeatTracker;
 
@@ -62,9 +62,9 @@ pub struct Controller {
     id: ControllerId,
     /// All records written so far, applied.
     image: Arc<MetadataImage>,
-    /// Who was heard of when.
+    /// The time of each broker's last heartbeat.
     sessions: BrokerHeartbeatTracker,
-    /// What heartbeats said, per registered broker.
+    /// The state from heartbeats, per registered broker.
     heartbeats: Map<BrokerId, BrokerHeartbeatState>,
     /// Fetches of the metadata log that wait for a record; one per broker.
     parked_fetches: Map<BrokerId, ParkedMetadataFetch>,
@@ -76,8 +76,8 @@ pub struct Controller {
     pub quorum: Option<Box<raft::Member>>,
 }
 
-/// What one turn of the controller may read and change besides its own state.
-struct Turn<'a> {
+/// The context for handling one input: what the controller may read and change besides its own state.
+struct ControllerContext<'a> {
     disk: &'a mut Disk,
     at: SimTime,
     config: &'a ControllerConfig,
@@ -102,8 +102,8 @@ impl Batch {
         self.reasons.extend(other.reasons);
     }
 
-    /// Adds what a builder made of one partition. A changed leader is explained.
-    fn change(&mut self, partition: TopicPartition, built: Built) {
+    /// Adds the result of a partition change builder, and the reason if the leader changed.
+    fn change(&mut self, partition: TopicPartition, built: BuildResult) {
         let Some(change) = built.change else {
             return;
         };
@@ -121,11 +121,11 @@ impl Controller {
         for record in disk.metadata_log.iter() {
             controller.replay(record);
         }
-        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
-        if turn.disk.raft.is_some() {
-            controller.join_quorum(turn);
+        let context = &mut ControllerContext { disk, at, config: config.controller(), rules: &config.rules, out };
+        if context.disk.raft.is_some() {
+            controller.join_quorum(context);
         } else {
-            controller.activate(turn);
+            controller.activate(context);
         }
         controller
     }
@@ -146,21 +146,21 @@ impl Controller {
 
     pub fn handle(&mut self, disk: &mut Disk, at: SimTime, config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         let end_offset = self.image.end_offset;
-        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
+        let context = &mut ControllerContext { disk, at, config: config.controller(), rules: &config.rules, out };
         if self.quorum.is_some() {
-            return self.handle_as_member(input, turn);
+            return self.handle_as_member(input, context);
         }
         match input {
-            Input::Message(envelope) => self.serve(envelope, turn),
-            Input::Timer(timer) => self.fire(timer, turn),
-            Input::Disconnected(connection) => self.forget_metadata_fetches(connection, turn),
-            Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), turn),
-            Input::Stop => turn.out.exit(),
-            // Nobody uses a controller as a client.
+            Input::Message(envelope) => self.serve(envelope, context),
+            Input::Timer(timer) => self.fire(timer, context),
+            Input::Disconnected(connection) => self.forget_metadata_fetches(connection, context),
+            Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), context),
+            Input::Stop => context.out.exit(),
+            // Application commands are only for clients.
             Input::Command(_) | Input::Connected(_) | Input::Retention(..) | Input::HeldBack(_) => {}
         }
         if self.image.end_offset > end_offset {
-            self.complete_metadata_fetches(turn);
+            self.complete_metadata_fetches(context);
         }
     }
 
@@ -168,12 +168,12 @@ impl Controller {
         self.id
     }
 
-    /// The newest state of the cluster there is.
+    /// The controller's metadata image, which is the newest in the cluster.
     pub fn image(&self) -> &MetadataImage {
         &self.image
     }
 
-    /// The same, for whoever keeps it longer than this process lives.
+    /// The image as a shared pointer, for callers that keep it after this process has ended.
     pub fn shared_image(&self) -> Arc<MetadataImage> {
         self.image.clone()
     }
@@ -183,63 +183,65 @@ impl Controller {
         &self.sessions
     }
 
-    /// What a registered broker's heartbeats said.
+    /// The state from a registered broker's heartbeats.
     pub fn heartbeat_state(&self, broker: BrokerId) -> Option<&BrokerHeartbeatState> {
         self.heartbeats.get(&broker)
     }
 
     /// Source: ControllerApis.handle.
-    fn serve(&mut self, envelope: &Envelope, turn: &mut Turn<'_>) {
+    fn serve(&mut self, envelope: &Envelope, context: &mut ControllerContext<'_>) {
         let Body::Request(request) = &envelope.body else {
             return;
         };
         let response = match request {
-            Request::BrokerRegistration(request) => Response::BrokerRegistration(self.register_broker(request, turn)),
-            Request::BrokerHeartbeat(request) => {
-                Response::BrokerHeartbeat(self.process_broker_heartbeat(request, turn))
+            Request::BrokerRegistration(request) => {
+                Response::BrokerRegistration(self.register_broker(request, context))
             }
-            Request::AlterPartition(request) => Response::AlterPartition(self.alter_partition(request, turn)),
+            Request::BrokerHeartbeat(request) => {
+                Response::BrokerHeartbeat(self.process_broker_heartbeat(request, context))
+            }
+            Request::AlterPartition(request) => Response::AlterPartition(self.alter_partition(request, context)),
             Request::MetadataFetch(request) => {
-                self.fetch_metadata(request, envelope.connection, envelope.correlation, turn);
+                self.fetch_metadata(request, envelope.connection, envelope.correlation, context);
                 return;
             }
-            Request::CreateTopics(request) => Response::CreateTopics(self.create_topics(request, turn)),
-            Request::DeleteTopics(request) => Response::DeleteTopics(self.delete_topic(request, turn)),
-            Request::CreatePartitions(request) => Response::CreatePartitions(self.create_partitions(request, turn)),
-            Request::UnregisterBroker(request) => Response::UnregisterBroker(self.unregister_broker(request, turn)),
-            Request::ElectLeaders(request) => Response::ElectLeaders(self.elect_leaders(request, turn)),
-            Request::AlterConfigs(request) => Response::AlterConfigs(self.alter_configs(request, turn)),
+            Request::CreateTopics(request) => Response::CreateTopics(self.create_topics(request, context)),
+            Request::DeleteTopics(request) => Response::DeleteTopics(self.delete_topic(request, context)),
+            Request::CreatePartitions(request) => Response::CreatePartitions(self.create_partitions(request, context)),
+            Request::UnregisterBroker(request) => Response::UnregisterBroker(self.unregister_broker(request, context)),
+            Request::ElectLeaders(request) => Response::ElectLeaders(self.elect_leaders(request, context)),
+            Request::AlterConfigs(request) => Response::AlterConfigs(self.alter_configs(request, context)),
             Request::AlterPartitionReassignments(request) => {
-                Response::AlterPartitionReassignments(self.alter_partition_reassignments(request, turn))
+                Response::AlterPartitionReassignments(self.alter_partition_reassignments(request, context))
             }
             Request::ListPartitionReassignments(request) => {
                 Response::ListPartitionReassignments(self.list_partition_reassignments(request))
             }
             Request::AllocateProducerIds(request) => {
-                Response::AllocateProducerIds(self.allocate_producer_ids(request, turn))
+                Response::AllocateProducerIds(self.allocate_producer_ids(request, context))
             }
             Request::AssignReplicasToDirs(request) => {
-                Response::AssignReplicasToDirs(self.assign_replicas_to_dirs(request, turn))
+                Response::AssignReplicasToDirs(self.assign_replicas_to_dirs(request, context))
             }
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse::default()),
             // A controller's listener does not know these: it closes the connection.
             _ => {
-                turn.out.disconnect(envelope.connection);
+                context.out.disconnect(envelope.connection);
                 return;
             }
         };
         if self.quorum.is_some() {
-            return self.answer_when_committed(envelope, response, turn);
+            return self.answer_when_committed(envelope, response, context);
         }
-        turn.out.reply(envelope.connection, envelope.correlation, response);
+        context.out.reply(envelope.connection, envelope.correlation, response);
     }
 
-    fn fire(&mut self, timer: Timer, turn: &mut Turn<'_>) {
+    fn fire(&mut self, timer: Timer, context: &mut ControllerContext<'_>) {
         match timer {
-            Timer::FenceStaleBroker => self.maybe_fence_stale_broker(turn),
-            Timer::PreferredLeaderCheck => self.maybe_balance_partition_leaders(turn),
-            Timer::UncleanElectionCheck => self.maybe_elect_unclean_leaders(turn),
-            Timer::DelayedMetadataFetch(broker) => self.expire_metadata_fetch(broker, turn),
+            Timer::FenceStaleBroker => self.maybe_fence_stale_broker(context),
+            Timer::PreferredLeaderCheck => self.maybe_balance_partition_leaders(context),
+            Timer::UncleanElectionCheck => self.maybe_elect_unclean_leaders(context),
+            Timer::DelayedMetadataFetch(broker) => self.expire_metadata_fetch(broker, context),
             // Timers of other kinds of process.
             _ => {}
         }
@@ -247,17 +249,17 @@ impl Controller {
 
     /// Appends records to the metadata log and applies them.
     /// Source: QuorumController.ControllerWriteEvent.
-    fn write(&mut self, batch: Batch, turn: &mut Turn<'_>) {
+    fn write(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         if self.quorum.is_some() && !batch.records.is_empty() {
-            return self.propose(batch, turn);
+            return self.propose(batch, context);
         }
         for why in batch.reasons {
-            turn.out.explain(why);
+            context.out.explain(why);
         }
         if batch.records.is_empty() {
             return;
         }
-        let log = Arc::make_mut(&mut turn.disk.metadata_log);
+        let log = Arc::make_mut(&mut context.disk.metadata_log);
         for record in batch.records {
             self.count_election(&record);
             self.replay(&record);
@@ -265,7 +267,7 @@ impl Controller {
         }
     }
 
-    /// Applies the next record to everything that follows from the log alone.
+    /// Applies the next record to all state that is derived from the log.
     fn replay(&mut self, record: &MetadataRecord) {
         let offset = self.image.end_offset;
         match record {

@@ -1,9 +1,9 @@
 //! The one function by which a partition's leader, ISR, ELR or assignment changes.
 //!
-//! It is pure: from the partition as it stands, who may lead, and what the caller wants, it makes at most one record, and
-//! says who leads on what ground and why the others do not. The controller knows no log: the order of preference is the
-//! order of the assignment, never the length of a log. The steps and their order are Kafka's; each sees what the one
-//! before it left.
+//! It is a pure function. From the current partition, the acceptable leaders and the requested change, it builds at
+//! most one record, and reports why the leader was chosen and the others were not. The controller does not know the
+//! replicas' logs, so it prefers replicas in assignment order, never by log length. The steps are in Kafka's order, and
+//! each sees the result of the one before.
 //!
 //! Source: PartitionChangeBuilder of 4.3; KIP-966 for ELR and last known leader.
 
@@ -16,33 +16,33 @@ use crate::base::why::{ElectionGround, NotElected};
 use crate::log::metadata_record::{LeaderRecoveryState, PartitionChange, PartitionRegistration};
 use crate::quorum::image::BrokerRegistration;
 
-/// How hard an election tries.
+/// The type of an election, which decides who is a candidate.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Election {
     /// The first of the assignment, if it is eligible; else as `Online`.
     Preferred,
-    /// Keep the leader, else find one that has everything committed.
+    /// Keep the leader, or else elect a replica that has all committed records.
     Online,
-    /// As `Online`, but rather an active replica that may lack records than nobody.
+    /// Like `Online`, but as a last resort elect an active replica that may lack committed records.
     Unclean,
 }
 
 /// `metadata.version` 3.6-IV0: from here on a shrinking ISR no longer raises the leader epoch.
 const LEADER_EPOCH_KEPT_ON_ISR_SHRINK: i16 = 12;
 
-/// Which brokers may lead at all: the active ones, with the exceptions of the change at hand, which the registrations do
-/// not show yet. Source: ReplicationControlManager.generateLeaderAndIsrUpdates, LeaderAcceptor.
+/// The brokers that may lead: the active ones, adjusted for the broker whose state is being changed, because its
+/// registration does not show that yet. Source: ReplicationControlManager.generateLeaderAndIsrUpdates, LeaderAcceptor.
 #[derive(Clone, Copy, Debug)]
 pub struct AcceptableLeaders<'a> {
     pub brokers: &'a Map<BrokerId, BrokerRegistration>,
-    /// Being unfenced.
+    /// The broker that is being unfenced.
     pub arriving: Option<BrokerId>,
-    /// Being fenced, stopped or registered anew, and which of these.
+    /// The broker that is being fenced, stopped or registered again, with the reason to report.
     pub leaving: Option<(BrokerId, NotElected)>,
 }
 
 impl AcceptableLeaders<'_> {
-    /// What keeps this broker from leading anything, if something does.
+    /// Why this broker cannot lead any partition, if it cannot.
     pub fn obstacle(&self, broker: BrokerId) -> Option<NotElected> {
         if let Some((leaving, because)) = self.leaving
             && leaving == broker
@@ -61,7 +61,7 @@ impl AcceptableLeaders<'_> {
     }
 }
 
-/// What holds for the cluster or the topic.
+/// The settings of the cluster and the topic that affect a change.
 #[derive(Clone, Copy, Debug)]
 pub struct ChangeRules<'a> {
     pub metadata_version: i16,
@@ -80,20 +80,20 @@ pub struct PartitionChangeBuilder<'a> {
     pub election: Election,
     pub target: Replicas,
     pub target_leader_recovery_state: LeaderRecoveryState,
-    /// Found to have stopped uncleanly: neither kept in the ELR nor let into it.
+    /// Replicas known to have shut down uncleanly. They are removed from the ELR and not added to it.
     pub unclean_shutdown_replicas: Vec<BrokerId>,
     target_elr: Vec<BrokerId>,
 }
 
 /// The elected leader, and why each other replica was not chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Elected {
+pub struct ElectionResult {
     pub leader: Option<BrokerId>,
     pub ground: ElectionGround,
     pub others: Vec<(BrokerId, NotElected)>,
 }
 
-impl Elected {
+impl ElectionResult {
     /// Whether the leader may lack committed records.
     pub fn is_unclean(&self) -> bool {
         matches!(self.ground, ElectionGround::LastKnownLeader | ElectionGround::Unclean)
@@ -102,9 +102,9 @@ impl Elected {
 
 /// The result: the fields of one record, or no change.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Built {
+pub struct BuildResult {
     pub change: Option<PartitionChange>,
-    pub elected: Elected,
+    pub elected: ElectionResult,
 }
 
 impl<'a> PartitionChangeBuilder<'a> {
@@ -132,7 +132,7 @@ impl<'a> PartitionChangeBuilder<'a> {
     }
 
     /// Source: PartitionChangeBuilder.build.
-    pub fn build(mut self) -> Built {
+    pub fn build(mut self) -> BuildResult {
         let mut change = PartitionChange::default();
         // Order matters. A completed reassignment can remove the leader, and the ELR supplies candidates, so both come
         // before the election. The election can replace ISR and ELR, so they are written after it.
@@ -152,11 +152,11 @@ impl<'a> PartitionChangeBuilder<'a> {
             change.leader_recovery_state = Some(self.target_leader_recovery_state);
         }
         let is_no_op = change == PartitionChange::default();
-        Built { change: (!is_no_op).then_some(change), elected }
+        BuildResult { change: (!is_no_op).then_some(change), elected }
     }
 
-    /// Who leads when everything stays as it is.
-    pub fn standing(mut self) -> Elected {
+    /// The result of an election without any change.
+    pub fn current_election(mut self) -> ElectionResult {
         self.populate_target_elr();
         self.elect()
     }
@@ -190,21 +190,21 @@ impl<'a> PartitionChangeBuilder<'a> {
         self.obstacle(broker).is_none()
     }
 
-    /// In the target ISR, or in the ELR when that ISR is empty.
-    fn is_in_reach(&self, broker: BrokerId) -> bool {
+    /// Whether the broker is in the target ISR, or in the ELR when that ISR is empty.
+    fn is_in_isr_or_elr(&self, broker: BrokerId) -> bool {
         self.target.isr.contains(&broker) || (self.target.isr.is_empty() && self.target_elr.contains(&broker))
     }
 
     /// Source: PartitionChangeBuilder.isValidNewLeader.
     fn is_valid_leader(&self, broker: BrokerId) -> bool {
-        self.is_in_reach(broker) && self.accepts(broker)
+        self.is_in_isr_or_elr(broker) && self.accepts(broker)
     }
 
     /// Source: PartitionChangeBuilder.electLeader.
-    fn elect(&self) -> Elected {
+    fn elect(&self) -> ElectionResult {
         let (leader, ground) = self.choose();
         let others = self.target.assigned.iter().filter(|id| Some(**id) != leader);
-        Elected { leader, ground, others: others.map(|id| (*id, self.standing_of(*id))).collect() }
+        ElectionResult { leader, ground, others: others.map(|id| (*id, self.why_not_elected(*id))).collect() }
     }
 
     /// Source: PartitionChangeBuilder.electPreferredLeader, electAnyLeader.
@@ -249,10 +249,10 @@ impl<'a> PartitionChangeBuilder<'a> {
     }
 
     /// Why this replica does not lead.
-    fn standing_of(&self, broker: BrokerId) -> NotElected {
+    fn why_not_elected(&self, broker: BrokerId) -> NotElected {
         if let Some(obstacle) = self.obstacle(broker) {
             obstacle
-        } else if self.is_in_reach(broker) {
+        } else if self.is_in_isr_or_elr(broker) {
             NotElected::Eligible
         } else if self.target_elr.contains(&broker) {
             NotElected::InElrButIsrNotEmpty
@@ -264,7 +264,7 @@ impl<'a> PartitionChangeBuilder<'a> {
     }
 
     /// Source: PartitionChangeBuilder.tryElection.
-    fn set_leader(&mut self, elected: &Elected, change: &mut PartitionChange) {
+    fn set_leader(&mut self, elected: &ElectionResult, change: &mut PartitionChange) {
         if elected.leader == self.partition.leader {
             return;
         }
@@ -293,7 +293,7 @@ impl<'a> PartitionChangeBuilder<'a> {
     }
 
     /// Source: PartitionChangeBuilder.maybeUpdateRecordElr.
-    fn set_elr(&mut self, elected: &Elected, change: &mut PartitionChange) {
+    fn set_elr(&mut self, elected: &ElectionResult, change: &mut PartitionChange) {
         let unclean = change.isr.is_some() && elected.is_unclean();
         if unclean || !self.rules.elr_enabled {
             self.target_elr.clear();
@@ -322,8 +322,8 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    /// Remembers who led last when nobody leads, forgets it when somebody does.
-    /// Source: PartitionChangeBuilder.maybeUpdateLastKnownLeader; KIP-966.
+    /// Sets the last known leader when the partition becomes leaderless, and clears it when it has a leader. Source:
+    /// PartitionChangeBuilder.maybeUpdateLastKnownLeader; KIP-966.
     ///
     /// Differs: a leaderless partition that drops a replica while nobody is remembered goes on remembering nobody, because
     /// "nobody" is not a broker id here; Kafka stores the id -1, which no election accepts.
@@ -354,7 +354,7 @@ mod tests {
     use super::*;
     use crate::base::epoch::BrokerEpoch;
     use crate::base::id::IncarnationId;
-    use crate::controller::bench::{ids, partition, print, print_change};
+    use crate::controller::harness::{ids, partition, print, print_change};
     use Election::{Online, Preferred, Unclean};
 
     /// One run of the builder; `None` leaves the partition's own list.
@@ -402,7 +402,7 @@ mod tests {
         (0..9).map(|id| (BrokerId(id), active(id))).collect()
     }
 
-    fn build(given: &Given) -> (PartitionRegistration, Built) {
+    fn build(given: &Given) -> (PartitionRegistration, BuildResult) {
         let registration = partition(given.partition);
         let (brokers, rules) = (brokers(given.ok), Rules::default());
         let acceptable = AcceptableLeaders { brokers: &brokers, arriving: None, leaving: None };
@@ -619,7 +619,7 @@ mod tests {
 
     #[test]
     fn every_replica_that_does_not_lead_is_told_why() {
-        let standing = |given: Given| {
+        let current_election = |given: Given| {
             let (_, built) = build(&given);
             (built.elected.leader, built.elected.ground, built.elected.others)
         };
@@ -629,14 +629,14 @@ mod tests {
             (BrokerId(2), NotElected::NotInIsr),
             (BrokerId(4), NotElected::NotInIsr),
         ];
-        assert_eq!(standing(given), (Some(BrokerId(3)), ElectionGround::FirstInIsr, others));
+        assert_eq!(current_election(given), (Some(BrokerId(3)), ElectionGround::FirstInIsr, others));
         let given = Given { partition: "R[1,2,3] I[] L- E[3] K[1]", ok: &[1, 2], ..ELR };
         let others = vec![
             (BrokerId(1), NotElected::LastKnownButElrNotEmpty),
             (BrokerId(2), NotElected::NotInIsr),
             (BrokerId(3), NotElected::Fenced),
         ];
-        assert_eq!(standing(given), (None, ElectionGround::Nobody, others));
+        assert_eq!(current_election(given), (None, ElectionGround::Nobody, others));
     }
 
     #[test]

@@ -1,8 +1,8 @@
-//! Which brokers a new topic's partitions go to when nobody says so: striped over racks.
+//! Automatic replica placement for new partitions, striped over racks.
 //!
-//! Leaders walk over the racks and, within a rack, over its unfenced brokers; followers follow in other racks, fenced brokers
-//! last. After as many partitions as there are unfenced brokers, all lists are shuffled, so that not always the same brokers
-//! meet. A fenced broker may follow, never lead.
+//! Leaders rotate over the racks and, within a rack, over its unfenced brokers. Followers go to other racks, with
+//! fenced brokers last. After as many partitions as there are unfenced brokers all lists are shuffled, so that the same
+//! brokers do not always share partitions. A fenced broker can be a follower, but never the leader.
 //!
 //! Differs: the draws come from a fixed sequence that a controller process begins anew, so that a run can be repeated; in
 //! Kafka nobody chooses the seed. The sequence is the one Kafka's own tests use.

@@ -1,15 +1,15 @@
-//! Partition reassignment as replica lists: when one is complete, what a cancel leaves, what a start asks for.
+//! The replica lists of a reassignment: at its start, after its completion and after a cancellation.
 //!
-//! While a reassignment runs, the assignment is the target list followed by what will be removed; the ISR grows by ordinary
-//! proposals of the leader. Nothing watches for the end: every change of the partition, whatever caused it, asks here
-//! first whether the reassignment is complete with it.
+//! While a reassignment runs, the assignment is the target list followed by what will be removed; the ISR grows by
+//! ordinary proposals of the leader. No task watches for completion. Every partition change, whatever its cause, first
+//! checks whether it completes the reassignment.
 //!
 //! Source: PartitionReassignmentReplicas, PartitionReassignmentRevert; KIP-455.
 
 use crate::base::id::BrokerId;
 use crate::base::sort::sort;
 
-/// The lists of a partition under change.
+/// A partition's replica lists during a reassignment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Replicas {
     pub assigned: Vec<BrokerId>,
@@ -69,7 +69,7 @@ impl Replicas {
     }
 }
 
-/// `list` in its order, less `taken`.
+/// `list` without the brokers in `taken`, in the same order.
 pub fn without(list: &[BrokerId], taken: &[BrokerId]) -> Vec<BrokerId> {
     list.iter().copied().filter(|id| !taken.contains(id)).collect()
 }
@@ -81,7 +81,7 @@ pub fn contains_all(list: &[BrokerId], wanted: &[BrokerId]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controller::bench::ids;
+    use crate::controller::harness::ids;
 
     fn at_rest(assigned: &[i32], isr: &[i32]) -> Replicas {
         Replicas { assigned: ids(assigned), removing: Vec::new(), adding: Vec::new(), isr: ids(isr) }

@@ -1,12 +1,12 @@
-//! BrokerRegistration: a broker process makes itself known and is given its broker epoch.
+//! BrokerRegistration: a broker process registers and gets its broker epoch.
 //!
-//! A new incarnation begins fenced and in no ISR; only a heartbeat that says it has caught up with the metadata log unfences
-//! it. Not modelled, because nothing here can be wrong about them: cluster ids, supported features.
+//! A new incarnation begins fenced and in no ISR; only a heartbeat that says it has caught up with the metadata log
+//! unfences it. Not modelled, because they cannot mismatch here: cluster ids, supported features.
 //!
 //! Source: ClusterControlManager.registerBroker; KIP-631, KIP-966.
 
 use super::fencing::shut_down;
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::rule::Rule;
@@ -19,10 +19,10 @@ impl Controller {
     pub(super) fn register_broker(
         &mut self,
         request: &BrokerRegistrationRequest,
-        turn: &mut Turn<'_>,
+        context: &mut ControllerContext<'_>,
     ) -> BrokerRegistrationResponse {
-        if let Some(ends_after) = self.old_session(request, turn) {
-            turn.out.explain(Why::OldSessionMayBeAlive { broker: request.broker, ends_after });
+        if let Some(ends_after) = self.old_session(request, context) {
+            context.out.explain(Why::OldSessionMayBeAlive { broker: request.broker, ends_after });
             return BrokerRegistrationResponse {
                 error: ErrorCode::DuplicateBrokerRegistration,
                 broker_epoch: BrokerEpoch::UNKNOWN,
@@ -44,21 +44,21 @@ impl Controller {
             Some(_) => Batch::default(),
             None => {
                 let clean = existing.is_some_and(|known| known.broker_epoch == request.previous_broker_epoch);
-                shut_down(&self.image, turn.rules, request.broker, clean)
+                shut_down(&self.image, context.rules, request.broker, clean)
             }
         };
         batch.records.push(registration);
-        self.write(batch, turn);
+        self.write(batch, context);
         BrokerRegistrationResponse { error: ErrorCode::None, broker_epoch }
     }
 
-    /// When the session of another incarnation ends, if one still blocks this registration, even a fenced or stopping
-    /// one. A broker that has sent this controller no heartbeat has no session.
-    fn old_session(&self, request: &BrokerRegistrationRequest, turn: &Turn<'_>) -> Option<SimTime> {
+    /// The end of another incarnation's session, if it still blocks this registration. That holds even if the old one
+    /// is fenced or shutting down. A broker that has sent this controller no heartbeat has no session.
+    fn old_session(&self, request: &BrokerRegistrationRequest, context: &ControllerContext<'_>) -> Option<SimTime> {
         let known = self.image.brokers.get(&request.broker)?;
-        let session = turn.config.session_timeout;
-        let alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, turn.at, session);
-        let refused = alive && known.incarnation != request.incarnation && turn.rules.on(Rule::OldSessionEndsFirst);
+        let session = context.config.session_timeout;
+        let alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session);
+        let refused = alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);
         let last_contact = self.sessions.last_contact(request.broker, known.broker_epoch)?;
         refused.then_some(last_contact + session)
     }
@@ -68,89 +68,88 @@ impl Controller {
 mod tests {
     use super::*;
     use crate::base::id::BrokerId;
-    use crate::controller::bench::Bench;
+    use crate::controller::harness::ControllerHarness;
 
     #[test]
     fn a_registration_sent_again_changes_nothing_and_a_new_incarnation_gets_a_new_epoch() {
         // As Kafka's ClusterControlManagerTest.testReRegistrationAndBrokerEpoch.
-        let mut bench = Bench::new(&[]);
-        bench.register_as(1, 7, None);
-        let first = bench.epoch(1);
-        bench.unfence(1);
-        assert_eq!(bench.register_as(1, 7, None), ErrorCode::None);
-        assert_eq!(bench.epoch(1), first);
-        assert!(bench.controller.image().is_active(BrokerId(1)));
-        bench.fence(1);
-        let next = bench.controller.image().end_offset;
-        bench.register_as(1, 8, None);
-        assert_eq!(bench.epoch(1), BrokerEpoch(next));
-        assert!(!bench.controller.image().is_active(BrokerId(1)));
+        let mut harness = ControllerHarness::new(&[]);
+        harness.register_as(1, 7, None);
+        let first = harness.epoch(1);
+        harness.unfence(1);
+        assert_eq!(harness.register_as(1, 7, None), ErrorCode::None);
+        assert_eq!(harness.epoch(1), first);
+        assert!(harness.controller.image().is_active(BrokerId(1)));
+        harness.fence(1);
+        let next = harness.controller.image().end_offset;
+        harness.register_as(1, 8, None);
+        assert_eq!(harness.epoch(1), BrokerEpoch(next));
+        assert!(!harness.controller.image().is_active(BrokerId(1)));
     }
 
     #[test]
     fn a_marker_of_the_registered_epoch_tells_a_clean_shutdown() {
         // The ELR keeps a broker that stopped cleanly; the flag of controlled shutdown is gone with either.
         for (clean, elr) in [(true, "I[1] L1 E[2]"), (false, "I[1] L1")] {
-            let mut bench = Bench::new(&[]);
-            bench.join(&[1, 2]);
-            bench.create("t", &[&[2, 1]], &[("min.insync.replicas", "2")]);
-            bench.heartbeat(2, false, true);
-            bench.fence(2);
-            let previous = if clean { bench.epoch(2) } else { BrokerEpoch(bench.epoch(2).0 - 1) };
-            bench.register(2, Some(previous));
-            assert_eq!(bench.state("t-0"), elr);
-            assert!(!bench.controller.image().brokers[&BrokerId(2)].in_controlled_shutdown);
+            let mut harness = ControllerHarness::new(&[]);
+            harness.join(&[1, 2]);
+            harness.create("t", &[&[2, 1]], &[("min.insync.replicas", "2")]);
+            harness.heartbeat(2, false, true);
+            harness.fence(2);
+            let previous = if clean { harness.epoch(2) } else { BrokerEpoch(harness.epoch(2).0 - 1) };
+            harness.register(2, Some(previous));
+            assert_eq!(harness.state("t-0"), elr);
+            assert!(!harness.controller.image().brokers[&BrokerId(2)].in_controlled_shutdown);
         }
     }
 
     #[test]
     fn a_restarted_broker_waits_until_its_old_session_is_over() {
         // As Kafka's testDuplicateBrokerRegistrationWithActiveOldBroker.
-        let mut bench = Bench::new(&[("broker.session.timeout.ms", "1000")]);
-        bench.join(&[1]);
-        bench.wait(500);
-        assert_eq!(bench.register(1, None), ErrorCode::DuplicateBrokerRegistration);
+        let mut harness = ControllerHarness::new(&[("broker.session.timeout.ms", "1000")]);
+        harness.join(&[1]);
+        harness.wait(500);
+        assert_eq!(harness.register(1, None), ErrorCode::DuplicateBrokerRegistration);
         let ends_after = SimTime(1_000_000);
-        assert_eq!(bench.reasons(), [Why::OldSessionMayBeAlive { broker: BrokerId(1), ends_after }]);
-        bench.wait(1_000);
-        assert_eq!(bench.register(1, None), ErrorCode::None);
+        assert_eq!(harness.reasons(), [Why::OldSessionMayBeAlive { broker: BrokerId(1), ends_after }]);
+        harness.wait(1_000);
+        assert_eq!(harness.register(1, None), ErrorCode::None);
     }
 
     #[test]
     fn only_the_age_of_the_last_contact_counts() {
         // A fenced broker this controller never heard of, and one in controlled shutdown.
-        let mut bench = Bench::new(&[]);
-        bench.register(1, None);
-        bench.restart_controller();
-        assert_eq!(bench.register(1, None), ErrorCode::None);
-        bench.join(&[2, 3]);
-        bench.create("t", &[&[2, 3]], &[]);
-        bench.heartbeat(2, false, true);
-        bench.wait(500);
-        assert_eq!(bench.register(2, None), ErrorCode::DuplicateBrokerRegistration);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.register(1, None);
+        harness.restart_controller();
+        assert_eq!(harness.register(1, None), ErrorCode::None);
+        harness.join(&[2, 3]);
+        harness.create("t", &[&[2, 3]], &[]);
+        harness.heartbeat(2, false, true);
+        harness.wait(500);
+        assert_eq!(harness.register(2, None), ErrorCode::DuplicateBrokerRegistration);
     }
 
     #[test]
     fn a_clean_stop_with_a_quick_restart_is_refused_as_well() {
-        // 1.8
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1]);
-        assert!(bench.heartbeat(1, false, true).should_shut_down);
-        let previous = Some(bench.epoch(1));
-        assert_eq!(bench.register(1, previous), ErrorCode::DuplicateBrokerRegistration);
-        bench.wait(9_001);
-        assert_eq!(bench.register(1, previous), ErrorCode::None);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1]);
+        assert!(harness.heartbeat(1, false, true).should_shut_down);
+        let previous = Some(harness.epoch(1));
+        assert_eq!(harness.register(1, previous), ErrorCode::DuplicateBrokerRegistration);
+        harness.wait(9_001);
+        assert_eq!(harness.register(1, previous), ErrorCode::None);
     }
 
     #[test]
     fn without_its_rules_a_restarted_leader_goes_on_in_its_epoch() {
-        let mut bench = Bench::new(&[]);
-        bench.config.rules.switch_off(Rule::OldSessionEndsFirst);
-        bench.config.rules.switch_off(Rule::NewIncarnationLeavesIsr);
-        bench.join(&[1, 2]);
-        bench.create("t", &[&[1, 2]], &[]);
-        assert_eq!(bench.register(1, None), ErrorCode::None);
-        bench.unfence(1);
-        assert_eq!(bench.partition("t-0"), "R[1,2] I[1,2] L1 le0 pe0");
+        let mut harness = ControllerHarness::new(&[]);
+        harness.config.rules.switch_off(Rule::OldSessionEndsFirst);
+        harness.config.rules.switch_off(Rule::NewIncarnationLeavesIsr);
+        harness.join(&[1, 2]);
+        harness.create("t", &[&[1, 2]], &[]);
+        assert_eq!(harness.register(1, None), ErrorCode::None);
+        harness.unfence(1);
+        assert_eq!(harness.partition("t-0"), "R[1,2] I[1,2] L1 le0 pe0");
     }
 }

@@ -1,8 +1,8 @@
-//! Who was heard of when: one entry per incarnation of a broker that has sent a heartbeat.
+//! Broker sessions: the time of the last heartbeat of each broker incarnation.
 //!
-//! An entry belongs to a broker id with a broker epoch, so a restarted broker does not live on its former self's heartbeats.
-//! Any heartbeat refreshes its entry, also one that is then refused. An entry goes when it has expired; a broker that
-//! stopped in order keeps its entry until then, which is why its quick restart is refused for a while.
+//! Entries are keyed by broker id and broker epoch, so the heartbeats of an old incarnation do not keep a new one
+//! alive. Every heartbeat refreshes its entry, even one that is then rejected. An entry is removed only when it
+//! expires, also after a clean shutdown, which is why a quick restart is rejected for a while.
 //!
 //! Differs: expired entries go in the order of broker ids; in Kafka in that of a hash map, because any order will do.
 //!
@@ -46,7 +46,7 @@ impl BrokerHeartbeatTracker {
     }
 }
 
-/// Only after the whole session has passed. Source: BrokerHeartbeatTracker.isExpired.
+/// A session expires only when more than its full length has passed. Source: BrokerHeartbeatTracker.isExpired.
 fn is_expired(last_contact: SimTime, at: SimTime, session: Millis) -> bool {
     last_contact + session < at
 }

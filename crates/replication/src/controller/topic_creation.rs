@@ -1,14 +1,14 @@
 //! CreateTopics: names, settings and assignments are checked, and each partition gets its first leader and ISR.
 //!
-//! A partition begins with the active ones of its replicas as ISR and the first of these as leader, which need not be the
-//! preferred one. A replica that is fenced then begins outside the ISR, and outside the ELR. Not modelled: policies, quotas,
+//! A new partition's ISR is its active replicas, and the first of them leads, which need not be the preferred one. A
+//! replica that is fenced at that time is in neither the ISR nor the ELR. Not modelled: policies, quotas,
 //! `validateOnly`, and what the message cannot express (an assignment together with numbers, gaps in partition ids).
 //!
 //! Source: ReplicationControlManager.createTopics, createTopic, validateManualPartitionAssignment; Topic.validate.
 
 use super::config_control::{clear_elr_records, validate_topic_config};
 use super::placement::{UsableBroker, place};
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::ControllerConfig;
 use crate::base::coordinator::{INERT_TOPIC_SETTINGS, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
@@ -28,9 +28,13 @@ const MAX_NAME_LENGTH: usize = 249;
 pub(super) type ApiError = (ErrorCode, String);
 
 impl Controller {
-    /// Topics succeed or fail each for itself; the records of all that succeed are one batch.
-    pub(super) fn create_topics(&mut self, request: &CreateTopicsRequest, turn: &mut Turn<'_>) -> CreateTopicsResponse {
-        let excessive = total_partitions(request, turn.config) > MAX_PARTITIONS_PER_BATCH;
+    /// Each topic succeeds or fails independently. The records of those that succeed form one batch.
+    pub(super) fn create_topics(
+        &mut self,
+        request: &CreateTopicsRequest,
+        context: &mut ControllerContext<'_>,
+    ) -> CreateTopicsResponse {
+        let excessive = total_partitions(request, context.config) > MAX_PARTITIONS_PER_BATCH;
         let mut records = Vec::new();
         let mut next_topic = self.next_topic;
         let mut created = Vec::new();
@@ -42,7 +46,7 @@ impl Controller {
             } else if twice {
                 Err((ErrorCode::InvalidRequest, "Duplicate topic name.".into()))
             } else {
-                self.create_topic(next_topic, topic, turn.config)
+                self.create_topic(next_topic, topic, context.config)
             };
             created.push(answer(topic, next_topic, result.as_ref().err()));
             if let Ok(of_topic) = result {
@@ -50,7 +54,7 @@ impl Controller {
                 next_topic = TopicId(next_topic.0 + 1);
             }
         }
-        self.write(Batch::of(records), turn);
+        self.write(Batch::of(records), context);
         CreateTopicsResponse { topics: created }
     }
 
@@ -112,7 +116,7 @@ impl Controller {
         self.placed(partitions, replication_factor, unable)
     }
 
-    /// Places new partitions automatically. `say` words the placer's errors.
+    /// Places new partitions automatically. `say` formats the placer's errors.
     pub(super) fn placed(
         &mut self,
         partitions: i32,
@@ -226,7 +230,7 @@ fn assigned_partitions(
     Ok(partitions)
 }
 
-/// Faults are looked for from the lowest broker id up. Source: ReplicationControlManager.validateManualPartitionAssignment.
+/// Brokers are checked in ascending order of id. Source: ReplicationControlManager.validateManualPartitionAssignment.
 pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], expected: usize) -> Result<(), String> {
     if replicas.is_empty() {
         return Err("The manual partition assignment includes an empty replica list.".into());
@@ -279,68 +283,68 @@ pub(super) fn initial_registration(image: &MetadataImage, replicas: Vec<BrokerId
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controller::bench::{Bench, ids};
+    use crate::controller::harness::{ControllerHarness, ids};
 
     fn automatic(partitions: i32, replication_factor: i32) -> Placement {
         Placement::Automatic { partitions, replication_factor }
     }
 
     #[track_caller]
-    fn refused(bench: &mut Bench, name: &str, placement: Placement, error: ErrorCode, text: &str) {
-        let end = bench.end();
-        assert_eq!(bench.create_as(name, placement, &[]), (error, Some(text.into())));
-        assert_eq!(bench.end(), end);
+    fn refused(harness: &mut ControllerHarness, name: &str, placement: Placement, error: ErrorCode, text: &str) {
+        let end = harness.end();
+        assert_eq!(harness.create_as(name, placement, &[]), (error, Some(text.into())));
+        assert_eq!(harness.end(), end);
     }
 
     #[test]
     fn a_topic_needs_brokers() {
-        let mut bench = Bench::new(&[("default.replication.factor", "3")]);
+        let mut harness = ControllerHarness::new(&[("default.replication.factor", "3")]);
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced, or have all their log \
                     directories cordoned.";
         // As Kafka's testCreateTopics.
-        refused(&mut bench, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
         // A shutting-down broker is hidden from the placer.
-        bench.join(&[0]);
-        bench.register(1, None);
-        bench.create("other", &[&[0]], &[]);
-        bench.heartbeat(0, false, true);
-        refused(&mut bench, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        harness.join(&[0]);
+        harness.register(1, None);
+        harness.create("other", &[&[0]], &[]);
+        harness.heartbeat(0, false, true);
+        refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
     fn a_placement_without_an_active_broker_is_refused() {
         // The registration says "controlled shutdown", the heartbeats do not, as after a restart of the controller.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0]);
-        bench.register(1, None);
-        bench.register(2, None);
-        bench.create("other", &[&[0]], &[]);
-        bench.heartbeat(0, false, true);
-        bench.restart_controller();
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0]);
+        harness.register(1, None);
+        harness.register(2, None);
+        harness.create("other", &[&[0]], &[]);
+        harness.heartbeat(0, false, true);
+        harness.restart_controller();
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced or in controlled \
                     shutdown.";
-        refused(&mut bench, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
+        refused(&mut harness, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
     fn the_first_active_replica_leads_and_the_others_start_outside_the_isr() {
         // As Kafka's testCreateTopicsISRInvariants.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1]);
-        bench.register(2, None);
-        bench.create("other", &[&[1]], &[]);
-        bench.heartbeat(1, false, true);
-        bench.create("foo", &[&[1, 0, 2]], &[("min.insync.replicas", "2")]);
-        assert_eq!(bench.partition("foo-0"), "R[1,0,2] I[0] L0 le0 pe0");
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1]);
+        harness.register(2, None);
+        harness.create("other", &[&[1]], &[]);
+        harness.heartbeat(1, false, true);
+        harness.create("foo", &[&[1, 0, 2]], &[("min.insync.replicas", "2")]);
+        assert_eq!(harness.partition("foo-0"), "R[1,0,2] I[0] L0 le0 pe0");
     }
 
     #[test]
     fn an_assignment_is_checked_from_the_lowest_broker_up() {
         // As Kafka's testValidateBadManualPartitionAssignments.
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1, 2]);
-        bench.register(5, None);
-        bench.register(6, None);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1, 2]);
+        harness.register(5, None);
+        harness.register(6, None);
         let cases: [(&[&[i32]], &str); 6] = [
             (&[&[]], "The manual partition assignment includes an empty replica list."),
             (&[&[1, 3]], "The manual partition assignment includes broker 3, but no such broker is registered."),
@@ -359,15 +363,15 @@ mod tests {
         ];
         for (assignment, text) in cases {
             let placement = Placement::Assignment(assignment.iter().map(|replicas| ids(replicas)).collect());
-            refused(&mut bench, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
+            refused(&mut harness, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
         }
     }
 
     #[test]
     fn numbers_and_names_are_checked() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[0, 1, 2]);
-        bench.create("a.b", &[&[0]], &[]);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[0, 1, 2]);
+        harness.create("a.b", &[&[0]], &[]);
         let factor = "Replication factor must be larger than 0, or -1 to use the default value.";
         let number = "Number of partitions was set to an invalid non-positive value.";
         let many = "Excessively large number of partitions per request.";
@@ -392,16 +396,16 @@ mod tests {
             ),
         ];
         for (name, placement, error, text) in cases {
-            refused(&mut bench, name, placement, error, text);
+            refused(&mut harness, name, placement, error, text);
         }
     }
 
     #[test]
     fn records_come_in_the_order_of_a_real_cluster() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2]);
-        let end = bench.end();
-        bench.create("t", &[&[1, 2], &[2, 1]], &[("min.insync.replicas", "2"), ("max.message.bytes", "100")]);
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2]);
+        let end = harness.end();
+        harness.create("t", &[&[1, 2], &[2, 1]], &[("min.insync.replicas", "2"), ("max.message.bytes", "100")]);
         let records = [
             "topic t",
             "config t min.insync.replicas=2",
@@ -410,16 +414,16 @@ mod tests {
             "t-0 R[1,2] I[1,2] L1 le0 pe0",
             "t-1 R[2,1] I[2,1] L2 le0 pe0",
         ];
-        assert_eq!(bench.records_from(end), records);
+        assert_eq!(harness.records_from(end), records);
     }
 
     #[test]
     fn left_to_the_placer_a_topic_is_spread() {
-        let mut bench = Bench::new(&[]);
-        bench.join(&[1, 2, 3]);
-        assert_eq!(bench.create_as("t", automatic(3, 2), &[]), (ErrorCode::None, None));
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1, 2, 3]);
+        assert_eq!(harness.create_as("t", automatic(3, 2), &[]), (ErrorCode::None, None));
         let leaders: crate::base::set::Set<_> =
-            bench.controller.image().partitions.values().map(|p| p.leader).collect();
+            harness.controller.image().partitions.values().map(|p| p.leader).collect();
         assert_eq!(leaders.len(), 3);
     }
 }

@@ -4,18 +4,22 @@
 //!
 //! Source: ControllerApis.deleteTopics; ReplicationControlManager.findTopicIds, deleteTopic.
 
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::log::metadata_record::MetadataRecord;
 use crate::message::admin::{DeleteTopicsRequest, DeleteTopicsResponse};
 
 impl Controller {
-    pub(super) fn delete_topic(&mut self, request: &DeleteTopicsRequest, turn: &mut Turn<'_>) -> DeleteTopicsResponse {
+    pub(super) fn delete_topic(
+        &mut self,
+        request: &DeleteTopicsRequest,
+        context: &mut ControllerContext<'_>,
+    ) -> DeleteTopicsResponse {
         let error = match self.image.topic_ids.get(&request.topic) {
-            _ if !turn.config.delete_topic_enable => ErrorCode::TopicDeletionDisabled,
+            _ if !context.config.delete_topic_enable => ErrorCode::TopicDeletionDisabled,
             None => ErrorCode::UnknownTopicOrPartition,
             Some(&topic) => {
-                self.write(Batch::of(vec![MetadataRecord::RemoveTopic { topic }]), turn);
+                self.write(Batch::of(vec![MetadataRecord::RemoveTopic { topic }]), context);
                 ErrorCode::None
             }
         };

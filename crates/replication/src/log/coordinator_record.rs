@@ -1,7 +1,7 @@
 //! What coordinators write into their internal topics.
 //!
-//! Kafka serialises these into the keys and values of ordinary records. Here a batch carries them as values, and its
-//! records hold a short text of each for people to read.
+//! Kafka serialises these into the keys and values of ordinary records. Here a batch carries them as Rust values, and
+//! its records hold a short description for display.
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
-//! Everything a process leaves behind when it stops: logs, checkpoints, the clean-shutdown marker, the metadata log.
+//! The state that survives a process: logs, checkpoints, the clean-shutdown marker and the metadata log.
 //!
-//! A process reads and writes only its own disk. The kinds of harm differ in what they do to it: a crash nothing, a power
-//! loss takes what was not flushed, a lost disk takes all. Simplified: one log directory per broker.
+//! A process reads and writes only its own disk. A crash leaves the disk unchanged, a power loss removes what was not
+//! flushed, and a lost disk is replaced by an empty one. Simplified: one log directory per broker.
 //!
 //! Source: LogManager, OffsetCheckpointFile, CleanShutdownFileHandler.
 
@@ -33,9 +33,11 @@ pub struct Disk {
     pub recovery_point_checkpoint: Map<TopicPartition, Offset>,
     /// File `log-start-offset-checkpoint`.
     pub log_start_offset_checkpoint: Map<TopicPartition, Offset>,
-    /// File `.kafka_cleanshutdown`: the broker epoch of the run that ended orderly. Taken away at start.
+    /// File `.kafka_cleanshutdown`: the broker epoch at the last clean shutdown. It is deleted when the logs are
+    /// loaded.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// Followers that do not fetch. Not a file of Kafka's; it is kept here because a backlog outlasts a restart.
+    /// Replicas that `hold-replica` keeps from fetching. Kafka has no such file; it is here so that it survives a
+    /// restart.
     pub held_back: Set<TopicPartition>,
     /// The controller's `__cluster_metadata-0`. Entry n has offset n.
     pub metadata_log: Arc<Vec<Arc<MetadataRecord>>>,
@@ -53,12 +55,12 @@ impl Disk {
         self.logs.get(&partition).map(Arc::as_ref)
     }
 
-    /// The log for writing; a shared one is copied first.
+    /// Copies the log first if a checkpoint shares it.
     pub fn log_mut(&mut self, partition: TopicPartition) -> Option<&mut Log> {
         self.logs.get_mut(&partition).map(Arc::make_mut)
     }
 
-    /// The log, made empty if there is none.
+    /// Creates an empty log if there is none.
     pub fn log_or_new(&mut self, partition: TopicPartition) -> &mut Log {
         Arc::make_mut(self.logs.entry(partition).or_default())
     }

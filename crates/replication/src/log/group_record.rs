@@ -1,4 +1,4 @@
-//! The records of `__consumer_offsets`: committed offsets, and enough about each group for a new coordinator to go on.
+//! The records of `__consumer_offsets`: committed offsets, and the group state that a new coordinator loads.
 //!
 //! Source: GroupCoordinatorRecordHelpers.
 
@@ -32,7 +32,7 @@ pub enum GroupEntry {
 
 pub type SubscribedTopics = Map<Arc<str>, TopicLayout>;
 
-/// What a group of the consumer protocol watches of a topic, whatever its assignor. Source: Utils.computeTopicHash.
+/// The topic properties whose change triggers a rebalance under the consumer protocol. Source: Utils.computeTopicHash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct TopicLayout {
     pub id: TopicId,
@@ -76,7 +76,7 @@ pub struct CurrentAssignment {
     pub previous_epoch: i32,
     /// Each with the epoch in which the member got it (KIP-1251).
     pub assigned: Map<NamedPartition, i32>,
-    /// Told to give these up; it has not confirmed that yet.
+    /// Partitions that the member must revoke and has not yet confirmed.
     pub revoking: Map<NamedPartition, i32>,
     /// Another member still holds a partition of its target.
     pub awaits_release: bool,

@@ -38,7 +38,7 @@ impl LeaderEpochCache {
         self.entries.last().map(|entry| entry.epoch)
     }
 
-    /// Notes that `epoch` starts at `start_offset`. Entries that the new one contradicts go first.
+    /// Records that `epoch` starts at `start_offset`, after removing any entries that contradict this.
     /// Source: LeaderEpochFileCache.assign, maybeTruncateNonMonotonicEntries.
     pub fn assign(&mut self, epoch: LeaderEpoch, start_offset: Offset) {
         assert!(epoch >= LeaderEpoch::ZERO && start_offset >= Offset::ZERO, "an epoch entry is not a sentinel");

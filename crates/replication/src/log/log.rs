@@ -1,8 +1,8 @@
-//! The log of one replica as the file system holds it: batches in offset order, where it starts and ends, its epochs.
+//! The log of one replica: its batches in offset order, its start and end offsets, and its leader epochs.
 //!
-//! This is what survives a process that dies: appends go to the page cache, and nothing here waits for a disk. What is known
-//! to be flushed is `recovery_point`; only a power loss asks for it. The high watermark is not here: a broker keeps it in
-//! memory and checkpoints it (`disk.rs`). Simplified: no segments, so retention and roll are by batch.
+//! A log survives a process crash, because appends go to the page cache. Only a power loss removes records, and only
+//! above `recovery_point`. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
+//! (`disk.rs`). Simplified: no segments, so retention and roll are by batch.
 //!
 //! Source: UnifiedLog, LocalLog.
 
@@ -16,7 +16,7 @@ use super::transaction_index::TransactionIndex;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::offset::Offset;
 
-/// Batches that are shared between copies of a log; a copy that appends copies at most this many.
+/// Batches per chunk. Clones of a log share their chunks, so an append after a clone copies at most this many pointers.
 const CHUNK: usize = 32;
 
 /// `log_start_offset <= log_end_offset`; the high watermark, kept elsewhere, lies between them.
@@ -34,7 +34,7 @@ pub struct Log {
     /// Everything below it is flushed.
     recovery_point: Offset,
     pub epochs: LeaderEpochCache,
-    /// In memory, but for its snapshots; a start makes it anew from what is on the disk.
+    /// Only its snapshots are on disk. The rest is rebuilt at start-up.
     pub producers: ProducerStateManager,
     pub aborted: TransactionIndex,
 }
@@ -94,19 +94,20 @@ impl Log {
         self.chunks.last().and_then(|chunk| chunk.last())
     }
 
-    /// Epoch of the newest batch, or of a leadership begun here without a record.
+    /// The newest entry of the epoch cache, which may be an epoch without records.
     pub fn latest_epoch(&self) -> Option<LeaderEpoch> {
         self.epochs.latest_epoch()
     }
 
-    /// Appends a batch that already has its offset and epoch, and notes its epoch, its producer and what it ends.
+    /// Appends a batch that already has its offset and epoch. Updates the epoch cache, producer state and transaction
+    /// index.
     /// Source: UnifiedLog.append.
     pub fn append(&mut self, batch: Arc<RecordBatch>) {
         assert!(batch.base_offset >= self.log_end_offset, "offsets only rise along a log");
         assert!(!batch.records.is_empty(), "a batch holds at least one record");
         self.epochs.assign(batch.leader_epoch, batch.base_offset);
         self.log_end_offset = batch.next_offset();
-        self.note_producer(&batch, true);
+        self.update_producer_state(&batch, true);
         self.push(batch);
     }
 
@@ -118,7 +119,7 @@ impl Log {
     }
 
     /// Source: UnifiedLog.updateProducers, LogSegment.updateTxnIndex.
-    fn note_producer(&mut self, batch: &RecordBatch, with_index: bool) {
+    fn update_producer_state(&mut self, batch: &RecordBatch, with_index: bool) {
         if let Some(completed) = self.producers.appended(batch)
             && with_index
             && completed.result == TransactionResult::Abort
@@ -128,8 +129,8 @@ impl Log {
         }
     }
 
-    /// Whole batches from the one that contains `from`, ending before `bound`, of at most `max_bytes` in all; one batch comes
-    /// even if it is larger, when `at_least_one` says so. Nothing when `from` is outside the log.
+    /// Reads whole batches, from the one that contains `from` up to `bound`, within `max_bytes`. With `at_least_one`
+    /// the first batch is returned even if it is larger.
     /// Source: LocalLog.read, FileRecords.slice.
     pub fn read(&self, from: Offset, bound: Offset, max_bytes: i64, at_least_one: bool) -> Vec<Arc<RecordBatch>> {
         let mut found = Vec::new();
@@ -144,8 +145,7 @@ impl Log {
         found
     }
 
-    /// Bytes of the batches from the one that contains `from`, ending before `bound`; stops counting where it is sure to reach
-    /// `enough`, and says that.
+    /// The size of the batches from the one that contains `from` up to `bound`, capped at `enough`.
     pub fn readable_bytes(&self, from: Offset, bound: Offset, enough: i64) -> i64 {
         let mut bytes = 0;
         for batch in self.batches_from(from).take_while(|batch| batch.base_offset < bound) {
@@ -170,9 +170,9 @@ impl Log {
         self.batches_from(offset).next().filter(|batch| batch.base_offset <= offset)
     }
 
-    /// Cuts the log before the first batch that reaches `target`, and forgets the epochs that began there or later. With
-    /// `target` at or above the end no record goes, but an epoch without records does. Producers are known as the rest of the
-    /// log says; those with no record newer than `expired_until`, in ms, are not loaded.
+    /// Removes the batch that contains `target`, all later ones, and the epochs that start at or above `target`.
+    /// Producer state is rebuilt from what remains, without producers whose last timestamp is at most `expired_until`
+    /// (ms).
     /// Source: UnifiedLog.truncateTo.
     pub fn truncate_to(&mut self, target: Offset, expired_until: i64) {
         if target < self.log_end_offset {
@@ -196,10 +196,10 @@ impl Log {
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
             self.aborted.truncate_to(target);
-            // No producer state before means none after, so expired producers do not return.
-            let nothing_known = self.producers.is_empty();
+            // If there was no producer state, the log is not replayed, so that expired producers do not come back.
+            let had_no_state = self.producers.is_empty();
             let from = self.producers.truncate_and_reload(self.log_start_offset, target, expired_until);
-            if !nothing_known {
+            if !had_no_state {
                 self.replay_producers(from, false);
             }
             self.producers.take_snapshot(target, self.log_start_offset);
@@ -207,10 +207,9 @@ impl Log {
         self.epochs.truncate_from_end(target.min(self.log_end_offset));
     }
 
-    /// Opens the log after a restart. Epochs that began at or behind the end are dropped, whatever the stop was like. After an
-    /// unclean stop the batches above the flushed part are gone through: the log is cut at the first corrupt one, and epochs
-    /// are found that the cache does not know. The log starts where the checkpoint says, even if it was truncated below that
-    /// offset since; one that ends below it begins anew there.
+    /// Opens the log after a restart. After an unclean stop the unflushed batches are scanned: the log is truncated at
+    /// the first corrupt one, and missing epochs are added to the cache. Epochs that start at or above the log end are
+    /// always dropped. The log start offset comes from the checkpoint; a log that ends below it restarts there, empty.
     /// Source: LogLoader.load, recoverLog; UnifiedLog.initializeLeaderEpochCache.
     pub fn load(&mut self, clean: bool, checkpointed_start: Offset, expired_until: i64) {
         if !clean {
@@ -268,7 +267,7 @@ impl Log {
             self.producers.truncate_and_reload(start, end, NOTHING_EXPIRES);
             self.aborted.clear();
             for batch in self.hidden.clone().iter() {
-                self.note_producer(batch, true);
+                self.update_producer_state(batch, true);
             }
             self.replay_producers(Offset::ZERO, true);
             self.producers.take_snapshot(end, start);
@@ -283,7 +282,7 @@ impl Log {
     fn replay_producers(&mut self, from: Offset, with_index: bool) {
         let batches: Vec<Arc<RecordBatch>> = self.batches_from(from).cloned().collect();
         for batch in batches.iter().filter(|batch| batch.producer.is_some() && batch.base_offset >= from) {
-            self.note_producer(batch, with_index);
+            self.update_producer_state(batch, with_index);
         }
     }
 
@@ -323,7 +322,7 @@ impl Log {
         }
     }
 
-    /// Retention: the files go, so no crash brings these records back. Source: UnifiedLog.deleteSegments.
+    /// Deletes segment files, so a crash cannot bring these records back. Source: UnifiedLog.deleteSegments.
     pub fn delete_segments_below(&mut self, offset: Offset) {
         self.maybe_increment_log_start_offset(offset);
         self.segment_base_offset = self.segment_base_offset.max(offset);

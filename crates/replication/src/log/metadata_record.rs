@@ -10,7 +10,7 @@ use crate::base::id::{BrokerId, ControllerId, DirectoryId, IncarnationId, TopicI
 use crate::base::raft::Voter;
 use crate::base::set::Set;
 
-/// Whether the leader was elected uncleanly and nobody has joined it since.
+/// `Recovering` from an unclean election until the new leader reports that it has recovered.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum LeaderRecoveryState {
     Recovered,
@@ -97,7 +97,7 @@ pub enum MetadataRecord {
         name: Arc<str>,
         value: Option<Arc<str>>,
     },
-    /// A block of producer ids went to a broker; the next one begins here.
+    /// A broker was given a block of producer ids. The next block starts at `next_producer_id`.
     ProducerIds {
         broker: BrokerId,
         broker_epoch: BrokerEpoch,

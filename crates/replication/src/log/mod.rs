@@ -12,8 +12,8 @@ pub mod producer_state_manager;
 pub mod raft;
 pub mod record;
 pub mod record_batch;
+#[cfg(test)]
+mod tests;
 pub mod transaction_index;
 pub mod txn_metadata;
 pub mod txn_verification;
-#[cfg(test)]
-mod vectors;

@@ -1,9 +1,9 @@
-//! What a replica keeps of one producer, and what a leader asks of the producer's next batch.
+//! A replica's state for one producer, and the leader's validation of that producer's next batch.
 //!
-//! A producer that retries cannot know whether the first copy was stored. So it numbers its records, and a leader compares: a
-//! batch with the numbers of one of the last five is answered as that one was; one that leaves a gap, or comes from an epoch
-//! that is over, is refused. Nothing is kept beside the log: followers derive the same from what they copy, and a new leader
-//! goes on where the old one stopped.
+//! A producer that retries cannot know whether the first copy was stored, so it gives its records sequence numbers. If
+//! they match one of its last five batches, the leader returns that batch's offsets. A gap in the sequence, or an old
+//! epoch, is refused. Followers derive the same state from the batches they copy, so a new leader can continue the
+//! checks.
 //!
 //! A transaction's first batch is verified at its coordinator before these checks (`txn_verification.rs`).
 //!
@@ -16,7 +16,8 @@ use crate::base::rule::{Rule, Rules};
 use crate::base::why::ProducerFault;
 use crate::log::record_batch::{EndTransactionMarker, NO_SEQUENCE, RecordBatch, increment_sequence};
 
-/// Batches that are remembered of a producer; as many as it may have in flight. Source: ProducerStateEntry.NUM_BATCHES_TO_RETAIN.
+/// Batches remembered per producer, which is the most it may have in flight.
+/// Source: ProducerStateEntry.NUM_BATCHES_TO_RETAIN.
 pub const RETAINED_BATCHES: usize = 5;
 
 /// What is needed of an appended batch to recognise its duplicate.
@@ -54,7 +55,7 @@ pub struct ProducerStateEntry {
     pub last_timestamp: i64,
     /// Where the transaction began that the producer has open here.
     pub current_txn_first_offset: Option<Offset>,
-    /// The newest of the present epoch, oldest first; the rest is unused.
+    /// The first `count` entries are the newest batches of the current epoch, oldest first.
     retained: [BatchMetadata; RETAINED_BATCHES],
     count: u8,
 }
@@ -80,7 +81,7 @@ impl ProducerStateEntry {
         self.batches().last().map_or(NO_SEQUENCE, BatchMetadata::last_sequence)
     }
 
-    /// What a snapshot file keeps: of the batches only the last. Source: ProducerStateManager.writeSnapshot.
+    /// The entry as a snapshot file stores it, with only the last batch. Source: ProducerStateManager.writeSnapshot.
     pub(super) fn as_in_snapshot(&self) -> Self {
         let mut kept = ProducerStateEntry { retained: Default::default(), count: 0, ..*self };
         if let Some(last) = self.batches().last() {
@@ -181,7 +182,7 @@ fn check_sequence(entry: &ProducerStateEntry, producer_epoch: i16, base_sequence
     }
 }
 
-/// Whether a leader takes a marker. Under version 2 of transactions the coordinator has raised the epoch before it writes.
+/// Validates a transaction marker. With transaction version 2 the coordinator bumps the epoch before it writes one.
 /// Source: ProducerAppendInfo.checkProducerEpoch, checkCoordinatorEpoch; KIP-890.
 pub fn may_append_marker(
     entry: Option<&ProducerStateEntry>,

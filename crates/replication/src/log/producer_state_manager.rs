@@ -1,9 +1,8 @@
-//! What a replica keeps of all producers of a partition, and of their transactions.
+//! A replica's state for all producers of a partition, and their transactions.
 //!
-//! It follows from the log: every append updates it, a truncation builds it anew up to where the log now ends. So that a start
-//! need not read the whole log, it is written to a snapshot file at a clean stop, after recovery and after a truncation; a
-//! snapshot holds only the last batch of each producer, and what has expired by then is not loaded. After a restart
-//! fewer than five batches may therefore be recognised.
+//! The state is derived from the log: every append updates it, and a truncation rebuilds it. To avoid reading the whole
+//! log at start-up, a snapshot is written at a clean stop, after recovery and after a truncation. A snapshot holds only
+//! the last batch of each producer, so after a restart older duplicates are no longer recognised.
 //!
 //! Simplified: no segments, so there is no snapshot at a roll.
 //!
@@ -22,9 +21,9 @@ use crate::base::why::ProducerFault;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ProducerStateManager {
     producers: Map<i64, ProducerStateEntry>,
-    /// Transactions that no marker has ended yet: their first offset, and whose they are.
+    /// The first offset and producer id of each open transaction.
     ongoing: Map<Offset, i64>,
-    /// Transactions that were ended by a marker which was not below the high watermark when it was last looked at.
+    /// Completed transactions whose marker was not yet below the high watermark at the last update.
     unreplicated: Vec<CompletedTransaction>,
     /// Files on disk, by ascending offset.
     snapshots: Vec<Snapshot>,
@@ -51,8 +50,8 @@ pub struct CompletedTransaction {
 
 /// The result of validating a batch before the append.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Examined {
-    ToBeAppended,
+pub enum Validation {
+    Valid,
     /// The batch is already in the log, at these offsets.
     Duplicate(BatchMetadata),
     Refused(ProducerFault),
@@ -61,7 +60,7 @@ pub enum Examined {
 /// An expiry timestamp at which no producer expires.
 pub const NOTHING_EXPIRES: i64 = i64::MIN;
 
-/// Who wants a batch written. Source: AppendOrigin.
+/// The source of an append. Source: AppendOrigin.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AppendOrigin {
     Client,
@@ -77,12 +76,12 @@ impl ProducerStateManager {
     }
 
     /// Source: UnifiedLog.analyzeAndValidateProducerState.
-    pub fn examine(&self, batch: &RecordBatch, origin: AppendOrigin, rules: &Rules) -> Examined {
+    pub fn validate(&self, batch: &RecordBatch, origin: AppendOrigin, rules: &Rules) -> Validation {
         let Some(producer) = batch.producer else {
-            return Examined::ToBeAppended;
+            return Validation::Valid;
         };
         let entry = self.producers.get(&producer.id);
-        let may = match (origin, batch.control) {
+        let result = match (origin, batch.control) {
             (AppendOrigin::Coordinator { transaction_version }, Some(marker)) => {
                 may_append_marker(entry, producer, marker, transaction_version)
             }
@@ -94,13 +93,15 @@ impl ProducerStateManager {
             _ => {
                 let duplicate = entry.and_then(|entry| find_duplicate(entry, producer, batch));
                 match duplicate {
-                    Some(original) if rules.on(Rule::DuplicatesAreRecognised) => return Examined::Duplicate(original),
+                    Some(original) if rules.on(Rule::DuplicatesAreRecognised) => {
+                        return Validation::Duplicate(original);
+                    }
                     Some(_) => Ok(()),
                     None => may_append(entry, producer, batch, rules),
                 }
             }
         };
-        may.map_or_else(Examined::Refused, |()| Examined::ToBeAppended)
+        result.map_or_else(Validation::Refused, |()| Validation::Valid)
     }
 
     /// Updates the state from an appended batch, without validation. Returns the transaction it completed.
@@ -144,7 +145,7 @@ impl ProducerStateManager {
         self.ongoing.get(&offset).copied().or(ended)
     }
 
-    /// Up to where every transaction is decided once this one is; entered into the transaction index.
+    /// The last stable offset once this transaction is complete, for its entry in the transaction index.
     /// Source: ProducerStateManager.lastStableOffset.
     pub(super) fn last_stable_offset(&self, completed: &CompletedTransaction) -> Offset {
         self.ongoing.keys().next().copied().unwrap_or(completed.last_offset + 1)
@@ -184,8 +185,8 @@ impl ProducerStateManager {
         }
     }
 
-    /// Goes back to the newest snapshot that a log of these bounds leaves, and says from which offset on the log has to be
-    /// gone through. Source: ProducerStateManager.truncateAndReload, loadFromSnapshot.
+    /// Loads the newest snapshot within the log's bounds. Returns the offset from which the log must be replayed.
+    /// Source: ProducerStateManager.truncateAndReload, loadFromSnapshot.
     pub(super) fn truncate_and_reload(&mut self, log_start_offset: Offset, end: Offset, expired_until: i64) -> Offset {
         self.snapshots.retain(|snapshot| snapshot.offset > log_start_offset && snapshot.offset <= end);
         self.producers.clear();
@@ -207,7 +208,7 @@ impl ProducerStateManager {
         self.producers.is_empty() && self.unreplicated.is_empty()
     }
 
-    /// Only the newest snapshot file outlives a start; none that was written before an unclean stop.
+    /// At start-up, keeps only the newest snapshot, and none after an unclean stop.
     /// Source: ProducerStateManager.removeStraySnapshots; LogLoader.recoverSegment.
     pub(super) fn remove_stray_snapshots(&mut self, clean: bool) {
         self.verifications.clear();

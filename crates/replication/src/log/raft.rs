@@ -1,8 +1,8 @@
 //! What a member of the metadata quorum keeps on disk: its copy of the metadata log, its epoch and its vote.
 //!
-//! Controllers force both to disk before they answer or fetch again, so a power loss takes nothing from them.
-//! Simplified: neither does it take anything from a broker's copy. There are no snapshots, because Kafka takes the first after an
-//! hour or 20 MiB, which is more than a run can last or write.
+//! Controllers flush both before they respond or fetch again, so they lose nothing in a power loss. Simplified: a
+//! broker's copy loses nothing either. There are no snapshots, because Kafka takes the first after an hour or 20 MiB,
+//! which is more than a run can last or write.
 //!
 //! Source: KafkaRaftLog, FileQuorumStateStore, KRaftControlRecordStateMachine.
 

@@ -1,4 +1,4 @@
-//! The batches in which records travel.
+//! Record batches, the unit that is produced, replicated and truncated.
 //!
 //! A batch is written by the producer, given its base offset and leader epoch by the leader, and copied unchanged by the
 //! followers. A control batch is written by a transaction coordinator: it ends a transaction, and no application sees it.
@@ -15,20 +15,19 @@ use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::offset::Offset;
 
-/// A batch: the unit of append, copy and truncation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct RecordBatch {
     /// Offset of the first record: 0 as the producer sends it, given by the leader at the append.
     pub base_offset: Offset,
     /// Epoch of the leader that appended it; undefined as the producer sends it.
     pub leader_epoch: LeaderEpoch,
-    /// Who numbered it; nobody without idempotence.
+    /// `None` without idempotence.
     pub producer: Option<ProducerIdAndEpoch>,
     /// Sequence number of its first record; -1 without idempotence, and in a control batch.
     pub base_sequence: i32,
     /// Part of a transaction.
     pub is_transactional: bool,
-    /// What a control batch says; it has exactly one record, for which no client called `send()`.
+    /// Set in a control batch, which has exactly one record.
     pub control: Option<EndTransactionMarker>,
     /// How many times the producer had sent this batch before. No rule reads it.
     pub attempt: u32,
@@ -58,7 +57,7 @@ pub enum TransactionResult {
 /// Source: RecordBatch.NO_SEQUENCE.
 pub const NO_SEQUENCE: i32 = -1;
 
-/// The sequence number so many records later: after the largest comes 0. Source: DefaultRecordBatch.incrementSequence.
+/// Adds to a sequence number, wrapping around to 0. Source: DefaultRecordBatch.incrementSequence.
 pub fn increment_sequence(sequence: i32, by: i32) -> i32 {
     match sequence.checked_add(by) {
         Some(next) => next,

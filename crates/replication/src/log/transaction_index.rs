@@ -1,4 +1,4 @@
-//! Which transactions of a partition were aborted, for readers that are to leave them out.
+//! The aborted transactions of a partition, which read_committed consumers must skip.
 //!
 //! A follower writes the same entries from the markers it copies. Simplified: one index instead of one file a segment.
 //!
@@ -13,7 +13,7 @@ pub struct AbortedTxn {
     pub first_offset: Offset,
     /// Of the marker.
     pub last_offset: Offset,
-    /// Up to where every transaction was decided by this marker: nothing aborted later reaches back before it.
+    /// The last stable offset once this marker was written. No transaction that is aborted later starts below it.
     pub last_stable_offset: Offset,
 }
 
@@ -38,8 +38,7 @@ impl TransactionIndex {
         });
     }
 
-    /// Those of which something lies between two offsets, the second exclusive.
-    /// Source: TransactionIndex.collectAbortedTxns.
+    /// The aborted transactions that overlap `from..until`. Source: TransactionIndex.collectAbortedTxns.
     pub fn collect(&self, from: Offset, until: Offset) -> Vec<AbortedTxn> {
         let first = self.aborted.partition_point(|txn| txn.last_offset < from);
         let mut found = Vec::new();

@@ -43,7 +43,7 @@ impl TxnMetadata {
         }
     }
 
-    /// What people see as the value of its record.
+    /// The text displayed as the record's value.
     pub fn text(&self) -> String {
         format!("{} producer {} epoch {}", self.state.name(), self.producer.id, self.producer.epoch)
     }

@@ -1,4 +1,4 @@
-//! What administrators ask of the controller: topics, partitions, elections, configs, to forget a broker.
+//! Admin requests to the controller: topics, partitions, elections, configs and unregistering a broker.
 //!
 //! Differs: the default single controller is asked directly. In Kafka, and here with a quorum, a broker forwards the request.
 
@@ -38,7 +38,7 @@ pub struct CreateTopicsResponse {
 pub struct CreatedTopic {
     pub name: Arc<str>,
     pub error: ErrorCode,
-    /// Kafka's text beside the code.
+    /// Kafka's error message.
     pub message: Option<String>,
     pub id: Option<TopicId>,
 }
@@ -57,7 +57,7 @@ pub struct DeleteTopicsResponse {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct CreatePartitionsRequest {
     pub topic: Arc<str>,
-    /// How many the topic is to have, those it has included.
+    /// The new total number of partitions.
     pub count: i32,
     /// Replicas of each new partition, the preferred leader first; `None` leaves them to the controller's placer.
     pub assignments: Option<Vec<Vec<BrokerId>>>,
@@ -67,7 +67,7 @@ pub struct CreatePartitionsRequest {
 pub struct CreatePartitionsResponse {
     pub topic: Arc<str>,
     pub error: ErrorCode,
-    /// Kafka's text beside the code.
+    /// Kafka's error message.
     pub message: Option<String>,
 }
 
@@ -80,7 +80,7 @@ pub struct UnregisterBrokerRequest {
 pub struct UnregisterBrokerResponse {
     pub broker: BrokerId,
     pub error: ErrorCode,
-    /// Kafka's text beside the code.
+    /// Kafka's error message.
     pub message: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! What an application and its client say to each other: calls, and how they ended.
+//! The interface between an application and its Kafka client: calls and their results.
 
 use std::sync::Arc;
 
@@ -66,7 +66,7 @@ pub enum StartPosition {
 /// What a client tells its application.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Completion {
-    /// A `send()` ended. One per batch; the records share their fate.
+    /// The result of `send()`, reported once for all records of a batch.
     Sent {
         records: Vec<RecordId>,
         partition: Option<TopicPartition>,
@@ -74,7 +74,7 @@ pub enum Completion {
         /// If it failed: what the callback of each record is given besides the exception.
         failed: Vec<FailedRecord>,
     },
-    /// Records reached the application, or were left out and gone past.
+    /// Records were returned by `poll()`, or skipped.
     Received {
         partition: TopicPartition,
         batches: Vec<Arc<RecordBatch>>,
@@ -89,17 +89,17 @@ pub enum Completion {
     Answered { tag: u32, answer: Answer },
 }
 
-/// A record that failed, as far as a callback that logs it cares. Source: ErrorLoggingCallback.
+/// What a logging callback prints about a failed record. Source: ErrorLoggingCallback.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FailedRecord {
-    /// Of one that never got as far as a partition.
+    /// Set if the record failed before it was assigned a partition.
     pub topic: Option<Arc<str>>,
-    /// Bytes; `None` = null.
+    /// The sizes of key and value in bytes; `None` for null.
     pub key: Option<u32>,
     pub value: Option<u32>,
-    /// What was compared with `max.request.size`.
+    /// The serialized size, which is compared with `max.request.size`.
     pub serialized: i64,
-    /// When its batch was begun; when it failed if it never got into one.
+    /// When its batch was created, or when it failed if it never joined one.
     pub created: SimTime,
 }
 
@@ -107,7 +107,7 @@ pub struct FailedRecord {
 pub enum SendOutcome {
     /// Acknowledged as `acks` asks. `None` with acks=0: nobody knows the offset.
     Acknowledged { base_offset: Option<Offset> },
-    /// Failed for good.
+    /// Failed permanently.
     Failed { error: SendError, at: SimTime },
 }
 
@@ -119,7 +119,7 @@ pub enum ReadError {
     /// `LogTruncationException`, with `auto.offset.reset=none`: what was read is not in the leader's log any more.
     LogTruncation {
         position: Offset,
-        /// Where the logs part, if the leader knows.
+        /// The offset at which the logs diverge, if the leader knows it.
         divergent_offset: Option<Offset>,
     },
     /// Any other answer that is not tried again.
@@ -129,8 +129,8 @@ pub enum ReadError {
 /// What a Java producer's callback is given.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SendError {
-    /// The exception of this code: it is not retriable, or retries ran out. `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`
-    /// can be the client's own; `MESSAGE_TOO_LARGE` without a partition is.
+    /// The exception for this error code, which is not retriable or outlasted the retries. The client itself can raise
+    /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record without a partition.
     Broker(ErrorCode),
     /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. Whether it is stored is not known if it was ever sent.
     Timeout { ever_sent: bool },

@@ -9,7 +9,7 @@ use crate::base::time::Millis;
 pub struct DeleteRecordsRequest {
     /// How long the leader may wait for the other replicas.
     pub timeout: Millis,
-    /// Everything below the offset goes; -1 = everything below the high watermark.
+    /// Records below the offset are deleted; -1 stands for the high watermark.
     pub partitions: Vec<(TopicPartition, Offset)>,
 }
 

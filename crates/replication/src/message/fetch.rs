@@ -46,7 +46,7 @@ pub struct FetchPartition {
     pub current_leader_epoch: Option<LeaderEpoch>,
     /// Epoch of the last record the reader holds. Followers give it; the Java consumer does not.
     pub last_fetched_epoch: Option<LeaderEpoch>,
-    /// The follower's own; -1 from a consumer.
+    /// The follower's log start offset; -1 from a consumer.
     pub log_start_offset: Offset,
     pub partition_max_bytes: i32,
 }
@@ -74,7 +74,7 @@ pub struct FetchedPartition {
     pub preferred_read_replica: Option<BrokerId>,
     /// With `NOT_LEADER_OR_FOLLOWER` and `FENCED_LEADER_EPOCH` (KIP-951).
     pub current_leader: Option<CurrentLeader>,
-    /// With read_committed: transactions that were aborted among these records. The reader leaves theirs out.
+    /// With read_committed: transactions that were aborted among these records. The consumer skips their records.
     pub aborted_transactions: Vec<AbortedTransaction>,
     /// Whole batches; the first may begin below the offset asked for.
     pub records: Vec<Arc<RecordBatch>>,

@@ -1,4 +1,4 @@
-//! What processes say to each other: one struct per request and response of the Kafka protocol, one enum over them.
+//! The messages between processes: one struct per request and response of the Kafka protocol, one enum over them.
 //!
 //! Fields carry Kafka's names; what only serves encoding (versions, tags, compact arrays) is left out. Topics are named by
 //! id, as in current protocol versions; a client that knows only a name asks for metadata first.
@@ -158,7 +158,8 @@ impl Body {
     }
 }
 
-/// What a connection is for. Kafka keeps these apart, so a slow one does not hold up the others; each is ordered in itself.
+/// What a connection is for. Kafka keeps these apart, so a slow one does not hold up the others; each delivers in
+/// order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Purpose {
     /// A follower's replica fetcher to the leader's broker.

@@ -7,11 +7,11 @@ use crate::base::offset::Offset;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct OffsetForLeaderEpochRequest {
-    pub partitions: Vec<EpochQuestion>,
+    pub partitions: Vec<OffsetForLeaderPartition>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct EpochQuestion {
+pub struct OffsetForLeaderPartition {
     pub partition: TopicPartition,
     pub current_leader_epoch: Option<LeaderEpoch>,
     pub leader_epoch: LeaderEpoch,
@@ -19,11 +19,11 @@ pub struct EpochQuestion {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct OffsetForLeaderEpochResponse {
-    pub partitions: Vec<EpochAnswer>,
+    pub partitions: Vec<EpochEndOffsetResult>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct EpochAnswer {
+pub struct EpochEndOffsetResult {
     pub partition: TopicPartition,
     pub error: ErrorCode,
     /// -1 when the epoch is newer than anything known.

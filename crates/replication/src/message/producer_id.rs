@@ -1,4 +1,4 @@
-//! InitProducerId and AllocateProducerIds: how a producer gets the id under which it numbers its batches.
+//! InitProducerId and AllocateProducerIds: how a producer gets its producer id.
 //!
 //! Any broker hands out ids from a block that the controller has given to it alone; so no two producers get the same, and no
 //! request for an id has to reach the controller.

@@ -1,4 +1,4 @@
-//! WriteTxnMarkers: a transaction coordinator has every partition of a transaction write how it ended.
+//! WriteTxnMarkers: a transaction coordinator makes each partition's leader write a commit or abort marker.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{ProducerIdAndEpoch, TopicPartition};

@@ -1,4 +1,4 @@
-//! What is asked of a transaction coordinator, and what an application asks of its transactional producer.
+//! Requests to a transaction coordinator, and an application's calls to its transactional producer.
 //!
 //! Simplified: `transaction.version` never changes during a run, so requests do not carry their version; a broker's
 //! AddPartitionsToTxn names one transaction, where Kafka's may batch several.
@@ -16,7 +16,7 @@ use crate::log::record_batch::TransactionResult;
 pub struct InitTxn {
     pub transactional_id: Arc<str>,
     pub timeout: Millis,
-    /// Of a running producer that wants its next epoch (KIP-360).
+    /// The current id and epoch of a running producer that requests an epoch bump (KIP-360).
     pub current: Option<ProducerIdAndEpoch>,
 }
 
@@ -24,7 +24,7 @@ pub struct InitTxn {
 pub struct AddPartitionsToTxnRequest {
     pub transactional_id: Arc<str>,
     pub producer: ProducerIdAndEpoch,
-    /// A leader only asks whether the producer has added them.
+    /// Set by a leader that only checks whether the producer has added the partitions.
     pub verify_only: bool,
     pub partitions: Vec<TopicPartition>,
 }

@@ -7,19 +7,19 @@
 
 use std::sync::Arc;
 
-use super::{Partition, Surroundings};
+use super::{Partition, PartitionContext};
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;
 use crate::base::rule::{Rule, Rules};
 use crate::base::why::{ProducerFault, Why};
 use crate::log::log::Log;
-use crate::log::producer_state_manager::{AppendOrigin, Examined};
+use crate::log::producer_state_manager::{AppendOrigin, Validation};
 use crate::log::record_batch::{NO_SEQUENCE, RecordBatch};
 
-/// A batch that a leader has written, or had already.
+/// The result of a leader's append.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Appended {
+pub struct AppendInfo {
     /// Nothing was written: offsets are those of the first copy.
     pub is_duplicate: bool,
     pub base_offset: Offset,
@@ -30,7 +30,7 @@ pub struct Appended {
 }
 
 impl Partition {
-    /// Writes a producer's batch or a coordinator's marker, or says why not; then nothing is written.
+    /// Validates and appends a producer's batch or a coordinator's marker. After an error the log is unchanged.
     /// Source: Partition.appendRecordsToLeader.
     pub fn append_as_leader(
         &mut self,
@@ -38,25 +38,25 @@ impl Partition {
         batch: &RecordBatch,
         origin: AppendOrigin,
         acks: Acks,
-        around: &Surroundings<'_>,
-    ) -> Result<Appended, Why> {
+        context: &PartitionContext<'_>,
+    ) -> Result<AppendInfo, Why> {
         self.may_append(batch, origin, acks)?;
-        let duplicate = match log.producers.examine(batch, origin, &around.config.rules) {
-            Examined::ToBeAppended => None,
-            Examined::Duplicate(original) => Some(original),
-            Examined::Refused(because) => return Err(self.producer_refused(batch, because)),
+        let duplicate = match log.producers.validate(batch, origin, &context.config.rules) {
+            Validation::Valid => None,
+            Validation::Duplicate(original) => Some(original),
+            Validation::Refused(because) => return Err(self.producer_refused(batch, because)),
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
             log.append(Arc::new(RecordBatch { base_offset, leader_epoch: self.leader_epoch, ..batch.clone() }));
             self.maybe_flush(log);
         }
-        Ok(Appended {
+        Ok(AppendInfo {
             is_duplicate: duplicate.is_some(),
             base_offset,
             required_offset: base_offset + batch.records.len() as i64,
             log_start_offset: log.log_start_offset(),
-            high_watermark_rose: self.maybe_increment_high_watermark(log.log_end_offset(), around),
+            high_watermark_rose: self.maybe_increment_high_watermark(log.log_end_offset(), context),
         })
     }
 
@@ -69,7 +69,7 @@ impl Partition {
         }
     }
 
-    /// The checks before the log is touched, in Kafka's order. Only acks=all asks for min ISR, and by the committed ISR.
+    /// The checks before an append, in Kafka's order. Only acks=all checks min ISR, against the committed ISR.
     /// Source: Partition.appendRecordsToLeader; UnifiedLog.analyzeAndValidateRecords; LogValidator.validateBatch.
     pub fn may_append(&self, batch: &RecordBatch, origin: AppendOrigin, acks: Acks) -> Result<(), Why> {
         let partition = self.id;
@@ -99,9 +99,9 @@ impl Partition {
         Err(Why::Refused { partition, error })
     }
 
-    /// Copies fetched batches as they are. Those from the first one on that carries a higher epoch than this follower knows
-    /// are left: it could not tell that they belong to its leader's log (KAFKA-18723). `Err`, and nothing is written, when one of
-    /// the others is corrupt; `Err` when they do not continue the log.
+    /// Appends fetched batches unchanged. It stops at the first batch of a later epoch than this follower knows, which
+    /// might not belong to its leader's log (KAFKA-18723). It fails without appending if a batch is corrupt, and also
+    /// fails if the batches overlap the log.
     /// Source: Partition.appendRecordsToFollowerOrFutureReplica, UnifiedLog.appendAsFollower.
     pub fn append_as_follower(
         &mut self,

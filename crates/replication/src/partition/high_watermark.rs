@@ -1,22 +1,22 @@
-//! How far a leader may say that records are committed.
+//! How a leader advances the high watermark.
 //!
-//! The candidate is the least log end offset among the leader, the maximal ISR, and followers outside the ISR that are caught
-//! up and may join it. The high watermark moves up to it, never back; not at all while the committed ISR is below min ISR.
+//! The candidate is the smallest log end offset among the leader, the maximal ISR, and caught-up followers that may
+//! join the ISR. The high watermark rises to it and never falls. It does not move while the committed ISR is below min
+//! ISR.
 //!
 //! Source: Partition.maybeIncrementLeaderHW; KIP-497, KIP-966.
 
 use super::replica::Replica;
-use super::{Leader, Partition, Role, Surroundings};
+use super::{Leader, Partition, PartitionContext, Role};
 use crate::base::id::BrokerId;
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
 use crate::base::why::Why;
 
 impl Partition {
-    /// Moves the high watermark up if it may, and says whether it did.
-    /// Source: Partition.maybeIncrementLeaderHW.
-    pub fn maybe_increment_high_watermark(&mut self, log_end_offset: Offset, around: &Surroundings<'_>) -> bool {
-        let Some(candidate) = self.high_watermark_candidate(log_end_offset, around) else {
+    /// Returns whether the high watermark rose. Source: Partition.maybeIncrementLeaderHW.
+    pub fn maybe_increment_high_watermark(&mut self, log_end_offset: Offset, context: &PartitionContext<'_>) -> bool {
+        let Some(candidate) = self.high_watermark_candidate(log_end_offset, context) else {
             return false;
         };
         // Consumers may have read up to the high watermark, so it stays where it is when a follower reports less.
@@ -28,9 +28,9 @@ impl Partition {
     }
 
     /// Where the high watermark may be. `None` on a follower, and while the ISR is below min ISR.
-    fn high_watermark_candidate(&self, log_end_offset: Offset, around: &Surroundings<'_>) -> Option<Offset> {
+    fn high_watermark_candidate(&self, log_end_offset: Offset, context: &PartitionContext<'_>) -> Option<Offset> {
         let leader = self.as_leader()?;
-        let rules = &around.config.rules;
+        let rules = &context.config.rules;
         // Below min ISR nothing is committed, whatever the producer's acks. A replica that left the ISR at that point
         // therefore still has every committed record, which makes it safe to elect from the ELR.
         if self.is_under_min_isr(leader) && rules.on(Rule::MinIsrHoldsHighWatermark) {
@@ -39,33 +39,34 @@ impl Partition {
         let mut candidate = log_end_offset;
         for replica in &leader.remote_replicas {
             // A follower that has not fetched yet (-1) blocks, if it counts.
-            if replica.log_end_offset < candidate && counts(leader, replica, log_end_offset, around) {
+            if replica.log_end_offset < candidate && counts_for_high_watermark(leader, replica, log_end_offset, context)
+            {
                 candidate = replica.log_end_offset;
             }
         }
         Some(candidate)
     }
 
-    /// Whether the high watermark waits for a follower. Never on a follower.
+    /// Whether the high watermark waits for `follower`. False unless this replica is the leader.
     pub fn high_watermark_waits_for(
         &self,
         follower: BrokerId,
         log_end_offset: Offset,
-        around: &Surroundings<'_>,
+        context: &PartitionContext<'_>,
     ) -> bool {
         let Some(leader) = self.as_leader() else { return false };
         let replica = leader.replica(follower);
-        replica.is_some_and(|replica| counts(leader, replica, log_end_offset, around))
+        replica.is_some_and(|replica| counts_for_high_watermark(leader, replica, log_end_offset, context))
     }
 
     /// Why the high watermark is where it is. `None` on a follower, whose high watermark is what its leader told it.
-    pub fn why_high_watermark(&self, log_end_offset: Offset, around: &Surroundings<'_>) -> Option<Why> {
+    pub fn why_high_watermark(&self, log_end_offset: Offset, context: &PartitionContext<'_>) -> Option<Why> {
         let Role::Leader(leader) = &self.role else { return None };
         let (partition, high_watermark) = (self.id, self.high_watermark);
         if high_watermark == log_end_offset {
             return Some(Why::HighWatermarkAtLogEnd { partition, high_watermark });
         }
-        let Some(candidate) = self.high_watermark_candidate(log_end_offset, around) else {
+        let Some(candidate) = self.high_watermark_candidate(log_end_offset, context) else {
             return Some(Why::HighWatermarkFrozen {
                 partition,
                 high_watermark,
@@ -76,7 +77,7 @@ impl Partition {
         let counted: Vec<_> = leader
             .remote_replicas
             .iter()
-            .filter(|replica| counts(leader, replica, log_end_offset, around))
+            .filter(|replica| counts_for_high_watermark(leader, replica, log_end_offset, context))
             .map(|replica| (replica.broker, replica.log_end_offset))
             .collect();
         Some(Why::HighWatermarkHeldBack {
@@ -89,8 +90,13 @@ impl Partition {
 }
 
 /// Whether the high watermark waits for this follower.
-fn counts(leader: &Leader, replica: &Replica, leader_log_end_offset: Offset, around: &Surroundings<'_>) -> bool {
-    let (rules, broker) = (&around.config.rules, replica.broker);
+fn counts_for_high_watermark(
+    leader: &Leader,
+    replica: &Replica,
+    leader_log_end_offset: Offset,
+    context: &PartitionContext<'_>,
+) -> bool {
+    let (rules, broker) = (&context.config.rules, replica.broker);
     // Kafka waits in each of the next three cases; they return early only when a story switches the rule off.
     // A new leader does not know a member's offset until it fetches. Skipping it would commit on the leader alone.
     if replica.log_end_offset == Offset::UNKNOWN && !rules.on(Rule::UnknownFollowerHoldsHighWatermark) {
@@ -107,6 +113,6 @@ fn counts(leader: &Leader, replica: &Replica, leader_log_end_offset: Offset, aro
     // A caught-up follower outside the ISR counts too. It must reach the high watermark to join, and under steady
     // writes it never would if the high watermark kept running ahead.
     leader.isr_state.in_maximal_isr(broker)
-        || (replica.is_caught_up(leader_log_end_offset, around.at, around.config.broker().replica_lag_time_max)
-            && super::isr::eligible(replica, around).is_ok())
+        || (replica.is_caught_up(leader_log_end_offset, context.at, context.config.broker().replica_lag_time_max)
+            && super::isr::check_isr_eligible(replica, context).is_ok())
 }

@@ -6,7 +6,7 @@
 //! Source: Partition, PartitionState (CommittedPartitionState, PendingExpandIsr, PendingShrinkIsr); KIP-497, KIP-841, KIP-903.
 
 use super::replica::Replica;
-use super::{Leader, Partition, Role, Surroundings};
+use super::{Leader, Partition, PartitionContext, Role};
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
@@ -25,18 +25,18 @@ pub enum IsrState {
     PendingShrink { isr: Set<BrokerId>, out_of_sync_replicas: Set<BrokerId>, sent: ProposedIsr },
 }
 
-/// What the answer to a proposal did.
+/// The effect of an AlterPartition response on the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ProposalOutcome {
     /// The partition changed since the proposal, so the response is stale.
     Ignored,
-    /// The new ISR is in force; whether the high watermark rose with it.
+    /// The new ISR is in force.
     Committed { high_watermark_rose: bool },
     /// Back to the ISR before the proposal; a later fetch or check may propose again.
     BackToCommitted,
-    /// Refused in a way that leaves open whether it was applied: metadata will tell.
+    /// The error leaves open whether the proposal was applied, so the leader waits for metadata.
     StaysPending,
-    /// To be sent again as it was.
+    /// The same proposal must be sent again.
     Resubmit(ProposedIsr),
 }
 
@@ -92,13 +92,13 @@ impl IsrState {
     }
 }
 
-/// Whether a broker may be in an ISR at all, as this leader's metadata has it.
+/// Whether a broker is eligible for the ISR, according to this leader's metadata.
 /// Source: Partition.isReplicaIsrEligible; KIP-841, KIP-903.
-pub fn eligible(replica: &Replica, around: &Surroundings<'_>) -> Result<(), NotInSync> {
+pub fn check_isr_eligible(replica: &Replica, context: &PartitionContext<'_>) -> Result<(), NotInSync> {
     let Some(fetched_with) = replica.broker_epoch else {
         return Err(NotInSync::NeverFetched);
     };
-    let Some(registration) = around.brokers.get(&replica.broker) else {
+    let Some(registration) = context.brokers.get(&replica.broker) else {
         return Err(NotInSync::StaleBrokerEpoch);
     };
     if registration.fenced {
@@ -110,33 +110,34 @@ pub fn eligible(replica: &Replica, around: &Surroundings<'_>) -> Result<(), NotI
     // The offset that the leader remembers came from an earlier process of that broker, which may since have lost
     // records.
     let stale = fetched_with != BrokerEpoch::UNKNOWN && fetched_with != registration.broker_epoch;
-    if stale && around.config.rules.on(Rule::ProposesCurrentIncarnation) {
+    if stale && context.config.rules.on(Rule::ProposesCurrentIncarnation) {
         return Err(NotInSync::StaleBrokerEpoch);
     }
     Ok(())
 }
 
 impl Partition {
-    /// Proposes to add this follower, if it has caught up. Called on every successful fetch of a follower, so that what is
-    /// judged was said in the present epoch.
+    /// Proposes to add this follower if it has caught up. It is called on every successful follower fetch, so the
+    /// follower's offset is from the current leader epoch.
     /// Source: Partition.maybeExpandIsr.
-    pub fn maybe_expand_isr(&mut self, follower: BrokerId, around: &Surroundings<'_>) -> Option<ProposedIsr> {
+    pub fn maybe_expand_isr(&mut self, follower: BrokerId, context: &PartitionContext<'_>) -> Option<ProposedIsr> {
         let leader = self.as_leader()?;
-        if leader.isr_state.isr().contains(&follower) || self.may_join_isr(follower, around).is_err() {
+        if leader.isr_state.isr().contains(&follower) || self.may_join_isr(follower, context).is_err() {
             return None;
         }
         let isr = leader.isr_state.isr().clone();
         let mut members = isr.clone();
         members.insert(follower);
-        let sent = self.proposal(&members, around);
+        let sent = self.proposal(&members, context);
         self.set_isr_state(IsrState::PendingExpand { isr, new_in_sync_replica: follower, sent: sent.clone() });
         Some(sent)
     }
 
-    /// What a follower outside the ISR lacks to be proposed. It need not have reached the leader's end: the high watermark is
-    /// enough, and the offset at which the leader's epoch began, because a fresh leader's high watermark may be too low.
+    /// Checks whether a follower may be proposed for the ISR. It need not have reached the log end, only the high
+    /// watermark and the start of the leader's epoch. The second matters because a new leader's high watermark may be
+    /// too low.
     /// Source: Partition.needsExpandIsr, isFollowerInSync; KIP-497, KAFKA-7128.
-    pub fn may_join_isr(&self, follower: BrokerId, around: &Surroundings<'_>) -> Result<(), NotInSync> {
+    pub fn may_join_isr(&self, follower: BrokerId, context: &PartitionContext<'_>) -> Result<(), NotInSync> {
         let Some(leader) = self.as_leader() else {
             return Err(NotInSync::NotAssigned);
         };
@@ -146,9 +147,9 @@ impl Partition {
         if leader.isr_state.sent().is_some() {
             return Err(NotInSync::ProposalPending);
         }
-        eligible(replica, around)?;
+        check_isr_eligible(replica, context)?;
         let log_end_offset = replica.log_end_offset;
-        let rules = &around.config.rules;
+        let rules = &context.config.rules;
         if log_end_offset < self.high_watermark && rules.on(Rule::JoinsFromHighWatermark) {
             return Err(NotInSync::BelowHighWatermark { log_end_offset, high_watermark: self.high_watermark });
         }
@@ -160,7 +161,7 @@ impl Partition {
 
     /// Proposes to remove all members that have not been caught up for `replica.lag.time.max.ms`. The leader stays.
     /// Source: Partition.maybeShrinkIsr.
-    pub fn maybe_shrink_isr(&mut self, log_end_offset: Offset, around: &Surroundings<'_>) -> Option<ProposedIsr> {
+    pub fn maybe_shrink_isr(&mut self, log_end_offset: Offset, context: &PartitionContext<'_>) -> Option<ProposedIsr> {
         let leader = self.as_leader()?;
         if leader.isr_state.sent().is_some() {
             return None;
@@ -170,25 +171,25 @@ impl Partition {
             .isr()
             .iter()
             .copied()
-            .filter(|&member| member != self.local && self.out_of_sync(leader, member, log_end_offset, around))
+            .filter(|&member| member != self.local && self.out_of_sync(leader, member, log_end_offset, context))
             .collect();
         if out_of_sync_replicas.is_empty() {
             return None;
         }
         let isr = leader.isr_state.isr().clone();
         let members: Set<BrokerId> = isr.difference(&out_of_sync_replicas).copied().collect();
-        let sent = self.proposal(&members, around);
+        let sent = self.proposal(&members, context);
         self.set_isr_state(IsrState::PendingShrink { isr, out_of_sync_replicas, sent: sent.clone() });
         Some(sent)
     }
 
     /// A member that is not even known as a replica counts as out of sync. Source: Partition.isFollowerOutOfSync.
-    fn out_of_sync(&self, leader: &Leader, member: BrokerId, end: Offset, around: &Surroundings<'_>) -> bool {
-        let lag_time_max = around.config.broker().replica_lag_time_max;
-        leader.replica(member).is_none_or(|replica| !replica.is_caught_up(end, around.at, lag_time_max))
+    fn out_of_sync(&self, leader: &Leader, member: BrokerId, end: Offset, context: &PartitionContext<'_>) -> bool {
+        let lag_time_max = context.config.broker().replica_lag_time_max;
+        leader.replica(member).is_none_or(|replica| !replica.is_caught_up(end, context.at, lag_time_max))
     }
 
-    /// Why each member that a shrink under way removes is out of sync.
+    /// A reason for each member that the pending shrink removes.
     pub fn why_out_of_sync(&self) -> Vec<Why> {
         let Role::Leader(leader) = &self.role else {
             return Vec::new();
@@ -206,10 +207,10 @@ impl Partition {
     }
 
     /// Source: Partition.prepareIsrExpand, prepareIsrShrink, addBrokerEpochToIsr.
-    fn proposal(&self, members: &Set<BrokerId>, around: &Surroundings<'_>) -> ProposedIsr {
-        let heard_with = |member: BrokerId| {
+    fn proposal(&self, members: &Set<BrokerId>, context: &PartitionContext<'_>) -> ProposedIsr {
+        let broker_epoch_of = |member: BrokerId| {
             if member == self.local {
-                return around.broker_epoch;
+                return context.broker_epoch;
             }
             let replica = self.as_leader().and_then(|leader| leader.replica(member));
             replica.and_then(|r| r.broker_epoch).unwrap_or(BrokerEpoch::UNKNOWN)
@@ -218,20 +219,21 @@ impl Partition {
             partition: self.id,
             leader_epoch: self.leader_epoch,
             partition_epoch: self.partition_epoch,
-            new_isr: members.iter().map(|&member| (member, heard_with(member))).collect(),
-            // An unclean election is over for its leader as soon as it leads: no recovery work exists in 4.3.
+            new_isr: members.iter().map(|&member| (member, broker_epoch_of(member))).collect(),
+            // Kafka 4.3 has no recovery work after an unclean election, so a leader always reports that it has
+            // recovered.
             leader_recovery_state: LeaderRecoveryState::Recovered,
         }
     }
 
-    /// The controller, or the queue to it, has answered a proposal.
+    /// Applies the controller's response to a proposal.
     /// Source: Partition.submitAlterPartition, handleAlterPartitionUpdate, handleAlterPartitionError.
     pub fn handle_alter_partition_result(
         &mut self,
         sent: &ProposedIsr,
         result: &AlteredPartition,
         log_end_offset: Offset,
-        around: &Surroundings<'_>,
+        context: &PartitionContext<'_>,
     ) -> ProposalOutcome {
         let Role::Leader(leader) = &mut self.role else {
             return ProposalOutcome::Ignored;
@@ -249,7 +251,7 @@ impl Partition {
                 self.partition_epoch = result.partition_epoch;
                 let isr = result.isr.iter().copied().collect();
                 leader.isr_state = IsrState::Committed { isr };
-                let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, around);
+                let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, context);
                 ProposalOutcome::Committed { high_watermark_rose }
             }
             // These two prove that the controller wrote nothing, so the old ISR is safe to use again.
@@ -258,10 +260,10 @@ impl Partition {
                 ProposalOutcome::BackToCommitted
             }
             // Not Kafka: with this rule off, the leader takes a refusal for success.
-            InvalidUpdateVersion if !around.config.rules.on(Rule::RefusedProposalStaysPending) => {
+            InvalidUpdateVersion if !context.config.rules.on(Rule::RefusedProposalStaysPending) => {
                 let isr = sent.new_isr.iter().map(|(broker, _)| *broker).collect();
                 leader.isr_state = IsrState::Committed { isr };
-                let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, around);
+                let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, context);
                 ProposalOutcome::Committed { high_watermark_rose }
             }
             // The controller's state differs from the leader's, perhaps because an earlier attempt succeeded and its

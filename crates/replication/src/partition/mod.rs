@@ -30,7 +30,7 @@ use crate::message::metadata::CurrentLeader;
 use isr::IsrState;
 use replica::Replica;
 
-/// One hosted replica. What is here dies with the process; the high watermark survives as its last checkpoint.
+/// The in-memory state of one hosted replica. After a restart the high watermark comes from its last checkpoint.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Partition {
     pub id: TopicPartition,
@@ -39,11 +39,11 @@ pub struct Partition {
     pub role: Role,
     /// Undefined until metadata gives the first role.
     pub leader_epoch: LeaderEpoch,
-    /// -1 until then.
+    /// -1 until metadata gives the first role.
     pub partition_epoch: PartitionEpoch,
     /// Everything below is committed, as far as this replica knows. `log_start_offset <= high_watermark <= log_end_offset`.
     pub high_watermark: Offset,
-    /// The topic's settings in force here. They follow the metadata only after the roles of the same change.
+    /// The topic's settings. Within one metadata update, they are applied after the role changes.
     pub topic_config: TopicConfig,
 }
 
@@ -68,18 +68,17 @@ pub struct Follower {
     pub leader: Option<BrokerId>,
 }
 
-/// What a decision depends on besides the partition: the time, the broker's configuration, and the brokers as its metadata
-/// has them.
+/// The broker's state that a partition's rules read: the time, the configuration and the registered brokers.
 #[derive(Clone, Copy, Debug)]
-pub struct Surroundings<'a> {
+pub struct PartitionContext<'a> {
     pub at: SimTime,
     pub config: &'a NodeConfig,
     pub brokers: &'a Map<BrokerId, BrokerRegistration>,
-    /// Of the broker that decides; unknown before it is registered.
+    /// The local broker's epoch; unknown before it is registered.
     pub broker_epoch: BrokerEpoch,
 }
 
-impl Surroundings<'_> {
+impl PartitionContext<'_> {
     /// A broker's epoch, if it is registered and not fenced. Source: KRaftMetadataCache.getAliveBrokerEpoch.
     fn alive_broker_epoch(&self, broker: BrokerId) -> Option<BrokerEpoch> {
         self.brokers
@@ -132,7 +131,7 @@ impl Partition {
         }
     }
 
-    /// The leader this replica believes in.
+    /// The leader according to this replica's metadata.
     pub fn leader(&self) -> Option<BrokerId> {
         match &self.role {
             Role::Leader(_) => Some(self.local),
@@ -154,8 +153,9 @@ impl Partition {
         (leader.isr_state.isr().len() as i32) < self.effective_min_insync_replicas(leader)
     }
 
-    /// Up to where read-committed readers may read: the high watermark, or where the first transaction began that is open or
-    /// whose marker is not below it. Source: UnifiedLog.lastStableOffset, maybeIncrementFirstUnstableOffset.
+    /// The limit for read_committed consumers: the first offset of the earliest transaction that is open or whose
+    /// marker is not yet committed, and at most the high watermark.
+    /// Source: UnifiedLog.lastStableOffset, maybeIncrementFirstUnstableOffset.
     pub fn last_stable_offset(&self, log: &crate::log::log::Log) -> Offset {
         if !log.producers.has_transactions() {
             return self.high_watermark;

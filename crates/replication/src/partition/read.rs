@@ -1,7 +1,7 @@
-//! Reading one partition for a follower or a consumer, and the questions about offsets and epochs.
+//! Reads one partition for a Fetch, ListOffsets or OffsetForLeaderEpoch request.
 //!
-//! The epoch is checked before leadership, so that a reader whose metadata is old or new is told so. Offsets are taken before
-//! the read: what a fetch itself changes is not in its own answer.
+//! The epoch is checked before leadership, so that a reader learns whether its metadata is behind or ahead. The offsets
+//! in a response are taken before the fetch has any effect on the leader.
 //!
 //! Source: Partition.fetchRecords, readRecords, localLogWithEpochOrThrow, lastOffsetForLeaderEpoch, fetchOffsetForTimestamp.
 
@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use super::replica::{FollowerFetch, Replica};
-use super::{Partition, Role, Surroundings};
+use super::{Partition, PartitionContext, Role};
 use crate::base::config::Isolation;
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch};
 use crate::base::error_code::ErrorCode;
@@ -32,16 +32,16 @@ pub struct LogOffsetSnapshot {
     pub log_end_offset: Offset,
 }
 
-/// What a read found.
+/// The result of reading one partition.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct LogReadInfo {
     /// As they were before the read.
     pub offsets: LogOffsetSnapshot,
     /// Set when the reader's log has diverged; there are no records then.
     pub diverging_epoch: Option<EpochEndOffset>,
-    /// The consumer shall read there; then there are no records either.
+    /// Set when the consumer is redirected to another replica; there are no records then.
     pub preferred_read_replica: Option<BrokerId>,
-    /// For a read-committed reader: what was aborted among the records.
+    /// For a read_committed consumer: the aborted transactions among the records.
     pub aborted_transactions: Vec<AbortedTransaction>,
     pub records: Vec<Arc<RecordBatch>>,
 }
@@ -54,7 +54,7 @@ pub struct ReadLimit {
     pub at_least_one: bool,
 }
 
-/// What a follower's fetch did to its leader.
+/// The effects of a follower's fetch on the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FollowerFetchEffect {
     pub proposal: Option<ProposedIsr>,
@@ -82,7 +82,7 @@ impl Reader {
 }
 
 impl Partition {
-    /// Epoch first, then leadership. A request without an epoch is asked for leadership only.
+    /// Checks the leader epoch, if the request has one, and then leadership.
     /// Source: Partition.localLogWithEpochOrThrow, checkCurrentLeaderEpoch; KIP-320.
     pub fn check_epoch_and_role(
         &self,
@@ -108,19 +108,19 @@ impl Partition {
         }
     }
 
-    /// Reads for a fetch, without effect. Source: Partition.fetchRecords, readRecords.
+    /// Reads for a fetch, without changing any state. Source: Partition.fetchRecords, readRecords.
     pub fn fetch_records(
         &self,
         log: &Log,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         reader: &Reader,
         limit: ReadLimit,
-        around: &Surroundings<'_>,
+        context: &PartitionContext<'_>,
     ) -> Result<LogReadInfo, ErrorCode> {
-        let rules = &around.config.rules;
-        self.check_epoch_and_role(asked.current_leader_epoch, reader.only_from_leader(), rules)?;
+        let rules = &context.config.rules;
+        self.check_epoch_and_role(requested.current_leader_epoch, reader.only_from_leader(), rules)?;
         if let Reader::Replica { broker, .. } = reader {
-            self.check_is_replica(*broker, asked)?;
+            self.check_is_replica(*broker, requested)?;
         }
         let offsets = self.offset_snapshot(log);
         let mut found = LogReadInfo {
@@ -131,31 +131,32 @@ impl Partition {
             records: Vec::new(),
         };
         if let Reader::Consumer { rack, .. } = reader {
-            found.preferred_read_replica = self.preferred_read_replica(rack.as_deref(), asked.fetch_offset, around);
+            found.preferred_read_replica =
+                self.preferred_read_replica(rack.as_deref(), requested.fetch_offset, context);
             if found.preferred_read_replica.is_some() {
                 return Ok(found);
             }
         }
-        if let Some(last_fetched_epoch) = asked.last_fetched_epoch {
+        if let Some(last_fetched_epoch) = requested.last_fetched_epoch {
             let end = end_of_epoch(log, last_fetched_epoch, rules);
             let end = end.ok_or(ErrorCode::OffsetOutOfRange)?;
-            if asked.fetch_offset < offsets.log_start_offset {
+            if requested.fetch_offset < offsets.log_start_offset {
                 return Err(ErrorCode::OffsetOutOfRange);
             }
-            if diverges(asked, last_fetched_epoch, end) {
+            if diverges(requested, last_fetched_epoch, end) {
                 found.diverging_epoch = Some(end);
                 return Ok(found);
             }
         }
-        if asked.fetch_offset < offsets.log_start_offset || asked.fetch_offset > offsets.log_end_offset {
+        if requested.fetch_offset < offsets.log_start_offset || requested.fetch_offset > offsets.log_end_offset {
             return Err(ErrorCode::OffsetOutOfRange);
         }
-        let max_bytes = limit.max_bytes.min(i64::from(asked.partition_max_bytes));
+        let max_bytes = limit.max_bytes.min(i64::from(requested.partition_max_bytes));
         let bound = read_bound(&offsets, reader, rules);
-        if asked.fetch_offset < bound {
-            found.records = log.read(asked.fetch_offset, bound, max_bytes, limit.at_least_one);
+        if requested.fetch_offset < bound {
+            found.records = log.read(requested.fetch_offset, bound, max_bytes, limit.at_least_one);
             if reader.is_read_committed() && rules.on(Rule::FetchNamesAborted) {
-                found.aborted_transactions = aborted_among(log, asked.fetch_offset, &found.records);
+                found.aborted_transactions = aborted_among(log, requested.fetch_offset, &found.records);
             }
         }
         Ok(found)
@@ -163,17 +164,17 @@ impl Partition {
 
     /// A new replica may learn of its assignment before its leader does; the answer makes it try again.
     /// Source: Partition.followerReplicaOrThrow.
-    fn check_is_replica(&self, broker: BrokerId, asked: &FetchPartition) -> Result<(), ErrorCode> {
+    fn check_is_replica(&self, broker: BrokerId, requested: &FetchPartition) -> Result<(), ErrorCode> {
         if self.as_leader().is_some_and(|leader| leader.replica(broker).is_some()) {
             return Ok(());
         }
-        Err(match asked.current_leader_epoch {
+        Err(match requested.current_leader_epoch {
             Some(_) => ErrorCode::UnknownLeaderEpoch,
             None => ErrorCode::NotLeaderOrFollower,
         })
     }
 
-    /// None on a follower.
+    /// Empty on a follower.
     pub(crate) fn remote_replicas_mut(&mut self) -> impl Iterator<Item = &mut Replica> {
         match &mut self.role {
             Role::Leader(leader) => leader.remote_replicas.iter_mut(),
@@ -181,14 +182,15 @@ impl Partition {
         }
     }
 
-    /// What a leader learns from a follower's fetch after it has read for it. Source: Partition.updateFollowerFetchState.
+    /// Records a follower's fetch offset after the read. This may expand the ISR and raise the high watermark.
+    /// Source: Partition.updateFollowerFetchState.
     pub fn update_follower_fetch_state(
         &mut self,
         broker: BrokerId,
         broker_epoch: BrokerEpoch,
-        asked: &FetchPartition,
+        requested: &FetchPartition,
         leader_log_end_offset: Offset,
-        around: &Surroundings<'_>,
+        context: &PartitionContext<'_>,
     ) -> Result<FollowerFetchEffect, ErrorCode> {
         let Role::Leader(leader) = &mut self.role else {
             return Err(ErrorCode::NotLeaderOrFollower);
@@ -196,24 +198,25 @@ impl Partition {
         let replica = leader.replica_mut(broker).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let before = replica.log_end_offset;
         let fetch = FollowerFetch {
-            fetch_offset: asked.fetch_offset,
-            log_start_offset: asked.log_start_offset,
-            at: around.at,
+            fetch_offset: requested.fetch_offset,
+            log_start_offset: requested.log_start_offset,
+            at: context.at,
             leader_log_end_offset,
             broker_epoch,
         };
-        replica.update_fetch_state(fetch, around.alive_broker_epoch(broker), &around.config.rules)?;
-        let proposal = self.maybe_expand_isr(broker, around);
+        replica.update_fetch_state(fetch, context.alive_broker_epoch(broker), &context.config.rules)?;
+        let proposal = self.maybe_expand_isr(broker, context);
         let high_watermark_rose =
-            before != asked.fetch_offset && self.maybe_increment_high_watermark(leader_log_end_offset, around);
+            before != requested.fetch_offset && self.maybe_increment_high_watermark(leader_log_end_offset, context);
         Ok(FollowerFetchEffect { proposal, high_watermark_rose })
     }
 
-    /// Whether a parked fetch would be answered with a divergence, or could no longer be judged. Source: DelayedFetch, case H.
-    pub fn has_diverged(&self, log: &Log, asked: &FetchPartition, rules: &Rules) -> bool {
-        asked.last_fetched_epoch.is_some_and(|epoch| {
+    /// Whether the reader's log has diverged, or its last epoch is unknown here. Either completes a parked fetch.
+    /// Source: DelayedFetch, case H.
+    pub fn has_diverged(&self, log: &Log, requested: &FetchPartition, rules: &Rules) -> bool {
+        requested.last_fetched_epoch.is_some_and(|epoch| {
             let end = end_of_epoch(log, epoch, rules);
-            end.is_none_or(|end| diverges(asked, epoch, end))
+            end.is_none_or(|end| diverges(requested, epoch, end))
         })
     }
 
@@ -229,9 +232,9 @@ impl Partition {
         Ok(end_of_epoch(log, requested, rules))
     }
 
-    /// Answers ListOffsets. `Ok(None)`: no record is that new.
-    /// A new leader whose high watermark has not reached the start of its epoch does not tell consumers where the end is: it
-    /// could lie before what they were told earlier (KIP-207).
+    /// Answers ListOffsets; `Ok(None)` means that no record is that new. A new leader refuses to give consumers the
+    /// latest offset until its high watermark reaches the start of its epoch, because it could be lower than an earlier
+    /// answer (KIP-207).
     /// Source: Partition.fetchOffsetForTimestamp.
     pub fn find_offset(
         &self,
@@ -282,17 +285,17 @@ pub fn read_bound(offsets: &LogOffsetSnapshot, reader: &Reader, rules: &Rules) -
     }
 }
 
-/// Transactions that were aborted with records in what is read.
-/// Differs: Kafka's list may reach a little further, as far as its sparse offset index can tell; what more it names, no batch
-/// belongs to. Source: UnifiedLog.addAbortedTransactions, collectAbortedTransactions.
+/// The aborted transactions that overlap the records read. Differs: Kafka's sparse offset index can add a few later
+/// ones, which match no batch in the response.
+/// Source: UnifiedLog.addAbortedTransactions, collectAbortedTransactions.
 fn aborted_among(log: &Log, from: Offset, records: &[Arc<RecordBatch>]) -> Vec<AbortedTransaction> {
     let Some(last) = records.last() else { return Vec::new() };
     let found = log.aborted.collect(from, last.next_offset()).into_iter();
     found.map(|txn| AbortedTransaction { producer_id: txn.producer_id, first_offset: txn.first_offset }).collect()
 }
 
-/// Where an epoch ends in a leader's log, with the largest epoch known up to it. Before KIP-279 the answer did not name it, and
-/// was taken to be about the epoch asked for.
+/// The end offset of an epoch in a leader's log, with the largest known epoch up to it. Before KIP-279 the response had
+/// no epoch, and followers assumed that it was the requested one.
 fn end_of_epoch(log: &Log, requested: LeaderEpoch, rules: &Rules) -> Option<EpochEndOffset> {
     let mut end = log.epochs.end_offset_for(requested, log.log_end_offset())?;
     if !rules.on(Rule::DivergenceNamesEpoch) {
@@ -302,8 +305,8 @@ fn end_of_epoch(log: &Log, requested: LeaderEpoch, rules: &Rules) -> Option<Epoc
 }
 
 /// The reader's last epoch ended earlier here, or is not known here at all. Source: Partition.readRecords; KIP-595.
-fn diverges(asked: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: EpochEndOffset) -> bool {
-    end.epoch < last_fetched_epoch || end.end_offset < asked.fetch_offset
+fn diverges(requested: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: EpochEndOffset) -> bool {
+    end.epoch < last_fetched_epoch || end.end_offset < requested.fetch_offset
 }
 
 fn records(log: &Log) -> impl Iterator<Item = FoundOffset> {
@@ -323,7 +326,7 @@ fn first_record_since(log: &Log, timestamp: i64) -> Option<FoundOffset> {
     records(log).find(|found| found.timestamp >= timestamp)
 }
 
-/// The earliest of several. Source: LogSegment.maxTimestampSoFar.
+/// The earliest record, if several have that timestamp. Source: LogSegment.maxTimestampSoFar.
 fn record_with_max_timestamp(log: &Log) -> Option<FoundOffset> {
     records(log).reduce(|best, found| if found.timestamp > best.timestamp { found } else { best })
 }

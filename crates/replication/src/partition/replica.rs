@@ -1,7 +1,7 @@
 //! What a leader remembers of one follower: how far it is, and when it was last caught up.
 //!
-//! A leader hears of a follower only by the follower's fetches. `log_end_offset` is what the last one asked for, so it is
-//! behind the truth by at least one fetch, and it may go down after the follower truncated.
+//! A leader learns a follower's position only from its fetches. `log_end_offset` is the last fetch offset, so it can be
+//! one fetch behind the follower's real log end. It decreases if the follower truncates.
 //!
 //! Source: Replica, ReplicaState.
 
@@ -23,7 +23,7 @@ pub struct Replica {
     /// Where the leader's log ended at its last fetch.
     pub last_fetch_leader_log_end_offset: Offset,
     pub last_fetch_time: Option<SimTime>,
-    /// The latest time at which it is known to have had everything the leader had. The time of the election for a member of the ISR.
+    /// The last time it had all of the leader's records. For an ISR member this starts at the time of the election.
     pub last_caught_up: Option<SimTime>,
     /// Broker epoch of its last fetch; a fetch may leave it unknown (-1).
     pub broker_epoch: Option<BrokerEpoch>,
@@ -32,13 +32,13 @@ pub struct Replica {
     pub idle_in: Option<SessionId>,
 }
 
-/// A fetch of a follower, as far as its leader's memory of it is concerned.
+/// The fields of a follower's fetch that the leader records.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct FollowerFetch {
     pub fetch_offset: Offset,
     pub log_start_offset: Offset,
     pub at: SimTime,
-    /// The leader's end before it read for this fetch.
+    /// The leader's log end offset before the read.
     pub leader_log_end_offset: Offset,
     pub broker_epoch: BrokerEpoch,
 }
@@ -92,8 +92,8 @@ impl Replica {
         self.last_caught_up = Some(last_fetch);
     }
 
-    /// A leadership begins. A new leader knows nothing yet; one elected again keeps the offsets.
-    /// A follower outside the ISR counts as never caught up, so that it does not hold back the high watermark.
+    /// Resets the state for a new leader epoch. A new leader forgets the offsets; a re-elected one keeps them. A
+    /// follower outside the ISR counts as never caught up, so that it does not hold back the high watermark.
     /// Source: Replica.resetReplicaState.
     pub fn reset(&mut self, at: SimTime, leader_log_end_offset: Offset, is_new_leader: bool, in_isr: bool) {
         let since = in_isr.then_some(at);
@@ -106,7 +106,7 @@ impl Replica {
         self.last_caught_up = since;
     }
 
-    /// Has everything, or had it not too long ago. Source: ReplicaState.isCaughtUp.
+    /// Whether it is at the leader's log end, or was within `lag_time_max`. Source: ReplicaState.isCaughtUp.
     pub fn is_caught_up(&self, leader_log_end_offset: Offset, at: SimTime, lag_time_max: Millis) -> bool {
         self.log_end_offset == leader_log_end_offset
             || self.last_caught_up.is_some_and(|caught_up| at.since(caught_up) <= lag_time_max.micros())

@@ -1,13 +1,13 @@
 //! Becoming leader or follower, as metadata says.
 //!
-//! Neither touches a record. A new leader notes where its epoch begins and forgets what an earlier leadership knew of the
-//! followers; it keeps its high watermark, which is usually behind. A follower's divergent records go later, when it fetches.
+//! Neither changes any record. A new leader records the start of its epoch and resets its state about followers. It
+//! keeps its high watermark, which is usually behind. A follower truncates divergent records later, when it fetches.
 //!
 //! Source: Partition.makeLeader, makeFollower.
 
 use super::isr::IsrState;
 use super::replica::Replica;
-use super::{Follower, Leader, Partition, Role, Surroundings};
+use super::{Follower, Leader, Partition, PartitionContext, Role};
 use crate::base::id::BrokerId;
 use crate::base::set::Set;
 use crate::log::log::Log;
@@ -27,21 +27,21 @@ impl Partition {
         &mut self,
         log: &mut Log,
         registration: &PartitionRegistration,
-        around: &Surroundings<'_>,
+        context: &PartitionContext<'_>,
     ) -> LeaderChange {
         if registration.partition_epoch < self.partition_epoch {
             return LeaderChange::default();
         }
-        let was_leader = match std::mem::replace(&mut self.role, Role::Follower(Follower { leader: None })) {
+        let previous = match std::mem::replace(&mut self.role, Role::Follower(Follower { leader: None })) {
             Role::Leader(leader) => Some(leader),
             Role::Follower(_) => None,
         };
-        let is_new_leader = was_leader.is_none();
+        let is_new_leader = previous.is_none();
         let is_new_epoch = registration.leader_epoch > self.leader_epoch;
         let isr = registration.isr_set();
-        let known = was_leader.as_ref().map_or(&[][..], |leader| &leader.remote_replicas);
+        let known = previous.as_ref().map_or(&[][..], |leader| &leader.remote_replicas);
         let mut leader = Leader {
-            epoch_start_offset: was_leader.as_ref().map_or(log.log_end_offset(), |l| l.epoch_start_offset),
+            epoch_start_offset: previous.as_ref().map_or(log.log_end_offset(), |l| l.epoch_start_offset),
             remote_replicas: self.remote_replicas(registration, known),
             isr_state: IsrState::Committed { isr },
         };
@@ -50,7 +50,7 @@ impl Partition {
             log.epochs.assign(registration.leader_epoch, leader.epoch_start_offset);
             for replica in &mut leader.remote_replicas {
                 let in_isr = leader.isr_state.isr().contains(&replica.broker);
-                replica.reset(around.at, leader.epoch_start_offset, is_new_leader, in_isr);
+                replica.reset(context.at, leader.epoch_start_offset, is_new_leader, in_isr);
             }
         }
         self.role = Role::Leader(leader);
@@ -59,7 +59,7 @@ impl Partition {
         LeaderChange {
             is_new_leader,
             is_new_epoch,
-            high_watermark_rose: self.maybe_increment_high_watermark(log.log_end_offset(), around),
+            high_watermark_rose: self.maybe_increment_high_watermark(log.log_end_offset(), context),
         }
     }
 
@@ -73,7 +73,7 @@ impl Partition {
         assigned.into_iter().map(of).collect()
     }
 
-    /// Says whether the leader epoch is new: only then is fetching begun anew. `None` when the metadata was older.
+    /// Returns whether the leader epoch is new, which restarts fetching; `None` if the metadata is stale.
     /// Source: Partition.makeFollower.
     pub fn make_follower(&mut self, registration: &PartitionRegistration) -> Option<bool> {
         if registration.partition_epoch < self.partition_epoch {

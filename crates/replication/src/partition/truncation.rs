@@ -1,7 +1,8 @@
-//! How a follower finds where its log leaves its leader's, and cuts the rest.
+//! How a follower finds the offset at which its log diverges from the leader's, and truncates there.
 //!
-//! A follower fetches from its own end and names the epoch of its last record. A leader whose log does not continue that
-//! answers with the largest epoch it knows up to there, and where that epoch ended. Each round goes back at least one epoch.
+//! A follower fetches from its log end and sends the epoch of its last record. If the leader's log differs, it responds
+//! with the largest epoch it has up to that one, and that epoch's end offset. Each round trip goes back at least one
+//! epoch.
 //!
 //! Source: AbstractFetcherThread.getOffsetTruncationState; UnifiedLog.truncateTo; KIP-101, KIP-279, KIP-595.
 
@@ -31,9 +32,8 @@ pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
 }
 
 impl Partition {
-    /// Cuts the log; the high watermark goes back only if it would lie behind the end. With nothing to cut, an epoch that
-    /// began at the end without a record is forgotten all the same. Producers with no record newer than `expired_until`, in
-    /// ms, are forgotten as well.
+    /// Truncates the log, and lowers the high watermark to the new end if necessary. An epoch without records at the
+    /// end is dropped even if no record is. So are producers whose last timestamp is at most `expired_until` (ms).
     /// Source: UnifiedLog.truncateTo.
     pub fn truncate_to(&mut self, log: &mut Log, target: Offset, expired_until: i64, rules: &Rules) {
         if target >= log.log_end_offset() && !rules.on(Rule::TruncationForgetsEmptyEpochs) {

@@ -1,6 +1,7 @@
 //! The state of the cluster that a prefix of the metadata log describes.
 //!
-//! The controller has the newest one; each broker has the one it has got to, so two brokers may disagree for a while.
+//! The controller has the newest one; each broker has one for the offset it has reached, so two brokers may disagree
+//! for a while.
 //!
 //! Source: MetadataImage and its parts; ReplicationControlManager.replay, ClusterControlManager.replay.
 

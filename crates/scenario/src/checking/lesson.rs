@@ -3,21 +3,21 @@
 //! That a run proves the right answer is checked by `reveal` itself, whenever the story is played.
 
 use crate::challenge::{Challenge, GoalState, Verdict};
+use crate::facts::{facts_of, holds};
 use crate::language::command::{Command, Group, Line};
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, Lines};
 use crate::language::value::{At, quoted};
 use crate::language::{limits, line};
-use crate::reading::{facts_of, holds};
 use crate::runner::Runner;
 use crate::story::Story;
 
 /// The search for a shorter solution tries these waits between two moves: none, long enough for a record to be copied, and
 /// long enough for a session to expire. Each adds to the one before.
 const WAITS: [&str; 3] = ["run 0s", "run 100ms", "run 14900ms"];
-/// An attempt has lost if it has not won so long after its last move. The ISR has shrunk by then.
-const PATIENCE: &str = "run 50s";
+/// An attempt has lost if it has not won this long after its last move. The ISR has shrunk by then.
+const FINAL_WAIT: &str = "run 50s";
 
 /// Fails at the first claim that a run refutes.
 pub fn check(story: &Story) -> Result<(), StoryError> {
@@ -47,7 +47,7 @@ fn refuted(at: At, found: impl Into<String>, expected: impl Into<String>) -> Sto
     StoryError::new(Code::LessonFailed, at, found, expected)
 }
 
-/// Runs the story with a wrong answer's replacement, up to its `reveal`. The answer stands in the line with this index.
+/// Runs the story with a wrong answer's replacement, up to its `reveal`. `index` is that of the answer's line.
 fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(), StoryError> {
     let Some((old, new)) = &answer.replacement else { return Ok(()) };
     let reveal = story.lines[index..].iter().position(|line| lesson_command(line) == Some(&LessonCommand::Reveal));
@@ -71,11 +71,11 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
             _ => {}
         }
     }
-    if holds(&answer.condition, &runner.history, &runner.memory) {
+    if holds(&answer.condition, &runner.history, &runner.context) {
         return Ok(());
     }
     let found =
-        format!("the run with this replacement has {}", facts_of(&answer.condition, &runner.history, &runner.memory));
+        format!("the run with this replacement has {}", facts_of(&answer.condition, &runner.history, &runner.context));
     Err(refuted(answer.at, found, format!("the answer needs {}", answer.condition)))
 }
 
@@ -96,10 +96,10 @@ fn verdict(runner: &Runner) -> Verdict {
 }
 
 /// Runs `finish`, or a line that waits.
-fn run_own_line(runner: &mut Runner, text: &str) -> Result<(), StoryError> {
-    let mut declared = Declared::default();
-    declared.suppose("cluster");
-    declared.suppose("challenge");
+fn run_generated_line(runner: &mut Runner, text: &str) -> Result<(), StoryError> {
+    let mut declared = Declarations::default();
+    declared.declare_despite_error("cluster");
+    declared.declare_despite_error("challenge");
     let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");
     runner.line(&line, true)
 }
@@ -113,7 +113,7 @@ fn play(start: &Runner, lines: &Lines) -> Result<Runner, StoryError> {
 /// Whether an attempt wins without a further move.
 fn wins_in_the_end(runner: &mut Runner) -> Result<bool, StoryError> {
     if !verdict(runner).failed {
-        run_own_line(runner, if challenge_of(runner).ending.is_empty() { PATIENCE } else { "finish" })?;
+        run_generated_line(runner, if challenge_of(runner).ending.is_empty() { FINAL_WAIT } else { "finish" })?;
     }
     Ok(verdict(runner).solved_at.is_some())
 }
@@ -150,13 +150,13 @@ pub fn check_solution(start: &Runner) -> Result<(), StoryError> {
     let challenge = challenge_of(start);
     let mut runner = play(start, &challenge.solution)?;
     if !challenge.ending.is_empty() {
-        run_own_line(&mut runner, "finish")?;
+        run_generated_line(&mut runner, "finish")?;
     }
     let at = challenge.solution.last().map_or(challenge.at, |line| line.at);
     let Verdict { parts, moves, solved_at, .. } = verdict(&runner);
     let unmet = challenge.goals.iter().zip(parts).find(|(_, state)| *state != GoalState::Holds);
     if let (None, Some((goal, _))) = (solved_at, unmet) {
-        let facts = facts_of(&goal.condition, &runner.history, &runner.memory);
+        let facts = facts_of(&goal.condition, &runner.history, &runner.context);
         let found = format!("the solution does not meet the goal {}", quoted(&goal.text));
         return Err(refuted(at, found, format!("after its last line the run has {facts}")));
     }
@@ -166,19 +166,19 @@ pub fn check_solution(start: &Runner) -> Result<(), StoryError> {
     Ok(())
 }
 
-/// Tries every sequence of fewer moves than the solution has, with each of `WAITS` between them. It fails after `most_steps`.
-pub fn shorter_solution(start: &Runner, most_steps: u64) -> Result<Option<String>, StoryError> {
-    let mut search = Search { steps_left: most_steps, path: Vec::new() };
-    let most_moves = challenge_of(start).moves_in_solution().saturating_sub(1);
-    if most_moves > limits::SEARCH_MOVES {
+/// Tries every sequence of fewer moves than the solution has, with each of `WAITS` between them. It fails after `max_steps`.
+pub fn shorter_solution(start: &Runner, max_steps: u64) -> Result<Option<String>, StoryError> {
+    let mut search = Search { steps_left: max_steps, path: Vec::new() };
+    let max_moves = challenge_of(start).moves_in_solution().saturating_sub(1);
+    if max_moves > limits::SEARCH_MOVES {
         return Err(too_long(challenge_of(start)));
     }
-    Ok(search.try_moves(start, most_moves)?.then(|| search.path.join("; ")))
+    Ok(search.try_moves(start, max_moves)?.then(|| search.path.join("; ")))
 }
 
 struct Search {
     steps_left: u64,
-    /// The lines that led to the run in hand.
+    /// The lines that led to the run that is being tried.
     path: Vec<String>,
 }
 
@@ -196,7 +196,7 @@ impl Search {
             // A player can start the ending at any time, so it is tried after each wait too.
             let has_ending = !challenge.ending.is_empty();
             for wait in WAITS.iter().filter(|_| most > 1 || has_ending) {
-                run_own_line(&mut runner, wait)?;
+                run_generated_line(&mut runner, wait)?;
                 self.path.extend(Some(wait.to_string()).filter(|_| *wait != WAITS[0]));
                 if (has_ending && self.wins(runner.clone(), from)?) || self.try_moves(&runner, most - 1)? {
                     return Ok(true);

@@ -1,7 +1,7 @@
 //! Completions at the end of a story's text, from the registry of commands and the names that the lines above declare.
 
 use super::argument_of;
-use crate::language::declared::{Client, Declared};
+use crate::language::declared::{Client, Declarations};
 use crate::language::line;
 use crate::language::registry::{COMMANDS, find};
 use crate::language::sign::Sign;
@@ -11,7 +11,7 @@ use crate::language::token::{Token, is_blank, tokens};
 use crate::language::value::Kind;
 use crate::story::text_lines;
 
-const MOST_PROPOSALS: usize = 12;
+const MAX_PROPOSALS: usize = 12;
 
 #[derive(Debug, Default)]
 pub struct Completion {
@@ -50,7 +50,7 @@ pub fn complete(text: &str) -> Completion {
     };
     let lower = typed.to_ascii_lowercase();
     let continues = |candidate: &String| candidate != typed && candidate.to_ascii_lowercase().starts_with(&lower);
-    let proposals = candidates.into_iter().filter(continues).take(MOST_PROPOSALS).collect();
+    let proposals = candidates.into_iter().filter(continues).take(MAX_PROPOSALS).collect();
     Completion { command, typed: typed.to_string(), proposals }
 }
 
@@ -74,11 +74,11 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
 fn values(kind: Kind, above: &str) -> Vec<String> {
     use Kind::*;
     let mut all = Vec::from_iter(kind.choices().iter().map(ToString::to_string));
-    if !matches!(kind, Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Thing | Focus) {
+    if !matches!(kind, Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Entity | Focus) {
         return all;
     }
     let declared = declared_by(above);
-    let is_any = matches!(kind, Thing | Focus);
+    let is_any = matches!(kind, Entity | Focus);
     for (index, id) in declared.brokers().iter().enumerate() {
         if kind == Links {
             all.extend(declared.brokers()[index + 1..].iter().map(|other| format!("b{id}-b{other}")));
@@ -112,11 +112,11 @@ fn values(kind: Kind, above: &str) -> Vec<String> {
 }
 
 /// A line with a mistake still declares what it appears to.
-fn declared_by(text: &str) -> Declared {
-    let mut declared = Declared::default();
+fn declared_by(text: &str) -> Declarations {
+    let mut declared = Declarations::default();
     for text in text_lines(text) {
         if line(1, text, &mut declared).is_err() {
-            declared.suppose(text);
+            declared.declare_despite_error(text);
         }
     }
     declared

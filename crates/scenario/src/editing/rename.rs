@@ -5,7 +5,7 @@
 use replication::base::map::Map;
 
 use super::argument_of;
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank, tokens};
 use crate::language::value::Kind;
@@ -23,18 +23,19 @@ pub fn has_pasted_names(story: &str) -> bool {
 }
 
 /// A story, and what a user did in it, with numbered names and without comments.
-pub fn with_replaced_names(story: &str, by_hand: &str) -> (String, String) {
-    let mut declared = Declared::default();
-    let texts = [split_recorded(story).0, by_hand].map(|text| parse(text, &mut declared));
+pub fn with_replaced_names(story: &str, user_actions: &str) -> (String, String) {
+    let mut declared = Declarations::default();
+    let texts = [split_recorded(story).0, user_actions].map(|text| parse(text, &mut declared));
     let mut names = Names::default();
     for (word, role) in texts.iter().flatten().flatten() {
         names.collect(word, *role);
     }
-    // Those that only calls of tools have introduced.
+    // Topics and groups that appear only in calls of Kafka's tools are not collected above.
     declared.topics.keys().for_each(|topic| names.topics.add(topic));
     declared.groups.iter().for_each(|group| names.groups.add(group));
-    let [story, by_hand] = texts.map(|lines| Vec::from_iter(lines.iter().map(|line| names.write(line))).join("\n"));
-    (format!("{NAMES_REPLACED}\n{story}\n"), by_hand)
+    let [story, user_actions] =
+        texts.map(|lines| Vec::from_iter(lines.iter().map(|line| names.write(line))).join("\n"));
+    (format!("{NAMES_REPLACED}\n{story}\n"), user_actions)
 }
 
 /// What a word of a line can hold.
@@ -47,15 +48,15 @@ enum Role {
     Topic,
     Rack,
     Group,
-    /// A topic or a group, among other things.
-    Thing,
+    /// A topic, a group, a process or a partition.
+    Entity,
     /// A whole call of one of Kafka's tools.
     ToolCall,
     /// Only partitions are recognised, and racks after the word "rack".
     Text,
 }
 
-fn parse(text: &str, declared: &mut Declared) -> Vec<Vec<(Token, Role)>> {
+fn parse(text: &str, declared: &mut Declarations) -> Vec<Vec<(Token, Role)>> {
     let mut lines = Vec::new();
     for text in text_lines(text) {
         let words = tokens(1, text).unwrap_or_default();
@@ -89,16 +90,16 @@ fn role(command: &str, argument: &str, kind: Option<Kind>) -> Role {
         ("describe-configs", "name", _) | ("groups reset-offsets", "of", _) | (_, _, Some(Kind::Topic)) => Role::Topic,
         (_, "rack" | "client.rack" | "broker.rack", _) | (_, _, Some(Kind::Racks)) => Role::Rack,
         (_, "group" | "group.id", _) => Role::Group,
-        (_, _, Some(Kind::Thing | Kind::Focus | Kind::Subject)) => Role::Thing,
+        (_, _, Some(Kind::Entity | Kind::Focus | Kind::Subject)) => Role::Entity,
         _ => Role::Text,
     }
 }
 
 /// The names of one kind, each with its number.
 #[derive(Default)]
-struct Numbered(Map<String, i32>);
+struct NameNumbers(Map<String, i32>);
 
-impl Numbered {
+impl NameNumbers {
     fn add(&mut self, name: &str) {
         if !name.is_empty() && !self.0.contains_key(name) {
             self.0.insert(name.into(), self.0.len() as i32 + 1);
@@ -112,9 +113,9 @@ impl Numbered {
 
 #[derive(Default)]
 struct Names {
-    topics: Numbered,
-    racks: Numbered,
-    groups: Numbered,
+    topics: NameNumbers,
+    racks: NameNumbers,
+    groups: NameNumbers,
 }
 
 impl Names {
@@ -169,7 +170,7 @@ impl Names {
             Role::Rack => self.racks.get("rack", name),
             // A tool's numbers are counts and ids far more often than topics.
             Role::ToolCall if name.parse::<u64>().is_ok() => None,
-            Role::Thing | Role::ToolCall => topic().or_else(|| self.groups.get("group", name)),
+            Role::Entity | Role::ToolCall => topic().or_else(|| self.groups.get("group", name)),
             _ => None,
         };
         bare.or_else(|| self.partition(name))

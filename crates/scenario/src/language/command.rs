@@ -27,7 +27,7 @@ use super::txn::TxnCommand;
 use super::value::{At, LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
 
-/// Chapters of the grammar.
+/// The chapter of the story reference that a command belongs to. It also tells whether the command changes the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Group {
     SetUp,
@@ -67,7 +67,7 @@ impl Group {
 /// What the lab does with a command on a real cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lab {
-    /// It runs the command; single forms of it may still be refused.
+    /// It runs the command, though it may refuse particular arguments.
     Runs,
     /// It runs the story without the line, and says so in the recording.
     Skips,
@@ -75,7 +75,7 @@ pub enum Lab {
     Refuses(&'static str),
 }
 
-/// A command with its place in the text.
+/// A parsed line: its command and its location in the text.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Line {
     /// Where it begins.
@@ -96,7 +96,7 @@ pub enum Command {
         id: BrokerId,
         config: Box<BrokerConfig>,
     },
-    /// Part of the description that `Restore` carries.
+    /// A `given` line. It does nothing itself: the parser collects these lines into the next `Restore`.
     Given,
     Restore {
         topics: Vec<GivenTopic>,
@@ -132,7 +132,7 @@ pub enum Command {
     },
     Consume {
         partition: PartitionName,
-        by: Implicit,
+        by: ClientRef,
         from: StartPosition,
     },
     Commit {
@@ -172,7 +172,7 @@ pub enum Command {
         by: u64,
     },
     Hold(LinksName),
-    /// Holds what the sender asks, and lets its answers pass.
+    /// Holds the sender's requests and lets its responses pass.
     HoldRequests(LinksName),
     Release(LinksName),
     Step {
@@ -212,16 +212,16 @@ pub enum Command {
     Focus(Focus),
     /// The step of the preceding caption stops where this first holds.
     ShowUntil(Condition),
-    /// The step of the preceding caption stops so many µs after this line.
+    /// The step of the preceding caption stops this many µs after this line.
     ShowFor(u64),
     Pace(Pace),
     Label(String),
     Expect(Condition),
     /// An `expect` with `not`, `and` or `or`.
     ExpectCompound(Formula),
-    /// Invariants, by their numbers.
+    /// The numbers of the invariants that must have been violated.
     ExpectFinding(Vec<&'static str>),
-    /// The lines that were printed last.
+    /// Compares the most recent output with these lines.
     ExpectPrinted {
         lines: Vec<String>,
         among_others: bool,
@@ -240,7 +240,7 @@ pub enum Command {
 #[derive(Clone, PartialEq, Debug)]
 pub struct AdminRequest {
     pub request: Request,
-    /// What it does, for error messages: "creating the topic".
+    /// What it does, for error messages: "create the topic".
     pub action: &'static str,
     /// The name by which `expect` and `print` refer to the answer. Only a named request may fail during set-up.
     pub name: Option<String>,
@@ -263,7 +263,7 @@ pub struct ClusterLine {
 
 /// A client that is created when a line first names it.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Implicit {
+pub struct ClientRef {
     pub name: String,
     /// This line is the first to name it.
     pub new: bool,
@@ -272,11 +272,11 @@ pub struct Implicit {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Produce {
     pub topic: String,
-    pub from: Implicit,
+    pub from: ClientRef,
     /// The producer's settings, used only if it is new.
     pub config: Box<ProducerConfig>,
     pub records: Records,
-    /// By explicit choice of the application.
+    /// The partition that the application chose; `None` leaves it to the partitioner.
     pub partition: Option<i32>,
     /// The interval between records in µs; `None` sends all at once.
     pub every: Option<u64>,
@@ -305,9 +305,9 @@ impl Records {
     }
 }
 
-/// A batch numbered as an idempotent producer would.
+/// The producer id, epoch and first sequence number of an idempotent batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Numbered {
+pub struct ProducerSequence {
     pub producer: ProducerIdAndEpoch,
     pub base_sequence: i32,
 }
@@ -319,7 +319,7 @@ pub enum RawRequest {
         acks: Acks,
         timeout: i64,
         records: Records,
-        numbered: Option<Numbered>,
+        numbered: Option<ProducerSequence>,
         transactional: bool,
         /// In ms; the present time when `None`.
         timestamp: Option<i64>,
@@ -342,7 +342,7 @@ pub enum RawRequest {
         min_bytes: i64,
     },
     DeleteRecords {
-        /// -1 = up to the high watermark.
+        /// Records below this offset are deleted; -1 means the high watermark.
         before: i64,
         timeout: i64,
     },

@@ -8,7 +8,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::set::Set;
 use std::fmt;
 
-use super::declared::{Client, Declared};
+use super::declared::{Client, Declarations};
 use super::error::{Code, StoryError, choices};
 use super::raft::QUORUM;
 use super::spelling::keyword;
@@ -73,7 +73,7 @@ pub struct FactSpec {
     pub name: &'static str,
     pub kind: FactKind,
     pub help: &'static str,
-    /// The only values of a text, if any are listed. An `error` takes Kafka's error names as well.
+    /// The allowed values of a text fact; any text if empty. A fact named `…error` also takes Kafka's error names.
     pub words: &'static [&'static str],
 }
 
@@ -91,10 +91,10 @@ static REPLICA: &[FactSpec] = &[
         &["leader", "follower", "offline", "none"],
         "leader, follower or offline, as this replica sees itself",
     ),
-    fact("epoch", FactKind::Number, "leader epoch it acts in"),
+    fact("epoch", FactKind::Number, "the leader epoch that it knows"),
     fact("leo", FactKind::Number, "log end offset"),
     fact("hw", FactKind::Number, "high watermark as this replica knows it"),
-    fact("last-stable-offset", FactKind::Number, "up to where it lets read-committed consumers read"),
+    fact("last-stable-offset", FactKind::Number, "the offset below which read_committed consumers may read"),
     fact(
         "last-stable-offset-held-by",
         FactKind::Text,
@@ -111,7 +111,7 @@ static REPLICA: &[FactSpec] = &[
         "error of the last AlterPartition answer it got; NONE if accepted, none before any",
     ),
     fact("log-start", FactKind::Number, "first offset it holds"),
-    fact("flushed", FactKind::Number, "everything below is forced to disk"),
+    fact("flushed", FactKind::Number, "the offset below which all records are flushed to disk"),
     fact("epochs", FactKind::Epochs, "leader epoch cache"),
     fact("isr", FactKind::Brokers, "committed ISR, on a leader"),
     fact(
@@ -119,8 +119,8 @@ static REPLICA: &[FactSpec] = &[
         FactKind::Number,
         "of a follower: its log end offset as its leader knows it; -1 before its first fetch",
     ),
-    fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
-    fact("contains", FactKind::Text, "one of the keys in log"),
+    fact("read-committed", FactKind::Text, "the records of `log` that a read_committed consumer receives"),
+    fact("contains", FactKind::Text, "holds if `log` has this key"),
 ];
 static PARTITION: &[FactSpec] = &[
     fact("leader", FactKind::Broker, "in the controller's metadata"),
@@ -129,9 +129,9 @@ static PARTITION: &[FactSpec] = &[
     fact("isr", FactKind::Brokers, "in the controller's metadata"),
     fact("elr", FactKind::Brokers, "eligible leader replicas, in the controller's metadata"),
     fact("last-known-elr", FactKind::Brokers, "last known leader, in the controller's metadata"),
-    fact("replicas", FactKind::Brokers, "assigned, in the controller's metadata"),
-    fact("adding", FactKind::Brokers, "of those, the ones a reassignment adds"),
-    fact("removing", FactKind::Brokers, "of those, the ones a reassignment removes"),
+    fact("replicas", FactKind::Brokers, "the assigned replicas, in the controller's metadata"),
+    fact("adding", FactKind::Brokers, "the replicas that a running reassignment adds"),
+    fact("removing", FactKind::Brokers, "the replicas that a running reassignment removes"),
     fact("leo", FactKind::Number, "log end offset of the leader"),
     fact("hw", FactKind::Number, "high watermark of the leader"),
     fact("last-stable-offset", FactKind::Number, "last stable offset of the leader"),
@@ -146,9 +146,9 @@ static PARTITION: &[FactSpec] = &[
         &["recovering", "recovered"],
         "recovering from an unclean election until its leader reports back, else recovered",
     ),
-    fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
-    fact("contains", FactKind::Text, "one of the keys in log"),
-    fact("isr-size", FactKind::Number, "how many replicas are in isr"),
+    fact("read-committed", FactKind::Text, "the records of `log` that a read_committed consumer receives"),
+    fact("contains", FactKind::Text, "holds if `log` has this key"),
+    fact("isr-size", FactKind::Number, "the number of replicas in the ISR"),
 ];
 static SERVER: &[FactSpec] = &[
     word_fact(
@@ -156,20 +156,28 @@ static SERVER: &[FactSpec] = &[
         &["starting", "running", "fenced", "stopping", "paused", "down"],
         "starting, running, fenced, stopping, paused or down",
     ),
-    fact("renamed-logs", FactKind::Text, "log directories set aside, sorted: orders-0-delete,orders-1-stray; or none"),
-    fact("restarts", FactKind::Number, "how often it has been started again"),
+    fact(
+        "renamed-logs",
+        FactKind::Text,
+        "log directories renamed for deletion, sorted: orders-0-delete,orders-1-stray; or none",
+    ),
+    fact("restarts", FactKind::Number, "the number of times it has been restarted"),
     // Metrics of brokers.
-    fact("UnderReplicatedPartitions", FactKind::Number, "led here with assigned replicas outside the ISR"),
-    fact("UnderMinIsrPartitionCount", FactKind::Number, "led here with fewer ISR members than min.insync.replicas"),
-    fact("AtMinIsrPartitionCount", FactKind::Number, "led here with just as many ISR members as min.insync.replicas"),
-    fact("LeaderCount", FactKind::Number, "partitions led here"),
-    fact("PartitionCount", FactKind::Number, "replicas hosted here"),
-    fact("ReassigningPartitions", FactKind::Number, "led here while they are moved"),
+    fact("UnderReplicatedPartitions", FactKind::Number, "partitions it leads that have replicas outside the ISR"),
+    fact("UnderMinIsrPartitionCount", FactKind::Number, "partitions it leads whose ISR is below min.insync.replicas"),
+    fact("AtMinIsrPartitionCount", FactKind::Number, "partitions it leads whose ISR is exactly min.insync.replicas"),
+    fact("LeaderCount", FactKind::Number, "partitions it leads"),
+    fact("PartitionCount", FactKind::Number, "replicas it hosts"),
+    fact("ReassigningPartitions", FactKind::Number, "partitions it leads that are being reassigned"),
     fact("IsrShrinksPerSec", FactKind::Number, "shrinks confirmed by the controller since the process started"),
     fact("IsrExpandsPerSec", FactKind::Number, "expansions confirmed by the controller since the process started"),
     fact("FailedIsrUpdatesPerSec", FactKind::Number, "AlterPartition answers that were errors"),
-    fact("ProducerIdCount", FactKind::Number, "producers remembered here"),
-    fact("MaxLag", FactKind::Number, "of the followed partitions: leader's high watermark minus own end, the largest"),
+    fact("ProducerIdCount", FactKind::Number, "producer ids in its producer state"),
+    fact(
+        "MaxLag",
+        FactKind::Number,
+        "the largest lag of a partition it follows: the leader's high watermark minus its log end offset",
+    ),
     fact("FailedPartitionsCount", FactKind::Number, "followed partitions that are not fetched any more"),
     // Metrics of the controller.
     fact("OfflinePartitionsCount", FactKind::Number, "partitions without a leader"),
@@ -201,25 +209,21 @@ static SERVER: &[FactSpec] = &[
     fact("leo", FactKind::Number, "in a quorum: the end of its metadata log"),
     fact("hw", FactKind::Number, "in a quorum: the high watermark of the metadata log, as it knows it"),
     fact("uncommitted", FactKind::Number, "records in a controller's log that are not committed"),
-    fact("uncommitted-topics", FactKind::Text, "the topics that those would create, or none"),
+    fact("uncommitted-topics", FactKind::Text, "the topics that its uncommitted records would create, or none"),
 ];
 static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
     fact("failed", FactKind::Number, "records failed permanently so far"),
-    fact("lost", FactKind::Number, "acknowledged records that the partition has gone on without"),
+    fact("lost", FactKind::Number, "acknowledged records that the partition has lost"),
     fact("duplicated", FactKind::Number, "records that are in the leader's log more than once"),
     word_fact(
         "error",
         &["none", "TimeoutException", "IllegalStateException", "TransactionAbortedException"],
         "name of the last failure, or none",
     ),
-    fact(
-        "producer-id",
-        FactKind::Number,
-        "under which it numbers its batches; none without idempotence, or before it has one",
-    ),
-    fact("producer-epoch", FactKind::Number, "in which it numbers batches at present"),
+    fact("producer-id", FactKind::Number, "its producer id; none without idempotence, or before it has received one"),
+    fact("producer-epoch", FactKind::Number, "its current producer epoch"),
     word_fact(
         "transaction",
         &[
@@ -239,14 +243,14 @@ static PRODUCER: &[FactSpec] = &[
         FactKind::Text,
         "what its last transactional call threw, such as ProducerFencedException, or none",
     ),
-    fact("coordinator", FactKind::Broker, "of its transactional.id"),
+    fact("coordinator", FactKind::Broker, "the coordinator of its transactional.id"),
     word_fact(
         "transaction-state",
         &["Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort", "none"],
         "at the coordinator: Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort or none",
     ),
     fact("transaction-epoch", FactKind::Number, "producer epoch at the coordinator"),
-    fact("transaction-partitions", FactKind::Text, "those that the coordinator owes a marker, sorted; or none"),
+    fact("transaction-partitions", FactKind::Text, "the partitions that still need a marker, sorted; or none"),
 ];
 static POSITION: &[FactSpec] = &[
     fact("position", FactKind::Number, "next offset it will read"),
@@ -259,7 +263,7 @@ static POSITION: &[FactSpec] = &[
 ];
 static CONSUMER: &[FactSpec] = &[
     fact("assigned", FactKind::Text, "the partitions it reads, sorted: orders-0,orders-1; or none"),
-    fact("received", FactKind::Number, "records given to its application, over all its starts"),
+    fact("received", FactKind::Number, "records returned by poll(), including those before a restart"),
     fact("duplicated", FactKind::Number, "records given to its application more than once"),
     fact("read-then-lost", FactKind::Number, "records given to its application that the partition has lost since"),
     fact("epoch", FactKind::Number, "its generation or member epoch; -1 while it is no member"),
@@ -289,7 +293,7 @@ static GROUP: &[FactSpec] = &[
     ),
     word_fact("protocol", &["classic", "consumer"], "classic or consumer"),
     fact("epoch", FactKind::Number, "its generation or group epoch"),
-    fact("members", FactKind::Number, "how many the coordinator counts"),
+    fact("members", FactKind::Number, "the number of members, according to the coordinator"),
     fact("coordinator", FactKind::Broker, "the running leader of its partition of __consumer_offsets"),
 ];
 
@@ -304,11 +308,11 @@ static RECORD: &[FactSpec] = &[
     fact("key", FactKind::Text, "its key"),
     fact("value", FactKind::Text, "its value"),
     fact("epoch", FactKind::Number, "leader epoch of its batch"),
-    fact("producer", FactKind::Text, "who sent it"),
+    fact("producer", FactKind::Text, "the name of the producer that sent it"),
     fact("batch", FactKind::Number, "offset at which its batch begins"),
-    fact("producer-id", FactKind::Number, "of its batch, if that is numbered"),
-    fact("producer-epoch", FactKind::Number, "of its batch, if that is numbered"),
-    fact("sequence", FactKind::Number, "its own, if its batch is numbered"),
+    fact("producer-id", FactKind::Number, "producer id of its batch, if that is idempotent"),
+    fact("producer-epoch", FactKind::Number, "producer epoch of its batch, if that is idempotent"),
+    fact("sequence", FactKind::Number, "its sequence number, if its batch is idempotent"),
     word_fact("control", &["commit", "abort", "none"], "commit or abort, if a transaction coordinator wrote it"),
     word_fact(
         "transaction",
@@ -383,7 +387,7 @@ impl Subject {
     }
 
     /// Reads a subject. A group's name is free text, so any other reading comes first.
-    pub fn read(text: &str, at: At, declared: &Declared) -> Result<Subject, StoryError> {
+    pub fn read(text: &str, at: At, declared: &Declarations) -> Result<Subject, StoryError> {
         Subject::read_other_than_group(text, at, declared).or_else(|mut error| {
             let text = text.strip_prefix("group:").unwrap_or(text);
             for group in &declared.groups {
@@ -399,7 +403,7 @@ impl Subject {
         })
     }
 
-    fn read_other_than_group(text: &str, at: At, declared: &Declared) -> Result<Subject, StoryError> {
+    fn read_other_than_group(text: &str, at: At, declared: &Declarations) -> Result<Subject, StoryError> {
         if text == "quorum" && declared.quorum.is_some() {
             return Ok(Subject::Quorum);
         }
@@ -444,14 +448,14 @@ impl Subject {
                 Ok(Subject::Position { consumer, partition: partition(rest, at, declared)? })
             }
             _ if super::value::is_server_name(head) => {
-                Err(StoryError::new(Code::UnknownBroker, at, head, declared.brokers_sentence()))
+                Err(StoryError::new(Code::UnknownBroker, at, head, declared.known_brokers_hint()))
             }
             _ => partition(text, at, declared).map(Subject::Partition),
         }
     }
 }
 
-fn unknown(text: &str, at: At, declared: &Declared) -> StoryError {
+fn unknown(text: &str, at: At, declared: &Declarations) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
     let names =
         topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
@@ -459,12 +463,12 @@ fn unknown(text: &str, at: At, declared: &Declared) -> StoryError {
     StoryError::new(Code::UnknownSubject, at, quoted(text), expected)
 }
 
-/// What a fact is to be.
+/// The value that a condition requires of a fact.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Wanted {
-    /// Both ends count.
+pub enum ExpectedValue {
+    /// An inclusive range.
     Numbers(i64, i64),
-    /// In µs; both ends count.
+    /// An inclusive range in µs.
     Times(u64, u64),
     Text(String),
     Brokers(Set<i32>),
@@ -473,9 +477,9 @@ pub enum Wanted {
     Label(String),
 }
 
-/// What a fact is.
+/// The actual value of a fact.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Found {
+pub enum FactValue {
     Number(i64),
     Time(u64),
     Text(String),
@@ -486,15 +490,15 @@ pub enum Found {
     Nothing,
 }
 
-impl Found {
+impl FactValue {
     /// Items joined by commas; `none` if there are none.
-    pub fn list(items: &[String]) -> Found {
-        if items.is_empty() { Found::Nothing } else { Found::Text(items.join(",")) }
+    pub fn list(items: &[String]) -> FactValue {
+        if items.is_empty() { FactValue::Nothing } else { FactValue::Text(items.join(",")) }
     }
 }
 
-impl Wanted {
-    fn read(fact: &FactSpec, text: &str, at: At, declared: &Declared) -> Result<Wanted, StoryError> {
+impl ExpectedValue {
+    fn read(fact: &FactSpec, text: &str, at: At, declared: &Declarations) -> Result<ExpectedValue, StoryError> {
         let bad = |expected: &str| StoryError::new(Code::BadValue, at, quoted(text), expected);
         let number = |text: &str| text.parse::<i64>().ok();
         // A consumer's position can lie beyond the high watermark it last heard of.
@@ -504,14 +508,14 @@ impl Wanted {
         let broker = |id: &str, expected: &str| match id.strip_prefix('b').unwrap_or(id).parse::<i32>() {
             Ok(id) if declared.brokers().contains(&id) => Ok(id),
             Ok(id @ 0..) => {
-                Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), declared.brokers_sentence()))
+                Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), declared.known_brokers_hint()))
             }
             _ => Err(bad(expected)),
         };
         let one_of = |words: &[&str]| {
             let exact = words.iter().find(|word| **word == text);
             let word = exact.or_else(|| words.iter().find(|word| word.eq_ignore_ascii_case(&lower)));
-            word.map(|word| Wanted::Text(word.to_string())).ok_or_else(|| {
+            word.map(|word| ExpectedValue::Text(word.to_string())).ok_or_else(|| {
                 bad(&did_you_mean(text, words.iter().copied())
                     .unwrap_or_else(|| format!("expected one of {}", choices(words))))
             })
@@ -523,7 +527,7 @@ impl Wanted {
                 let range = number(from).zip(to).filter(|(from, to)| from <= to);
                 match range {
                     Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
-                    Some((from, to)) => Ok(Wanted::Numbers(from, to)),
+                    Some((from, to)) => Ok(ExpectedValue::Numbers(from, to)),
                     None => Err(bad("expected a number or a range such as 3..5")),
                 }
             }
@@ -532,26 +536,25 @@ impl Wanted {
                 let to = if to.is_empty() { Some(u64::MAX) } else { duration(to) };
                 let range = duration(from).zip(to).filter(|(from, to)| from <= to);
                 range
-                    .map(|(a, b)| Wanted::Times(a, b))
+                    .map(|(a, b)| ExpectedValue::Times(a, b))
                     .ok_or_else(|| bad("expected a time or a range such as 30s..45s"))
             }
-            FactKind::Text if fact.words.is_empty() => Ok(Wanted::Text(text.into())),
+            FactKind::Text if fact.words.is_empty() => Ok(ExpectedValue::Text(text.into())),
             FactKind::Text => {
                 let errors = ErrorCode::ALL.iter().map(|code| code.name()).filter(|_| fact.name.ends_with("error"));
                 one_of(&Vec::from_iter(fact.words.iter().copied().chain(errors)))
             }
-            FactKind::Brokers if is_empty => Ok(Wanted::Brokers(Set::new())),
+            FactKind::Brokers if is_empty => Ok(ExpectedValue::Brokers(Set::new())),
             FactKind::Brokers => {
                 let ids = lower.trim_matches(['[', ']']).split(',');
                 ids.map(|id| broker(id, "expected broker ids such as 1,2,3, or none"))
                     .collect::<Result<_, _>>()
-                    .map(Wanted::Brokers)
+                    .map(ExpectedValue::Brokers)
             }
-            FactKind::Broker if lower == "none" => Ok(Wanted::Broker(None)),
-            FactKind::Broker => {
-                broker(&lower, "expected a broker id; write none for no leader").map(|id| Wanted::Broker(Some(id)))
-            }
-            FactKind::Controllers if is_empty => Ok(Wanted::Text("none".into())),
+            FactKind::Broker if lower == "none" => Ok(ExpectedValue::Broker(None)),
+            FactKind::Broker => broker(&lower, "expected a broker id; write none for no leader")
+                .map(|id| ExpectedValue::Broker(Some(id))),
+            FactKind::Controllers if is_empty => Ok(ExpectedValue::Text("none".into())),
             FactKind::Controllers => {
                 let id = |name: &str| {
                     name.trim_start_matches('c').parse().ok().filter(|id| declared.controllers().contains(id))
@@ -559,9 +562,9 @@ impl Wanted {
                 let ids: Option<Set<i32>> = lower.split(',').map(id).collect();
                 let ids =
                     ids.ok_or_else(|| bad("expected controllers of this cluster by id, such as c1,c2, or none"))?;
-                Ok(Wanted::Text(join(ids.iter().map(|id| format!("c{id}")))))
+                Ok(ExpectedValue::Text(join(ids.iter().map(|id| format!("c{id}")))))
             }
-            FactKind::Epochs if is_empty => Ok(Wanted::Epochs(Vec::new())),
+            FactKind::Epochs if is_empty => Ok(ExpectedValue::Epochs(Vec::new())),
             FactKind::Epochs => {
                 let entry = |entry: &str| {
                     let (epoch, start) = entry.split_once('@')?;
@@ -569,11 +572,11 @@ impl Wanted {
                 };
                 let entries: Option<Vec<(i32, i64)>> = text.split(',').map(entry).collect();
                 entries
-                    .map(Wanted::Epochs)
+                    .map(ExpectedValue::Epochs)
                     .ok_or_else(|| bad("expected epochs with their start offsets such as 0@0,1@4"))
             }
             FactKind::Label => match declared.labels.contains(text) {
-                true => Ok(Wanted::Label(text.into())),
+                true => Ok(ExpectedValue::Label(text.into())),
                 false => {
                     let expected = format!("labels so far are {}", choices(&declared.labels));
                     Err(StoryError::new(Code::UnknownLabel, at, quoted(text), expected))
@@ -583,15 +586,15 @@ impl Wanted {
     }
 
     /// Whether the actual value matches.
-    pub fn is_met_by(&self, found: &Found) -> bool {
+    pub fn is_met_by(&self, found: &FactValue) -> bool {
         match (self, found) {
-            (Wanted::Numbers(from, to), Found::Number(n)) => (from..=to).contains(&n),
-            (Wanted::Times(from, to), Found::Time(t)) => (from..=to).contains(&t),
-            (Wanted::Text(wanted), Found::Text(found)) => wanted == found,
-            (Wanted::Brokers(wanted), Found::Brokers(found)) => wanted == found,
-            (Wanted::Broker(wanted), Found::Broker(found)) => wanted == found,
-            (Wanted::Epochs(wanted), Found::Epochs(found)) => wanted == found,
-            (Wanted::Text(wanted), Found::Nothing) => wanted == "none",
+            (ExpectedValue::Numbers(from, to), FactValue::Number(n)) => (from..=to).contains(&n),
+            (ExpectedValue::Times(from, to), FactValue::Time(t)) => (from..=to).contains(&t),
+            (ExpectedValue::Text(wanted), FactValue::Text(found)) => wanted == found,
+            (ExpectedValue::Brokers(wanted), FactValue::Brokers(found)) => wanted == found,
+            (ExpectedValue::Broker(wanted), FactValue::Broker(found)) => wanted == found,
+            (ExpectedValue::Epochs(wanted), FactValue::Epochs(found)) => wanted == found,
+            (ExpectedValue::Text(wanted), FactValue::Nothing) => wanted == "none",
             _ => false,
         }
     }
@@ -602,33 +605,33 @@ fn join<T: fmt::Display>(items: impl IntoIterator<Item = T>) -> String {
     items.join(",")
 }
 
-impl fmt::Display for Wanted {
+impl fmt::Display for ExpectedValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Wanted::Numbers(from, to) if from == to => write!(f, "{from}"),
-            Wanted::Numbers(from, i64::MAX) => write!(f, "{from}.."),
-            Wanted::Numbers(from, to) => write!(f, "{from}..{to}"),
-            Wanted::Times(from, to) if from == to => f.write_str(&print_duration(*from)),
-            Wanted::Times(from, u64::MAX) => write!(f, "{}..", print_duration(*from)),
-            Wanted::Times(from, to) => write!(f, "{}..{}", print_duration(*from), print_duration(*to)),
-            Wanted::Text(text) | Wanted::Label(text) => f.write_str(text),
-            Wanted::Brokers(ids) => f.write_str(&join(ids)),
-            Wanted::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
-            Wanted::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
+            ExpectedValue::Numbers(from, to) if from == to => write!(f, "{from}"),
+            ExpectedValue::Numbers(from, i64::MAX) => write!(f, "{from}.."),
+            ExpectedValue::Numbers(from, to) => write!(f, "{from}..{to}"),
+            ExpectedValue::Times(from, to) if from == to => f.write_str(&print_duration(*from)),
+            ExpectedValue::Times(from, u64::MAX) => write!(f, "{}..", print_duration(*from)),
+            ExpectedValue::Times(from, to) => write!(f, "{}..{}", print_duration(*from), print_duration(*to)),
+            ExpectedValue::Text(text) | ExpectedValue::Label(text) => f.write_str(text),
+            ExpectedValue::Brokers(ids) => f.write_str(&join(ids)),
+            ExpectedValue::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
+            ExpectedValue::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
         }
     }
 }
 
-impl fmt::Display for Found {
+impl fmt::Display for FactValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Found::Number(n) => write!(f, "{n}"),
-            Found::Time(t) => f.write_str(&print_duration(*t)),
-            Found::Text(text) => f.write_str(text),
-            Found::Brokers(ids) => f.write_str(&join(ids)),
-            Found::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
-            Found::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
-            Found::Nothing => f.write_str("none"),
+            FactValue::Number(n) => write!(f, "{n}"),
+            FactValue::Time(t) => f.write_str(&print_duration(*t)),
+            FactValue::Text(text) => f.write_str(text),
+            FactValue::Brokers(ids) => f.write_str(&join(ids)),
+            FactValue::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
+            FactValue::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
+            FactValue::Nothing => f.write_str("none"),
         }
     }
 }
@@ -637,9 +640,9 @@ impl fmt::Display for Found {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition {
     pub subject: Subject,
-    /// As the story writes it.
+    /// The subject as the story writes it.
     pub subject_text: String,
-    pub facts: Vec<(&'static FactSpec, Wanted)>,
+    pub facts: Vec<(&'static FactSpec, ExpectedValue)>,
 }
 
 impl Condition {
@@ -647,13 +650,15 @@ impl Condition {
     pub fn read(
         subject: (&str, At),
         facts: &[(String, String, At, At)],
-        declared: &Declared,
+        declared: &Declarations,
     ) -> Result<Self, StoryError> {
         let about = Subject::read(subject.0, subject.1, declared)?;
         let known = about.facts();
         if facts.is_empty() {
-            let expected =
-                format!("what to expect follows, such as {}", choices(known.iter().map(|f| format!("{}=…", f.name))));
+            let expected = format!(
+                "expected at least one fact, such as {}",
+                choices(known.iter().map(|f| format!("{}=…", f.name)))
+            );
             return Err(StoryError::new(Code::MissingArgument, subject.1, subject.0, expected));
         }
         let mut read = Vec::new();
@@ -667,7 +672,7 @@ impl Condition {
                 });
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
-            read.push((spec, Wanted::read(spec, text, *text_at, declared)?));
+            read.push((spec, ExpectedValue::read(spec, text, *text_at, declared)?));
         }
         Ok(Condition { subject: about, subject_text: subject.0.into(), facts: read })
     }

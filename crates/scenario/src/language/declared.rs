@@ -14,8 +14,9 @@ use super::spelling::keyword;
 use super::suggest::did_you_mean;
 use super::value::{At, is_server_name, quoted};
 
-/// Of a topic whose line has a mistake: enough for later lines to name, without using up the limit of all topics.
-const SUPPOSED_PARTITIONS: i32 = 256;
+/// The partition count assumed for a topic whose line has an error. It lets later lines name partitions, without using
+/// up the limit of all topics.
+const ASSUMED_PARTITIONS: i32 = 256;
 
 /// A client of the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,19 +37,19 @@ pub struct DeclaredCluster {
     pub num_partitions: i32,
 }
 
-/// Names in force at a line of a story.
+/// The names that the lines above the current one have introduced.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Declared {
+pub struct Declarations {
     pub cluster: Option<DeclaredCluster>,
     pub quorum: Option<Box<DeclaredQuorum>>,
     /// Topics with their number of partitions.
     pub topics: Map<String, i32>,
     /// What `given` lines have described, until `restore` takes it.
     pub given: Vec<GivenTopic>,
-    /// Topics whose name may be given again. Lines can still refer to them, as clients can.
+    /// Topics whose name a `topic` line may use again. Lines may still refer to them, as a real client may.
     pub deleted_topics: Set<String>,
     pub clients: Map<String, Client>,
-    /// The consumers among them that have a `group.id`.
+    /// The consumers that have a `group.id`.
     pub members: Map<String, ConsumerConfig>,
     pub groups: Set<String>,
     pub labels: Set<String>,
@@ -56,7 +57,7 @@ pub struct Declared {
     pub captions: Set<String>,
     /// Names of raw requests, to ask about their answers.
     pub requests: Set<String>,
-    /// Records asked for so far.
+    /// The number of records that the lines so far send.
     pub records: u64,
     pub begun: bool,
     /// Ids of questions.
@@ -64,7 +65,7 @@ pub struct Declared {
     pub lesson: DeclaredLesson,
 }
 
-impl Declared {
+impl Declarations {
     pub fn brokers(&self) -> &[i32] {
         self.cluster.as_ref().map_or(&[], |cluster| &cluster.brokers)
     }
@@ -78,12 +79,12 @@ impl Declared {
         self.quorum.as_ref().is_some_and(|quorum| quorum.names().any(|known| known == name))
     }
 
-    pub fn brokers_sentence(&self) -> String {
+    pub fn known_brokers_hint(&self) -> String {
         format!("this cluster has {}", choices(self.brokers().iter().map(|id| format!("b{id}"))))
     }
 
     /// Declares what an invalid line appears to declare, to avoid follow-on errors.
-    pub fn suppose(&mut self, line: &str) {
+    pub fn declare_despite_error(&mut self, line: &str) {
         let mut words = line.split_whitespace();
         let (Some(command), name) = (words.next(), words.next().unwrap_or_default()) else {
             return;
@@ -110,7 +111,7 @@ impl Declared {
                 });
             }
             "topic" => {
-                self.topics.entry(name).or_insert_with(|| SUPPOSED_PARTITIONS);
+                self.topics.entry(name).or_insert_with(|| ASSUMED_PARTITIONS);
             }
             "producer" => {
                 let config = ProducerConfig { enable_idempotence: false, ..ProducerConfig::default() };
@@ -185,7 +186,7 @@ impl Declared {
 
     pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
         if self.is_taken(name) {
-            return Err(StoryError::new(Code::NameTaken, at, name, "every client has a name of its own"));
+            return Err(StoryError::new(Code::NameTaken, at, name, "choose another name for the client"));
         }
         if self.clients.len() >= limits::CLIENTS {
             let expected = format!("a story has at most {} clients", limits::CLIENTS);

@@ -21,7 +21,7 @@ macro_rules! codes {
                 match self { $(Code::$variant => $id),* }
             }
 
-            /// How the sentence begins; `{}` is what was found.
+            /// The first part of the message; `{}` stands for `StoryError::found`.
             fn phrase(self) -> &'static str {
                 match self { $(Code::$variant => $phrase),* }
             }
@@ -30,7 +30,7 @@ macro_rules! codes {
 }
 
 codes! {
-    // The text as such.
+    // The text as a whole.
     TextTooLong = "text-too-long" "the story is too long: {}",
     LineTooLong = "line-too-long" "this line is too long: {}",
     UnclosedQuote = "unclosed-quote" "a quote is never closed: {}",
@@ -66,7 +66,7 @@ codes! {
     /// The producer's settings contradict each other; the Java client throws a `ConfigException`.
     ConfigConflict = "config-conflict" "conflicting settings: {}",
     // The run.
-    /// What was found is a verb phrase, "crash b1", and what was expected is the cause.
+    /// `found` is a verb phrase such as "crash b1", and `expected` is the cause.
     NotPossible = "not-possible" "cannot {}",
     /// A challenge has no such move, or not any more.
     NotAllowed = "not-allowed" "this challenge does not allow {}",
@@ -79,7 +79,7 @@ codes! {
     TooMuchWork = "too-much-work" "this story exceeds the work limit for automatic playback: {}",
 }
 
-/// One mistake, and where.
+/// An error and its location.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct StoryError {
     pub code: Code,
@@ -88,7 +88,7 @@ pub struct StoryError {
     /// From 1, in characters.
     pub column: u32,
     pub found: String,
-    /// What would be right.
+    /// What was expected instead, or how to correct it.
     pub expected: String,
 }
 
@@ -112,7 +112,7 @@ impl fmt::Display for StoryError {
 
 impl std::error::Error for StoryError {}
 
-/// `b1, b2, b3`: what there is to choose from; long lists end in `…`.
+/// Lists the valid choices for an error message: `b1, b2, b3`. A long list ends in `…`.
 pub fn choices<T: fmt::Display>(all: impl IntoIterator<Item = T>) -> String {
     const SHOWN: usize = 12;
     let mut names: Vec<String> = all.into_iter().map(|name| name.to_string()).collect();
@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sentence_says_place_found_and_right() {
+    fn the_message_has_location_found_and_expected() {
         let error = StoryError::new(Code::UnknownBroker, (7, 12), "b9", "this cluster has b1, b2, b3");
         assert_eq!(error.to_string(), "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3");
     }

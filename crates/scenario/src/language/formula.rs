@@ -1,9 +1,9 @@
-//! Conditions joined by `not`, `and` and `or`. `not` binds closest and `or` loosest; there are no brackets.
+//! Conditions joined by `not`, `and` and `or`. `not` has the highest precedence and `or` the lowest; there are no brackets.
 
 use std::fmt;
 
 use super::condition::Condition;
-use super::declared::Declared;
+use super::declared::Declarations;
 use super::error::{Code, StoryError};
 use super::limits;
 use super::parse::condition;
@@ -46,8 +46,8 @@ impl Formula {
         begins_with_not(words) || connective(words).is_some()
     }
 
-    /// `at` is the place to blame if there are no words.
-    pub(super) fn read(mut words: &[Token], mut at: At, declared: &mut Declared) -> Result<Formula, StoryError> {
+    /// `at` is the location of the error if there are no words.
+    pub(super) fn read(mut words: &[Token], mut at: At, declared: &mut Declarations) -> Result<Formula, StoryError> {
         let (mut alternatives, mut terms) = (Vec::new(), Vec::new());
         for _ in 0..limits::TERMS {
             let is_negated = begins_with_not(words);

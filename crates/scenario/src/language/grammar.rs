@@ -1,4 +1,4 @@
-//! Writes docs/stories.md, the one page about the language, from the registry; and the usage line of one command.
+//! Generates the story reference, docs/stories.md, and each command's usage line from the registry.
 
 use std::fmt::Write;
 
@@ -12,7 +12,7 @@ use super::error::Code;
 use super::limits;
 use super::registry::COMMANDS;
 use super::sign::Sign;
-use super::spec::{Arg, Extra, Need, Spec};
+use super::spec::{Arg, Extra, Presence, Spec};
 use super::value::Kind;
 
 /// `crash PROCESS`, `run until SUBJECT fact=… [max=…]`
@@ -20,16 +20,16 @@ pub fn usage(spec: &Spec) -> String {
     let mut usage = spec.name.to_string();
     for arg in spec.words {
         let name = arg.name.to_ascii_uppercase();
-        let _ = match arg.need {
-            Need::Must => write!(usage, " {name}"),
-            Need::May => write!(usage, " [{name}]"),
-            Need::Many => write!(usage, " {name}…"),
+        let _ = match arg.presence {
+            Presence::Required => write!(usage, " {name}"),
+            Presence::Optional => write!(usage, " [{name}]"),
+            Presence::Repeated => write!(usage, " {name}…"),
         };
     }
     for arg in spec.keys {
-        let _ = match arg.need {
-            Need::Must => write!(usage, " {}=…", arg.name),
-            Need::May | Need::Many => write!(usage, " [{}=…]", arg.name),
+        let _ = match arg.presence {
+            Presence::Required => write!(usage, " {}=…", arg.name),
+            Presence::Optional | Presence::Repeated => write!(usage, " [{}=…]", arg.name),
         };
     }
     usage.push_str(match spec.extra {
@@ -73,11 +73,12 @@ fn command(out: &mut String, spec: &Spec) {
         let _ = write!(out, " Example: `{}`", spec.example);
     }
     out.push('\n');
-    // The usage line says all about a word without help of its own, unless it is one of a few choices.
+    // A positional argument without help text gets a bullet only if its name in the usage line does not say what is
+    // allowed.
     let words = spec
         .words
         .iter()
-        .filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Thing | Kind::Focus));
+        .filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Entity | Kind::Focus));
     let words = words.map(|arg| argument(&arg.name.to_ascii_uppercase(), arg));
     let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
@@ -106,7 +107,10 @@ fn command(out: &mut String, spec: &Spec) {
 fn argument(written: &str, arg: &Arg) -> String {
     match (arg.help, arg.kind) {
         ("", kind) => format!("- `{written}` {}\n", kind.describe()),
-        (help, Kind::Text | Kind::Name | Kind::Duration) => format!("- `{written}` {help}\n"),
+        // The description of these kinds would add nothing, or allow more than the argument's own help does.
+        (help, Kind::Text | Kind::Name | Kind::Duration | Kind::Server | Kind::Entity | Kind::Racks) => {
+            format!("- `{written}` {help}\n")
+        }
         (help, kind) => format!("- `{written}` {help} ({})\n", kind.describe()),
     }
 }
@@ -173,7 +177,7 @@ fn rules(out: &mut String) {
         "\n## Rules\n\nThe safety rules that `rule` can switch off.\n\n| rule | what it says |\n| --- | --- |\n",
     );
     for rule in Rule::ALL {
-        let _ = writeln!(out, "| `{}` | {} |", rule.name(), rule.says());
+        let _ = writeln!(out, "| `{}` | {} |", rule.name(), rule.description());
     }
 }
 

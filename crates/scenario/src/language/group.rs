@@ -12,7 +12,7 @@ pub enum GroupCommand {
     Unsubscribe {
         by: String,
     },
-    /// Without a partition: all its positions.
+    /// Without a partition, it commits all of the consumer's positions.
     Commit {
         by: String,
         partition: Option<PartitionName>,
@@ -34,7 +34,7 @@ pub enum GroupCommand {
 }
 
 impl GroupCommand {
-    /// Of those that stand for a run of kafka-consumer-groups.
+    /// The equivalent call of kafka-consumer-groups; `None` for a call of the consumer's API.
     pub fn command_line(&self) -> Option<String> {
         match self {
             GroupCommand::ResetOffsets(reset) => Some(reset.command()),

@@ -7,17 +7,17 @@
 use std::sync::Arc;
 
 use simulation::cluster::Cluster;
-use tools::{CommandLine, Effect, Mistake, Names};
+use tools::{CommandError, CommandLine, Effect, Names};
 
 use super::command::{Command, Group, Lab, Line};
-use super::declared::{Declared, DeclaredCluster};
+use super::declared::{Declarations, DeclaredCluster};
 use super::error::{Code, StoryError};
 use super::parse::plain_line;
 use super::raft::DeclaredQuorum;
 use super::token::is_blank;
 
 /// Returns `None` if the line does not call one of Kafka's tools.
-pub(super) fn line(number: u32, text: &str, declared: &mut Declared) -> Option<Result<Line, StoryError>> {
+pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Option<Result<Line, StoryError>> {
     let indent = text.chars().take_while(|c| is_blank(*c)).count();
     let at = (number, indent as u32 + 1);
     let (tool, text) = match CommandLine::parse(text)? {
@@ -29,7 +29,7 @@ pub(super) fn line(number: u32, text: &str, declared: &mut Declared) -> Option<R
     (!has_story_syntax).then(|| build(tool, text, at, declared))
 }
 
-fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declared) -> Result<Line, StoryError> {
+fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarations) -> Result<Line, StoryError> {
     if declared.cluster.is_none() {
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, tool.program(), expected));
@@ -69,14 +69,14 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declared)
     Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)) })
 }
 
-fn error(mistake: Mistake, at: (u32, u32), found: &str) -> StoryError {
+fn error(mistake: CommandError, at: (u32, u32), found: &str) -> StoryError {
     let code = if mistake.is_not_modelled { Code::NotModelled } else { Code::ToolArguments };
     StoryError::new(code, at, found, mistake.message)
 }
 
-impl Names for Declared {
+impl Names for Declarations {
     fn is_taken(&self, name: &str) -> bool {
-        Declared::is_taken(self, name)
+        Declarations::is_taken(self, name)
     }
 
     fn has_controller(&self, id: i32) -> bool {
@@ -92,17 +92,17 @@ impl Names for Declared {
     }
 }
 
-impl Declared {
+impl Declarations {
     /// The brokers, controllers and topics that exist now. That is all that the lines of a running tool refer to.
-    pub(crate) fn of_cluster(cluster: &Cluster) -> Declared {
+    pub(crate) fn of_cluster(cluster: &Cluster) -> Declarations {
         let brokers = cluster.brokers().map(|(id, _)| id.0).collect();
-        let mut declared = Declared {
+        let mut declared = Declarations {
             cluster: Some(DeclaredCluster { brokers, broker: Default::default(), num_partitions: 1 }),
             quorum: cluster.quorum.as_ref().map(|quorum| {
                 let controllers = cluster.controllers().map(|id| id.0).collect();
                 Box::new(DeclaredQuorum { controllers, ..DeclaredQuorum::of(&quorum.setup, &Default::default()) })
             }),
-            ..Declared::default()
+            ..Declarations::default()
         };
         for partition in cluster.partitions() {
             if let Some(topic) = cluster.metadata().and_then(|image| image.topic_name(partition.topic)) {

@@ -1,9 +1,9 @@
-//! The parsed lines of questions and challenges, and the reading of the lines and conditions that they hold in quotes.
+//! The parsed lines of questions and challenges, and the parser for the story lines and conditions quoted inside them.
 
 use std::sync::Arc;
 
 use super::command::Line;
-use super::declared::Declared;
+use super::declared::Declarations;
 use super::error::{Code, StoryError};
 use super::formula::Formula;
 use super::spec::Args;
@@ -11,7 +11,7 @@ use super::token::tokens;
 use super::value::{At, Value};
 use super::{limits, line};
 
-/// None of these takes a step.
+/// A line that describes a question or a challenge. None of these advances the simulation.
 #[derive(Clone, PartialEq, Debug)]
 pub enum LessonCommand {
     Ask { id: String, question: String },
@@ -37,7 +37,7 @@ pub struct Answer {
     /// What the run would show at `reveal` if this answer were right.
     pub condition: Formula,
     pub explanation: String,
-    /// Of a wrong answer: a text of the story, and what has to stand in its place for the answer to be right.
+    /// For a wrong answer: a piece of the story's text, and the replacement that would make this answer right.
     pub replacement: Option<(String, String)>,
 }
 
@@ -58,7 +58,7 @@ pub struct Goal {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GoalKind {
-    /// The condition holds now, and has held without a break for so many µs.
+    /// The condition holds now, and has held without a break for this many µs.
     For(u64),
     /// It has held at some step.
     Once,
@@ -66,7 +66,7 @@ pub enum GoalKind {
     Never,
 }
 
-/// How far the questions and the challenge of a story have got.
+/// The parser's state for the open question and the challenge.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct DeclaredLesson {
     /// The number of answers so far, between `ask` and `reveal`.
@@ -89,7 +89,8 @@ pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula,
     formula.map_err(|error| StoryError { column: at.1 + error.column, ..error })
 }
 
-/// Reads the lines that an argument holds, separated by `;`. `is_allowed` says which may stand there, and `allowed` words that.
+/// Reads the lines that an argument holds, separated by `;`. A line that fails `is_allowed` is an error with the text
+/// `allowed`.
 pub(super) fn quoted_lines(
     args: &mut Args<'_>,
     name: &str,
@@ -99,7 +100,7 @@ pub(super) fn quoted_lines(
     let (text, at) = quoted_text(args, name);
     // They may never run, so later lines cannot rely on what they declare. A goal may ask for a request's answer, though.
     let mut declared =
-        Declared { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
+        Declarations { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
     let (mut lines, mut column) = (Vec::new(), at.1);
     for piece in text.split(';') {
         let read = line(at.0, piece, &mut declared);

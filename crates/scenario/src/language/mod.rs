@@ -1,7 +1,9 @@
-//! The story language: from text to commands, with names checked and every mistake placed.
+//! The story language: parses text into commands, checks names, and reports each error with its line and column.
 //!
-//! `registry` is the table of commands; `token` cuts a line into words, `parse` gives each word its argument, `value` reads
-//! it, the command's `spec` builds it. `declared` is what the story has named so far. `grammar` writes the one page about it all.
+//! `registry` defines the commands. `token` splits a line into words, `parse` matches each word to an argument, `value`
+//! parses
+//! the argument, and the command's `spec` builds the `Command`. `declared` tracks the names that the story has introduced.
+//! `grammar` generates the story reference.
 
 pub mod command;
 pub mod condition;

@@ -2,11 +2,11 @@
 
 use super::command::{Command, Group, Lab, Line};
 use super::condition::Condition;
-use super::declared::Declared;
+use super::declared::Declarations;
 use super::error::{Code, StoryError, choices};
 use super::formula::Formula;
 use super::registry::{COMMANDS, find};
-use super::spec::{Args, Extra, Need, Spec};
+use super::spec::{Args, Extra, Presence, Spec};
 use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
@@ -14,7 +14,7 @@ use super::value::{At, quoted};
 use super::{kafka_tool, limits};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
-pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
+pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
     if text.chars().count() > limits::LINE_CHARACTERS {
         let found = format!("{} characters", text.chars().count());
         let expected = format!("a line has at most {} characters", limits::LINE_CHARACTERS);
@@ -26,7 +26,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
 }
 
 /// Parses a line of the story language proper.
-pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
+pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
     let at = (number, first.column);
@@ -47,7 +47,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Re
         return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None }));
     }
     let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused };
-    read(&mut args, number, &arguments).map_err(|error| match second_word_meant(&words) {
+    read(&mut args, number, &arguments).map_err(|error| match suggest_second_word(&words) {
         // `run untill …` was taken for `run` with a wrong time.
         Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
             StoryError { expected: meant, ..error }
@@ -70,7 +70,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Re
 }
 
 /// Reads a subject and its facts, as `expect` does. There is at least one word.
-pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declared) -> Result<Condition, StoryError> {
+pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declarations) -> Result<Condition, StoryError> {
     let command = find("expect", None).expect("it is a command");
     let (at, words) = ((number, words[0].column), corrected(command, words, declared));
     let mut args = Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false };
@@ -78,8 +78,8 @@ pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declared) -
     args.condition()
 }
 
-/// The command that the words begin with, and its arguments in clean spelling.
-pub fn split(words: &[Token], declared: &Declared) -> Option<(&'static Spec, Vec<Token>)> {
+/// The command that the words begin with, and its arguments in normalised spelling.
+pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec, Vec<Token>)> {
     let name = |index: usize| words.get(index).filter(|word| word.key.is_none()).map(|word| keyword(&word.text));
     let spec = find(&name(0)?, name(1).as_deref())?;
     Some((spec, corrected(spec, words.get(spec.name.split(' ').count()..)?, declared)))
@@ -91,7 +91,7 @@ fn family(first: &Token) -> impl Iterator<Item = &'static str> {
     COMMANDS.iter().map(|spec| spec.name).filter(move |name| name.starts_with(&start))
 }
 
-fn second_word_meant(words: &[Token]) -> Option<String> {
+fn suggest_second_word(words: &[Token]) -> Option<String> {
     let [first, second, ..] = words else { return None };
     let is_word = second.text.starts_with(char::is_alphabetic);
     did_you_mean(&format!("{} {}", first.text, second.text), family(first)).filter(|_| is_word)
@@ -101,11 +101,11 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
     let first = &words[0];
     let first_words = COMMANDS.iter().flat_map(|spec| [spec.name, spec.name.split(' ').next().unwrap_or_default()]);
     let expected = if first.key.is_some() {
-        "a key=value stands on the same line as its command".into()
+        "a key=value belongs on the same line as its command".into()
     } else if first.text.starts_with("Topic:") {
         "this is output of kafka-topics: paste it into Your cluster, or use highwater import".into()
     } else if family(first).next().is_some() {
-        second_word_meant(words).unwrap_or_else(|| format!("commands are {}", choices(family(first))))
+        suggest_second_word(words).unwrap_or_else(|| format!("commands are {}", choices(family(first))))
     } else {
         did_you_mean(&first.text, first_words).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
     };
@@ -128,27 +128,26 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
                 }
             },
             None => match positional.peek() {
-                Some(arg) if arg.need == Need::Many => (*arg, at),
+                Some(arg) if arg.presence == Presence::Repeated => (*arg, at),
                 Some(_) => (positional.next().expect("it was peeked at"), at),
                 None => return Err(unexpected(spec, word, at)),
             },
         };
         let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
-        if is_given && arg.need != Need::Many {
+        if is_given && arg.presence != Presence::Repeated {
             return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "give it once"));
         }
         let value = args.read(arg.kind, &word.text, at)?;
         args.values.push((arg.name, value, at));
     }
-    let missing = spec
-        .words
-        .iter()
-        .chain(spec.keys)
-        .find(|arg| arg.need != Need::May && !args.values.iter().any(|(given, ..)| *given == arg.name));
+    let missing =
+        spec.words.iter().chain(spec.keys).find(|arg| {
+            arg.presence != Presence::Optional && !args.values.iter().any(|(given, ..)| *given == arg.name)
+        });
     if let Some(arg) = missing {
         let end = words.last().map_or(args.at, |word| (number, word.column));
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
-        let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.need == Need::Must);
+        let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.presence == Presence::Required);
         let what = match by_key {
             true => format!("{}=… is required: {}", arg.name, arg.kind.describe()),
             false => format!("{} is required: {}", arg.name, arg.kind.describe()),

@@ -1,4 +1,4 @@
-//! What a story can say and ask about a controller quorum.
+//! The commands and facts of a controller quorum, and what the parser remembers about it.
 
 use replication::base::config::ControllerConfig;
 use replication::base::id::ControllerId;
@@ -18,7 +18,7 @@ pub enum QuorumCommand {
         id: ControllerId,
         config: Box<ControllerConfig>,
     },
-    /// `name` is that of the answer.
+    /// Adds or removes a voter. `name` is the request's `as=`.
     ChangeVoter {
         controller: NodeName,
         add: bool,
@@ -61,9 +61,9 @@ pub(super) static QUORUM: &[FactSpec] = &[
         "active if the active controller reaches a majority; electing if some voter does; else no-majority",
     ),
     fact("leader", FactKind::Controllers, "the active controller, or none"),
-    fact("epoch", FactKind::Number, "of the latest election that was won"),
+    fact("epoch", FactKind::Number, "the epoch of the latest elected leader"),
     fact("hw", FactKind::Number, "end of the committed metadata log"),
-    fact("voters", FactKind::Controllers, "as the latest leader has them"),
-    fact("voter-count", FactKind::Number, "how many those are"),
+    fact("voters", FactKind::Controllers, "the voters, according to the latest leader"),
+    fact("voter-count", FactKind::Number, "the number of voters"),
     fact("topics", FactKind::Text, "topics in the committed metadata, sorted; or none"),
 ];

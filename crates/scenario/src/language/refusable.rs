@@ -3,16 +3,16 @@
 //! Such a line may be refused, so it may name a topic, partition, broker or setting that does not exist. Kafka's error is then
 //! its answer. The form of each argument and the limits of a story are still checked.
 
-use super::declared::Declared;
+use super::declared::Declarations;
 use super::error::StoryError;
 use super::limits;
 use super::value::{At, Kind, NodeName, PartitionName, Value};
 
-pub fn read(kind: Kind, text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+pub fn read(kind: Kind, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     kind.read(text, at, declared).or_else(|error| unchecked(kind, text, declared).ok_or(error))
 }
 
-fn unchecked(kind: Kind, text: &str, declared: &Declared) -> Option<Value> {
+fn unchecked(kind: Kind, text: &str, declared: &Declarations) -> Option<Value> {
     let ids = |list: &str| list.split(',').map(|id| id.parse().ok()).collect::<Option<Vec<i32>>>();
     Some(match kind {
         Kind::Topic => Value::Text(text.into()),

@@ -62,15 +62,15 @@ pub fn find(first: &str, second: Option<&str>) -> Option<&'static Spec> {
 mod tests {
     use super::*;
     use crate::language::command::Group;
-    use crate::language::spec::Need;
+    use crate::language::spec::Presence;
 
     #[test]
     fn names_are_distinct_and_arguments_stand_in_order() {
         for (place, spec) in COMMANDS.iter().enumerate() {
             assert!(COMMANDS[..place].iter().all(|other| other.name != spec.name), "{}", spec.name);
-            let optional = spec.words.iter().skip_while(|arg| arg.need == Need::Must);
-            assert!(optional.clone().all(|arg| arg.need != Need::Must), "{}", spec.name);
-            assert!(spec.words.iter().rev().skip(1).all(|arg| arg.need != Need::Many), "{}", spec.name);
+            let optional = spec.words.iter().skip_while(|arg| arg.presence == Presence::Required);
+            assert!(optional.clone().all(|arg| arg.presence != Presence::Required), "{}", spec.name);
+            assert!(spec.words.iter().rev().skip(1).all(|arg| arg.presence != Presence::Repeated), "{}", spec.name);
         }
     }
 

@@ -1,6 +1,7 @@
 //! The parts of the picture that `focus` can name besides processes, topics, partitions and records.
 
-/// The first six are always drawn, and a caption highlights them. The others are drawn only on request.
+/// An element of the stage, such as the ISR or the fetch arrows. The first six are always drawn, and a caption can
+/// highlight them. The others are drawn only when a caption names them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
     Fetches,
@@ -55,18 +56,18 @@ impl Sign {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Focus {
     /// Processes, topics, partitions, groups, and records as `orders-0@42`.
-    pub things: Vec<String>,
+    pub entities: Vec<String>,
     pub signs: Vec<Sign>,
 }
 
 impl Focus {
-    /// A record brings its partition along.
-    pub fn add(&mut self, thing: String) {
-        if let Some((partition, _)) = thing.split_once('@') {
+    /// Adds an entity. A record's partition is added with it.
+    pub fn add(&mut self, entity: String) {
+        if let Some((partition, _)) = entity.split_once('@') {
             self.add(partition.into());
         }
-        if !self.things.contains(&thing) {
-            self.things.push(thing);
+        if !self.entities.contains(&entity) {
+            self.entities.push(entity);
         }
     }
 }

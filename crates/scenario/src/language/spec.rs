@@ -7,14 +7,14 @@ use replication::message::application::StartPosition;
 
 use super::command::{Command, Group, Lab};
 use super::condition::Condition;
-use super::declared::Declared;
+use super::declared::Declarations;
 use super::error::StoryError;
 use super::refusable;
 use super::value::{At, Kind, LinksName, NodeName, PartitionName, Value};
 
-/// What a menu entry belongs to.
+/// The kind of object whose menu offers a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MenuOf {
+pub enum MenuTarget {
     /// A member of a quorum.
     Controller,
     Broker,
@@ -27,40 +27,40 @@ pub enum MenuOf {
     Cluster,
 }
 
-impl MenuOf {
+impl MenuTarget {
     pub fn name(self) -> &'static str {
         match self {
-            MenuOf::Controller => "controller",
-            MenuOf::Broker => "broker",
-            MenuOf::Connection => "connection",
-            MenuOf::Partition => "partition",
-            MenuOf::Topic => "topic",
-            MenuOf::Producer => "producer",
-            MenuOf::Consumer => "consumer",
-            MenuOf::Group => "group",
-            MenuOf::Cluster => "cluster",
+            MenuTarget::Controller => "controller",
+            MenuTarget::Broker => "broker",
+            MenuTarget::Connection => "connection",
+            MenuTarget::Partition => "partition",
+            MenuTarget::Topic => "topic",
+            MenuTarget::Producer => "producer",
+            MenuTarget::Consumer => "consumer",
+            MenuTarget::Group => "group",
+            MenuTarget::Cluster => "cluster",
         }
     }
 }
 
-/// One argument.
+/// The definition of one argument.
 #[derive(Clone, Copy, Debug)]
 pub struct Arg {
     pub name: &'static str,
     pub kind: Kind,
-    pub need: Need,
+    pub presence: Presence,
     pub help: &'static str,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Need {
-    Must,
-    May,
+pub enum Presence {
+    Required,
+    Optional,
     /// One or more, to the end of the words.
-    Many,
+    Repeated,
 }
 
-/// What other `key=value`s a command takes.
+/// The `key=value` arguments that a command takes besides those in `Spec::keys`.
 #[derive(Clone, Copy, Debug)]
 pub enum Extra {
     Nothing,
@@ -68,7 +68,7 @@ pub enum Extra {
     Settings(&'static [&'static [Setting]]),
     /// Facts about the subject.
     Facts,
-    /// Partitions, and the replicas that each shall have.
+    /// A reassignment plan: partitions with their target replicas.
     Plan,
 }
 
@@ -87,7 +87,7 @@ impl Extra {
     }
 }
 
-pub type Built = Result<Command, StoryError>;
+pub type BuildResult = Result<Command, StoryError>;
 
 /// The definition of one command.
 #[derive(Clone, Copy, Debug)]
@@ -103,38 +103,38 @@ pub struct Spec {
     /// A line that uses it. The manual shows it and a test parses it.
     pub example: &'static str,
     /// Where menus offer it, and under which label.
-    pub menu: &'static [(MenuOf, &'static str)],
+    pub menu: &'static [(MenuTarget, &'static str)],
     pub lab: Lab,
     /// Turns the parsed arguments into a command, and declares the names that the line introduces.
-    pub build: fn(&mut Args<'_>) -> Built,
+    pub build: fn(&mut Args<'_>) -> BuildResult,
 }
 
 pub const fn required(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg { name, kind, need: Need::Must, help }
+    Arg { name, kind, presence: Presence::Required, help }
 }
 
 pub const fn optional(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg { name, kind, need: Need::May, help }
+    Arg { name, kind, presence: Presence::Optional, help }
 }
 
 pub const fn repeated(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg { name, kind, need: Need::Many, help }
+    Arg { name, kind, presence: Presence::Repeated, help }
 }
 
 pub const fn count(least: i64, most: i64) -> Kind {
     Kind::Count { least, most }
 }
 
-/// The arguments of one line, read by kind. A command takes them by the names its registry entry gives them.
+/// The parsed arguments of one line. A command's `build` function takes them out by the names in its `Spec`.
 #[derive(Debug)]
 pub struct Args<'a> {
     /// Where the command begins.
     pub at: At,
     pub command: &'static Spec,
     pub(super) values: Vec<(&'static str, Value, At)>,
-    /// `key=value`s beyond the command's own: key, value, place of each.
+    /// The settings, facts or plan entries (see `Extra`): key, value, the key's location and the value's location.
     pub extra: Vec<(String, String, At, At)>,
-    pub declared: &'a mut Declared,
+    pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.
     pub may_be_refused: bool,
 }
@@ -148,7 +148,7 @@ impl Args<'_> {
         }
     }
 
-    /// Takes an argument with its place. It may be missing only if the registry says so.
+    /// Removes an argument and returns it with its location. `None` only for an optional or repeated argument.
     pub fn take(&mut self, name: &str) -> Option<(Value, At)> {
         let place = self.values.iter().position(|(given, ..)| *given == name)?;
         let (_, value, at) = self.values.remove(place);
@@ -173,10 +173,10 @@ impl Args<'_> {
 }
 
 /// One method per kind of value: takes the argument of this name, if it was given.
-macro_rules! takers {
-    ($($taker:ident: $variant:ident => $type:ty),* $(,)?) => {
+macro_rules! accessors {
+    ($($accessor:ident: $variant:ident => $type:ty),* $(,)?) => {
         impl Args<'_> {
-            $(pub fn $taker(&mut self, name: &str) -> Option<$type> {
+            $(pub fn $accessor(&mut self, name: &str) -> Option<$type> {
                 match self.take(name) {
                     Some((Value::$variant(value), _)) => Some(value),
                     Some((other, _)) => unreachable!("{} of {} was read as {other:?}", name, self.command.name),
@@ -187,7 +187,7 @@ macro_rules! takers {
     };
 }
 
-takers! {
+accessors! {
     text: Text => String,
     node: Node => NodeName,
     partition: Partition => PartitionName,

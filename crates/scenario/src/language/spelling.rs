@@ -6,8 +6,8 @@
 use replication::base::config;
 
 use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
-use super::declared::Declared;
-use super::spec::{Extra, Need, Spec};
+use super::declared::Declarations;
+use super::spec::{Extra, Presence, Spec};
 use super::token::{Token, is_invisible};
 use super::value::{Kind, duration};
 
@@ -20,12 +20,12 @@ fn with_hyphens(word: &str) -> String {
     word.chars().filter(|c| !is_invisible(*c)).map(|c| if is_dash(c) { '-' } else { c }).collect()
 }
 
-/// A word of the language in its own spelling: lower case, with hyphens.
+/// Normalises a keyword: lower case, with plain hyphens.
 pub fn keyword(word: &str) -> String {
     with_hyphens(word).to_ascii_lowercase()
 }
 
-/// What may stand at a place in a line.
+/// What the parser expects a word to be, which decides how it may be corrected.
 #[derive(Clone, Copy, PartialEq)]
 enum Expected {
     Argument(Kind),
@@ -53,7 +53,7 @@ fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
     keys
 }
 
-/// The others are words of the language, or names that the story has declared.
+/// Whether a fact's value is the user's own text, and not a keyword or a name that the story has declared.
 fn is_free_text(fact: &FactSpec) -> bool {
     fact.kind == FactKind::Text
         && fact.words.is_empty()
@@ -70,7 +70,7 @@ fn argument(name: &str, kind: Kind) -> Expected {
 }
 
 /// The arguments of a command, spelled as the language spells them.
-pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declared) -> Vec<Token> {
+pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<Token> {
     let keys = keys(spec);
     let known_key = |typed: &str| {
         let typed = with_hyphens(typed);
@@ -95,7 +95,8 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declared) -> Vec<Token
                 known.map_or(Expected::Setting, |(_, expected)| expected)
             }
             None => {
-                let arg = positional.next_if(|arg| arg.need != Need::Many).or_else(|| positional.peek().copied());
+                let arg =
+                    positional.next_if(|arg| arg.presence != Presence::Repeated).or_else(|| positional.peek().copied());
                 arg.map_or(Expected::FreeText, |arg| argument(arg.name, arg.kind))
             }
         };
@@ -129,7 +130,7 @@ fn continues(value: &str, next: &str, expected: Expected) -> bool {
         || (may_be_time && value.ends_with(|c: char| c.is_ascii_digit()) && is_unit())
 }
 
-fn value(typed: String, expected: Expected, declared: &Declared) -> String {
+fn value(typed: String, expected: Expected, declared: &Declarations) -> String {
     if typed.chars().all(|c| c.is_ascii() && !c.is_ascii_uppercase()) {
         return typed;
     }

@@ -2,7 +2,7 @@
 
 use super::spelling::keyword;
 
-/// Words that people bring, each with ours. One counts only where ours is allowed.
+/// Words of the language, each with synonyms that people type instead. A word is suggested only where it is valid.
 const SYNONYMS: &[(&str, &str)] = &[
     ("crash", "kill fail die down destroy"),
     ("stop", "shutdown halt terminate"),
@@ -47,8 +47,8 @@ pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -
             return Some(0);
         }
         let edits = strsim::osa_distance(&typed, &word);
-        let is_its_start = typed.len() > 3 && word.starts_with(&typed);
-        (edits <= (typed.len() / 3).min(4) || is_its_start).then_some(edits)
+        let is_prefix = typed.len() > 3 && word.starts_with(&typed);
+        (edits <= (typed.len() / 3).min(4) || is_prefix).then_some(edits)
     };
     let near = known.into_iter().filter_map(|word| Some((distance(word)?, word)));
     near.min_by_key(|(edits, _)| *edits).map(|(_, word)| format!("did you mean `{word}`?"))

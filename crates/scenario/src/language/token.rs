@@ -1,4 +1,4 @@
-//! Cuts a line of a story into words, each with the column at which it stands.
+//! Splits a line of a story into words, each with its column.
 //!
 //! Words are separated by blanks. `key=value` is one word. Double quotes hold blanks together, anywhere in a word; within
 //! them `\"` is a quote, `\\` a backslash and `\t` a tab. A `#` at the beginning of a word starts a comment.
@@ -32,7 +32,7 @@ impl Token {
         }
     }
 
-    /// The word as a clean story writes it.
+    /// The word in normalised form, with straight quotes.
     pub fn written(&self) -> String {
         let key = self.key.as_ref().map_or(String::new(), |key| format!("{key}="));
         key + &if self.quoted { in_quotes(&self.text) } else { self.text.clone() }
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_cut_is_said_with_its_place() {
+    fn an_error_has_its_location() {
         let at = |text: &str| tokens(3, text).map_err(|e| (e.code, e.line, e.column));
         assert_eq!(at("say \"a"), Err((Code::UnclosedQuote, 3, 5)));
         assert_eq!(at("say a\u{7}"), Err((Code::ControlCharacter, 3, 6)));

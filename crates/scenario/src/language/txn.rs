@@ -16,7 +16,7 @@ pub enum TxnCommand {
         producer: String,
         consumer: String,
     },
-    /// One round of read-process-write, without its end.
+    /// One round of read-process-write, without the commit or abort.
     Copy {
         producer: String,
         consumer: String,
@@ -34,7 +34,7 @@ pub enum TxnCommand {
 }
 
 impl TxnCommand {
-    /// Of the lines that stand for kafka-transactions.
+    /// The equivalent call of kafka-transactions; `None` for a call of the producer's API.
     pub fn command_line(&self) -> Option<String> {
         match self {
             TxnCommand::AbortHanging { partition, start_offset, .. } => Some(abort_command(partition, *start_offset)),

@@ -1,6 +1,6 @@
 //! The kinds of argument in a story line, and their parsers.
 //!
-//! Each kind has one description, shared by help, reference and errors. Names are checked against `Declared`.
+//! Each kind has one description, shared by help, reference and errors. Names are checked against `Declarations`.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ use replication::message::list_offsets::OffsetSpec;
 pub use simulation::names::{PURPOSES, print_duration, purpose_name};
 pub use tools::printed::PartitionName;
 
-use super::declared::{Client, Declared};
+use super::declared::{Client, Declarations};
 use super::error::{Code, StoryError, choices};
 use super::limits;
 use super::sign::Sign;
@@ -70,7 +70,7 @@ impl fmt::Display for LinkName {
     }
 }
 
-/// What an argument is.
+/// The type of an argument.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     /// A broker: `b1`.
@@ -93,8 +93,8 @@ pub enum Kind {
     NewLabel,
     Links,
     /// A process, a topic or a partition.
-    Thing,
-    /// A thing or a sign. A name of the story wins over a sign of the same name.
+    Entity,
+    /// An entity or a sign. A name of the story wins over a sign of the same name.
     Focus,
     Duration,
     Count {
@@ -110,7 +110,7 @@ pub enum Kind {
     Assignment,
     /// Replicas of one partition: `1,2,3`.
     Replicas,
-    /// Broker ids that need not exist yet; may be empty.
+    /// Ids of brokers or controllers that need not exist yet; may be empty.
     Ids,
     /// Names separated by commas.
     Racks,
@@ -122,7 +122,7 @@ pub enum Kind {
     Subject,
 }
 
-/// An argument as it was read.
+/// A parsed argument.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
     Node(NodeName),
@@ -157,11 +157,11 @@ impl Kind {
             Kind::NewClient => "a name for the client, such as order-service".into(),
             Kind::Producer => "a producer of this story".into(),
             Kind::Consumer => "a consumer of this story".into(),
-            Kind::Name | Kind::NewLabel => "a name of lowercase letters, digits and dashes".into(),
+            Kind::Name | Kind::NewLabel => "a name of lowercase letters, digits, dashes and underscores".into(),
             Kind::Links => "a connection such as b3-b1 (both ways), b2>b1 (one way) or b2>b1:fetch (one purpose), \
                  a process (all its connections), or all"
                 .into(),
-            Kind::Thing => "a process, a topic or a partition".into(),
+            Kind::Entity => "a process, a topic or a partition".into(),
             Kind::Focus => {
                 let signs = Sign::ALL.map(|(_, name)| name).join(", ");
                 format!("a process, a topic, a partition, a record such as orders-0@42, or one of the signs {signs}")
@@ -175,7 +175,8 @@ impl Kind {
             Kind::Isolation => "read_uncommitted or read_committed".into(),
             Kind::Bool => "true or false".into(),
             Kind::Assignment => "replicas per partition, the preferred leader first, such as 1,2,3/2,3,1".into(),
-            Kind::Replicas | Kind::Ids => "broker ids, such as 2,3,4".into(),
+            Kind::Replicas => "broker ids, such as 2,3,4".into(),
+            Kind::Ids => "ids separated by commas, such as 2,3,4".into(),
             Kind::Racks => "a rack per broker, such as a,b,c".into(),
             Kind::StartPosition => "an offset, earliest, latest or saved".into(),
             Kind::OffsetSpec => "latest, earliest, max-timestamp or a timestamp in ms".into(),
@@ -204,7 +205,7 @@ impl Kind {
     }
 
     /// Reads an argument.
-    pub fn read(self, text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+    pub fn read(self, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
         let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("expected {}", self.describe()));
         match self {
             Kind::Broker => Ok(Value::Node(broker(text, at, declared)?)),
@@ -227,14 +228,14 @@ impl Kind {
             Kind::NewLabel => {
                 let name = name(text, at)?;
                 match declared.labels.contains(&name) {
-                    true => Err(StoryError::new(Code::NameTaken, at, name, "every label is given once")),
+                    true => Err(StoryError::new(Code::NameTaken, at, name, "another label has this name")),
                     false => Ok(Value::Text(name)),
                 }
             }
             Kind::Links => links(text, at, declared).map(Value::Links),
-            Kind::Thing => thing(text, at, declared),
+            Kind::Entity => entity(text, at, declared),
             Kind::Focus if text.contains('@') => record(text, at, declared),
-            Kind::Focus => thing(text, at, declared).or_else(|error| {
+            Kind::Focus => entity(text, at, declared).or_else(|error| {
                 let expected = || format!("expected {}", self.describe());
                 Sign::named(text).map(Value::Sign).ok_or_else(|| StoryError { expected: expected(), ..error })
             }),
@@ -271,13 +272,15 @@ impl Kind {
                 "earliest" => Ok(Value::StartPosition(StartPosition::Earliest)),
                 "latest" => Ok(Value::StartPosition(StartPosition::Latest)),
                 "saved" => Ok(Value::StartPosition(StartPosition::Saved)),
-                _ => whole(text).map(|n| Value::StartPosition(StartPosition::Offset(Offset(n)))).ok_or_else(bad),
+                _ => {
+                    parse_unsigned(text).map(|n| Value::StartPosition(StartPosition::Offset(Offset(n)))).ok_or_else(bad)
+                }
             },
             Kind::OffsetSpec => match text {
                 "latest" => Ok(Value::OffsetSpec(OffsetSpec::Latest)),
                 "earliest" => Ok(Value::OffsetSpec(OffsetSpec::Earliest)),
                 "max-timestamp" => Ok(Value::OffsetSpec(OffsetSpec::MaxTimestamp)),
-                _ => whole(text).map(|n| Value::OffsetSpec(OffsetSpec::Timestamp(n))).ok_or_else(bad),
+                _ => parse_unsigned(text).map(|n| Value::OffsetSpec(OffsetSpec::Timestamp(n))).ok_or_else(bad),
             },
             Kind::Word(words) => match words.contains(&text) {
                 true => Ok(Value::Text(text.into())),
@@ -321,7 +324,7 @@ fn is_topic_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
 }
 
-fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+fn new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     if is_server_name(text.split('.').next().unwrap_or_default()) {
         let expected =
             "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
@@ -331,7 +334,7 @@ fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErro
 }
 
 /// Whether Kafka would accept the name, and the story has room for another topic.
-pub fn check_new_topic(text: &str, at: At, declared: &Declared) -> Result<(), StoryError> {
+pub fn check_new_topic(text: &str, at: At, declared: &Declarations) -> Result<(), StoryError> {
     if text.len() > limits::NAME_CHARACTERS {
         let expected = format!("a name has at most {} characters", limits::NAME_CHARACTERS);
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
@@ -353,16 +356,16 @@ pub fn check_new_topic(text: &str, at: At, declared: &Declared) -> Result<(), St
     Ok(())
 }
 
-fn broker(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryError> {
-    let id = text.strip_prefix('b').and_then(whole).and_then(|id| i32::try_from(id).ok());
+fn broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+    let id = text.strip_prefix('b').and_then(parse_unsigned).and_then(|id| i32::try_from(id).ok());
     match id.filter(|id| declared.brokers().contains(id)) {
         Some(id) => Ok(NodeName::Broker(id)),
-        None => Err(StoryError::new(Code::UnknownBroker, at, quoted(text), declared.brokers_sentence())),
+        None => Err(StoryError::new(Code::UnknownBroker, at, quoted(text), declared.known_brokers_hint())),
     }
 }
 
-fn server(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryError> {
-    match text.strip_prefix('c').and_then(whole) {
+fn server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+    match text.strip_prefix('c').and_then(parse_unsigned) {
         Some(id) if declared.controllers().iter().any(|known| i64::from(*known) == id) => {
             Ok(NodeName::Controller(id as i32))
         }
@@ -384,14 +387,14 @@ fn server(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryErro
 }
 
 /// Any process by its name.
-pub fn node(text: &str, declared: &Declared) -> Option<NodeName> {
+pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
     server(text, (0, 0), declared)
         .ok()
         .or_else(|| declared.clients.contains_key(text).then(|| NodeName::Client(text.into())))
 }
 
-pub fn partition(text: &str, at: At, declared: &Declared) -> Result<PartitionName, StoryError> {
-    let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, whole(index)?)));
+pub fn partition(text: &str, at: At, declared: &Declarations) -> Result<PartitionName, StoryError> {
+    let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, parse_unsigned(index)?)));
     let Some((topic, index)) = parts else {
         let expected = format!("expected {}", Kind::Partition.describe());
         return Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected));
@@ -406,24 +409,25 @@ pub fn partition(text: &str, at: At, declared: &Declared) -> Result<PartitionNam
     }
 }
 
-fn thing(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+fn entity(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let known = node(text, declared).is_some() || declared.topics.contains_key(text) || declared.groups.contains(text);
     if known || partition(text, at, declared).is_ok() {
         return Ok(Value::Text(text.into()));
     }
-    let expected = format!("expected {}", Kind::Thing.describe());
+    let expected = format!("expected {}", Kind::Entity.describe());
     Err(StoryError::new(Code::UnknownSubject, at, quoted(text), expected))
 }
 
 /// A partition and an offset, such as `orders-0@42`.
-fn record(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
-    let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, whole(offset)?))) else {
+fn record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+    let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, parse_unsigned(offset)?)))
+    else {
         return Err(StoryError::new(Code::BadValue, at, quoted(text), "expected a record such as orders-0@42"));
     };
     Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
-fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryError> {
+fn links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, StoryError> {
     if text == "all" {
         return Ok(LinksName::All);
     }
@@ -466,7 +470,7 @@ fn count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError>
     }
 }
 
-fn whole(text: &str) -> Option<i64> {
+fn parse_unsigned(text: &str) -> Option<i64> {
     (!text.is_empty() && text.bytes().all(|b| b.is_ascii_digit())).then(|| text.parse().ok())?
 }
 
@@ -482,7 +486,7 @@ pub fn duration(text: &str) -> Option<u64> {
         _ => return None,
     };
     let (units, fraction) = number.split_once('.').unwrap_or((number, ""));
-    let mut micros = u64::try_from(whole(units)?).ok()?.checked_mul(unit)?;
+    let mut micros = u64::try_from(parse_unsigned(units)?).ok()?.checked_mul(unit)?;
     let mut scale = unit;
     for digit in fraction.bytes() {
         if !scale.is_multiple_of(10) {
@@ -500,21 +504,21 @@ fn headers(text: &str) -> Option<Vec<(String, String)>> {
 }
 
 /// The replicas of one partition: `1,2,3`.
-fn replicas(list: &str, kind: Kind, at: At, declared: &Declared) -> Result<Vec<i32>, StoryError> {
+fn replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
     let bad = |expected: String| StoryError::new(Code::BadValue, at, quoted(list), expected);
     let mut replicas = Vec::new();
     for id in list.split(',') {
-        let id = whole(id.trim()).and_then(|id| i32::try_from(id).ok());
+        let id = parse_unsigned(id.trim()).and_then(|id| i32::try_from(id).ok());
         let id = id.ok_or_else(|| bad(format!("expected {}", kind.describe())))?;
         if kind != Kind::Ids && !declared.brokers().contains(&id) {
-            let expected = declared.brokers_sentence();
+            let expected = declared.known_brokers_hint();
             return Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), expected));
         }
         if replicas.contains(&id) {
             return Err(bad(if kind == Kind::Ids {
-                "name each broker once"
+                "each id may appear only once"
             } else {
-                "a broker holds one replica of a partition"
+                "a broker can hold only one replica of a partition"
             }
             .into()));
         }
@@ -523,7 +527,7 @@ fn replicas(list: &str, kind: Kind, at: At, declared: &Declared) -> Result<Vec<i
     Ok(replicas)
 }
 
-fn assignment(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+fn assignment(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let lists = text.split('/');
     let partitions: Result<Vec<_>, _> = lists.map(|list| replicas(list, Kind::Assignment, at, declared)).collect();
     let partitions = partitions?;
@@ -533,7 +537,7 @@ fn assignment(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErr
             Code::BadValue,
             at,
             quoted(text),
-            "every partition has the same number of replicas",
+            "all partitions must have the same number of replicas",
         ));
     }
     if partitions.len() as i64 > limits::PARTITIONS {

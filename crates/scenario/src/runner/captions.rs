@@ -5,11 +5,11 @@
 use simulation::history::Position;
 
 use super::{Caption, Mark, Outcome, Runner};
+use crate::facts::unmet;
 use crate::language::command::Line;
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::At;
-use crate::reading::unmet;
 
 #[derive(Clone, Debug)]
 pub(super) enum StopWhen {
@@ -63,7 +63,7 @@ impl Runner {
         let now = self.mark();
         let Some(caption) = self.captions.last_mut().filter(|caption| caption.stop.is_none()) else { return };
         caption.stop = match &show.when {
-            StopWhen::Holds(condition) => unmet(condition, &self.history, &self.memory).is_empty().then_some(now),
+            StopWhen::Holds(condition) => unmet(condition, &self.history, &self.context).is_empty().then_some(now),
             StopWhen::At(time) if now.time > *time => Some(Mark { position: now.position - 1, time: *time }),
             StopWhen::At(time) => (now.time == *time).then_some(now),
         };

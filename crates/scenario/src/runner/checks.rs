@@ -3,15 +3,15 @@
 use replication::base::set::Set;
 
 use super::{Outcome, Runner};
+use crate::facts::{facts_of, holds, unmet};
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::formula::Formula;
 use crate::language::value::At;
-use crate::reading::{facts_of, holds, unmet};
 
 impl Runner {
     pub(super) fn expect(&self, condition: &Condition, at: At) -> Outcome {
-        let found = unmet(condition, &self.history, &self.memory);
+        let found = unmet(condition, &self.history, &self.context);
         if found.is_empty() {
             return Ok(());
         }
@@ -20,33 +20,33 @@ impl Runner {
     }
 
     pub(super) fn expect_compound(&self, formula: &Formula, at: At) -> Outcome {
-        if holds(formula, &self.history, &self.memory) {
+        if holds(formula, &self.history, &self.context) {
             return Ok(());
         }
-        let found = facts_of(formula, &self.history, &self.memory);
+        let found = facts_of(formula, &self.history, &self.context);
         Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {formula}")))
     }
 
     pub(super) fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {
         let position = self.history.position();
-        let known = self.history.track().findings().iter();
+        let known = self.history.track().violations().iter();
         let known = known.filter(|(found_at, _)| *found_at <= position);
-        let found: Set<&str> = known.map(|(_, finding)| finding.invariant).collect();
+        let found: Set<&str> = known.map(|(_, violation)| violation.invariant).collect();
         let missing = invariants.iter().filter(|invariant| !found.contains(*invariant));
         let missing: Vec<&str> = missing.copied().collect();
         if missing.is_empty() {
             return Ok(());
         }
         let found = match found.is_empty() {
-            true => "no finding".to_string(),
-            false => format!("findings of {}", Vec::from_iter(found).join(", ")),
+            true => "no violation".to_string(),
+            false => format!("violations of {}", Vec::from_iter(found).join(", ")),
         };
-        let expected = format!("expected findings of {}", missing.join(", "));
+        let expected = format!("expected violations of {}", missing.join(", "));
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
     }
 
     pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: At) -> Outcome {
-        let last = self.done.iter().rev().find_map(|done| done.printed.as_deref());
+        let last = self.executed.iter().rev().find_map(|executed| executed.printed.as_deref());
         let Some(printed) = last else {
             let expected = "no earlier line, such as describe, has printed anything";
             return Err(StoryError::new(Code::NotPossible, at, "check the output", expected));

@@ -10,7 +10,7 @@ use simulation::act::{ClientKind, Operation};
 use simulation::feed::Feed;
 
 use super::{Outcome, Runner};
-use crate::language::command::{Command, Implicit, Produce};
+use crate::language::command::{ClientRef, Command, Produce};
 use crate::language::error::{Code, StoryError};
 use crate::language::group::GroupCommand;
 use crate::language::value::{At, NodeName, PartitionName};
@@ -31,7 +31,7 @@ impl Runner {
         self.operate(Operation::AddClient { name: name.into(), kind }, at)
     }
 
-    pub(super) fn client_or_new(&mut self, by: &Implicit, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
+    pub(super) fn client_or_new(&mut self, by: &ClientRef, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
         if by.new {
             self.add_client(&by.name, kind, at)?;
         }
@@ -53,8 +53,8 @@ impl Runner {
     pub(super) fn resume_reading(&mut self, process: &NodeName, at: At) -> Outcome {
         let NodeName::Client(name) = process else { return Ok(()) };
         let mut assignments = Vec::new();
-        for done in self.done.iter().rev() {
-            match &done.line.command {
+        for executed in self.executed.iter().rev() {
+            match &executed.line.command {
                 Command::Consume { partition, by, from } if by.name == *name => {
                     assignments.push((partition.clone(), *from))
                 }

@@ -2,7 +2,7 @@
 
 use replication::base::id::NodeId;
 use simulation::act::{Act, Links, Operation};
-use simulation::event::Happening;
+use simulation::event::StepKind;
 
 use super::{Outcome, Runner};
 use crate::language::error::{Code, StoryError};
@@ -31,7 +31,7 @@ impl Runner {
             let mut any = false;
             for links in self.links(name, at)? {
                 let step = self.advance(&Act::Operate(Operation::StepLink(links)), at)?;
-                any |= !matches!(step.happening, Happening::Ineffective(_));
+                any |= !matches!(step.kind, StepKind::Rejected(_));
             }
             if !any {
                 return Err(StoryError::new(
@@ -55,7 +55,7 @@ impl Runner {
                 both_ways: link.both_ways,
             }],
             LinksName::Of(name) => {
-                let own = self.halves(self.node(name, at)?);
+                let own = self.nodes_in_process(self.node(name, at)?);
                 let others = all.into_iter().filter(|other| !own.contains(other));
                 others.flat_map(|other| own.iter().map(move |id| Links::both(*id, other))).collect()
             }

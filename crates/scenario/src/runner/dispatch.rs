@@ -9,7 +9,7 @@ use simulation::raft::DiskFault;
 
 use super::Runner;
 use super::captions::StopWhen;
-use super::waiting::Goal;
+use super::waiting::WaitTarget;
 use crate::language::command::{Command, Line};
 use crate::language::error::StoryError;
 
@@ -58,14 +58,14 @@ impl Runner {
                 self.queue_run_to(until, None)
             }
             Command::RunTo { time, steps } => {
-                let until = self.memory.zero.saturating_add(*time);
+                let until = self.context.begin_time.saturating_add(*time);
                 self.queue_run_to(until, *steps)
             }
-            Command::RunUntil { condition, max } => self.queue_wait(Goal::Holds(condition.clone().into()), *max),
-            Command::Settle { max } => self.queue_wait(Goal::Settled, *max),
+            Command::RunUntil { condition, max } => self.queue_wait(WaitTarget::Holds(condition.clone().into()), *max),
+            Command::Settle { max } => self.queue_wait(WaitTarget::Settled, *max),
             Command::Begin => {
                 self.begin = Some(self.mark());
-                self.memory.zero = self.mark().time;
+                self.context.begin_time = self.mark().time;
                 self.history.set_begin(self.mark().position);
                 Ok(())
             }
@@ -83,7 +83,7 @@ impl Runner {
                 Ok(())
             }
             Command::Label(name) => {
-                self.memory.labels.insert(name.clone(), self.mark().time);
+                self.context.labels.insert(name.clone(), self.mark().time);
                 Ok(())
             }
             Command::Expect(condition) => self.expect(condition, at),

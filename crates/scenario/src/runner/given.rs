@@ -4,7 +4,7 @@ use replication::base::id::BrokerId;
 use simulation::act::Operation;
 use simulation::restore::{GivenTopic, phases};
 
-use super::waiting::{Goal, Task};
+use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, PartitionName};
@@ -20,7 +20,7 @@ impl Runner {
         }
         for phase in phases(cluster, topics, down) {
             self.tasks.extend(phase.into_iter().map(|operation| Task::Operate(operation.into())));
-            self.queue_wait(Goal::Settled, SET_UP_TIMEOUT)?;
+            self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)?;
         }
         Ok(())
     }

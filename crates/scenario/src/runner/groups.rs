@@ -12,14 +12,14 @@ use replication::message::group::OffsetCommitRequest;
 use replication::message::{Request, Response};
 
 use super::clients::SUBSCRIBE_OR_ASSIGN;
-use super::waiting::Goal;
+use super::waiting::WaitTarget;
 use super::{Outcome, Runner};
 use crate::language::error::{Code, StoryError};
 use crate::language::group::GroupCommand;
 use crate::language::value::{At, PartitionName};
 use crate::printed::groups;
 
-/// Between two attempts of the tool, in µs.
+/// The time between two attempts of the tool, in µs.
 const RETRY_BACKOFF: u64 = 100_000;
 
 impl Runner {
@@ -89,7 +89,7 @@ impl Runner {
         self.ask_coordinator(group, &Request::OffsetCommit(Box::new(request)), at)
     }
 
-    /// Finds the coordinator and asks it, again and again until the tool's time-out. Source: AdminApiDriver.
+    /// Finds the coordinator and sends it the request, with retries until the tool's time-out. Source: AdminApiDriver.
     fn ask_coordinator(&mut self, group: &str, request: &Request, at: At) -> Result<ErrorCode, StoryError> {
         let deadline = self.mark().time + groups::TIMEOUT.micros().0;
         let find =
@@ -107,14 +107,14 @@ impl Runner {
                 break;
             }
             self.queue_run_to(self.mark().time + RETRY_BACKOFF, None)?;
-            self.work_off_tasks(u64::MAX, at)?;
+            self.run_tasks(u64::MAX, at)?;
         }
         Ok(ErrorCode::RequestTimedOut)
     }
 
     fn ask_and_wait(&mut self, to: NodeId, request: &Request, at: At) -> Result<Option<Response>, StoryError> {
         let tag = self.ask(None, to, request.clone(), at)?;
-        self.wait(Goal::Answer { tag, to: request.api().name() }, API_TIMEOUT.micros().0, at)?;
+        self.wait(WaitTarget::Answer { tag, to: request.api().name() }, API_TIMEOUT.micros().0, at)?;
         Ok(match self.history.track().answer(tag, self.history.position()) {
             Some(Answer::Response(response)) => Some((**response).clone()),
             _ => None,

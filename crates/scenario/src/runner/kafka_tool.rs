@@ -1,4 +1,5 @@
-//! Runs one of Kafka's tools on the run. The story lines that the tool gives are parts of its own line, and not listed.
+//! Runs one of Kafka's tools against the simulated cluster. A tool changes the cluster by issuing story lines, which
+//! count as part of the tool's own line.
 
 use simulation::cluster::Cluster;
 use simulation::history::History;
@@ -7,7 +8,7 @@ use tools::{Action, CommandLine, Host, Output, SECOND, Stream};
 
 use super::Runner;
 use crate::language::command::Line;
-use crate::language::declared::Declared;
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, StoryError};
 use crate::language::line;
 use crate::language::value::At;
@@ -62,8 +63,8 @@ impl Runner {
 struct ToolHost<'a> {
     runner: &'a mut Runner,
     at: At,
-    /// Made when the tool gives its first line.
-    declared: Option<Declared>,
+    /// Created when the tool issues its first story line.
+    declared: Option<Declarations>,
     consoles: ConsoleCache,
     last_action: Option<Action>,
     /// The run has reached a limit, which ends the story and not only the tool.
@@ -73,11 +74,11 @@ struct ToolHost<'a> {
 impl ToolHost<'_> {
     fn run_line(&mut self, text: &str) -> Result<String, StoryError> {
         let runner = &mut *self.runner;
-        let declared = self.declared.get_or_insert_with(|| Declared::of_cluster(&runner.history.world().cluster));
+        let declared = self.declared.get_or_insert_with(|| Declarations::of_cluster(&runner.history.world().cluster));
         let Some(line) = line(self.at.0, text, declared)? else { return Ok(String::new()) };
         let from = runner.mark();
         let printed = runner.command(&Line { at: self.at, ..line }).inspect_err(|_| runner.tasks.clear())?;
-        runner.work_off_tasks(u64::MAX, self.at)?;
+        runner.run_tasks(u64::MAX, self.at)?;
         self.last_action = Some(Action { position: from.position + 1, time: from.time, line: text.into() });
         Ok(printed.unwrap_or_default())
     }
@@ -110,7 +111,7 @@ impl Host for ToolHost<'_> {
     fn run_to(&mut self, time: u64) -> Result<(), String> {
         // Everything that is due up to that time, without a step that only moves the clock.
         let queued = self.runner.queue_run_to(time + 1, Some(0));
-        queued.and_then(|()| self.runner.work_off_tasks(u64::MAX, self.at)).map_err(|error| self.report(error))
+        queued.and_then(|()| self.runner.run_tasks(u64::MAX, self.at)).map_err(|error| self.report(error))
     }
 
     fn last_action(&self) -> Option<Action> {

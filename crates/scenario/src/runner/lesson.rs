@@ -9,10 +9,10 @@ use simulation::history::Position;
 use super::waiting::Task;
 use super::{Mark, Outcome, Runner};
 use crate::challenge::{Attempt, Challenge};
+use crate::facts::{facts_of, holds};
 use crate::language::error::{Code, StoryError};
 use crate::language::lesson::{Answer, LessonCommand};
 use crate::language::value::At;
-use crate::reading::{facts_of, holds};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Question {
@@ -46,9 +46,9 @@ impl Runner {
             return Err(StoryError::new(Code::NotPossible, at, format!("reveal {}", question.id), expected));
         }
         for Answer { condition, is_right, at: answer_at, .. } in &question.answers {
-            if holds(condition, &self.history, &self.memory) != *is_right {
+            if holds(condition, &self.history, &self.context) != *is_right {
                 let found =
-                    format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.memory), at.0);
+                    format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.context), at.0);
                 let expected = match is_right {
                     true => format!("the right answer needs {condition}"),
                     false => "that proves this wrong answer".into(),
@@ -94,7 +94,8 @@ impl Runner {
         Ok(())
     }
 
-    /// The player may have crashed a broker that the ending crashes, or kept away what it waits for. The ending goes on.
+    /// Whether an error in a challenge's ending is ignored. The player may already have crashed a broker that the
+    /// ending crashes, or prevented what it waits for.
     pub(super) fn is_skipped_by_ending(&self, error: &StoryError) -> bool {
         self.attempt.as_ref().is_some_and(Attempt::is_in_ending)
             && matches!(error.code, Code::NotPossible | Code::NeverHappened | Code::NotSettled)
@@ -104,7 +105,7 @@ impl Runner {
     pub(crate) fn judge_step(&mut self) {
         let now = self.mark();
         if let Some(attempt) = &mut self.attempt {
-            attempt.observe(&self.history, &self.memory, now);
+            attempt.observe(&self.history, &self.context, now);
         }
     }
 

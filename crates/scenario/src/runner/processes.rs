@@ -4,7 +4,7 @@ use replication::base::config::BrokerConfig;
 use replication::base::id::{BrokerId, ControllerId, NodeId};
 use simulation::act::Operation;
 
-use super::waiting::{Goal, Task};
+use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::{ClusterLine, RollWait};
 use crate::language::error::{Code, StoryError};
@@ -29,13 +29,13 @@ impl Runner {
             config.rack = line.racks.get(place).filter(|rack| !rack.is_empty()).cloned();
             self.operate(Operation::AddBroker { id: BrokerId(*id), config }, at)?;
         }
-        self.queue_wait(Goal::Settled, SET_UP_TIMEOUT)
+        self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)
     }
 
     /// Before `begin` it waits for the broker, so that the next line can place replicas there.
     pub(super) fn add_broker(&mut self, id: BrokerId, config: &BrokerConfig, at: At) -> Outcome {
         self.operate(Operation::AddBroker { id, config: config.clone() }, at)?;
-        if self.begin.is_some() { Ok(()) } else { self.queue_wait(Goal::Settled, SET_UP_TIMEOUT) }
+        if self.begin.is_some() { Ok(()) } else { self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT) }
     }
 
     /// Applies one operation to each named process.
@@ -45,8 +45,8 @@ impl Runner {
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
     }
 
-    /// The node, and on a combined node its other half.
-    pub(super) fn halves(&self, node: NodeId) -> Vec<NodeId> {
+    /// The nodes that run in the same process: the node itself and, with combined roles, its broker or controller.
+    pub(super) fn nodes_in_process(&self, node: NodeId) -> Vec<NodeId> {
         let cluster = &self.history.world().cluster;
         [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.other_half(node))).collect()
     }
@@ -62,17 +62,17 @@ impl Runner {
     /// Stops a broker, starts it when its process has ended, and waits for it.
     pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
         let id = self.node(name, at)?;
-        // Of a combined node, it is the broker that takes time to come back.
-        let id = self.halves(id).into_iter().max().unwrap_or(id);
+        // On a combined node, wait for the broker, which takes longer to come back than the controller.
+        let id = self.nodes_in_process(id).into_iter().max().unwrap_or(id);
         self.tasks.push_back(Task::Operate(Operation::Stop(id).into()));
-        self.queue_wait(Goal::State(id, "down"), max)?;
+        self.queue_wait(WaitTarget::State(id, "down"), max)?;
         self.tasks.push_back(Task::Operate(Operation::Start(id).into()));
-        self.queue_wait(Goal::State(id, "running"), max)?;
+        self.queue_wait(WaitTarget::State(id, "running"), max)?;
         if self.history.world().cluster.quorum.is_some() {
-            self.queue_wait(Goal::InQuorum(id), max)?;
+            self.queue_wait(WaitTarget::InQuorum(id), max)?;
         }
         if wait == RollWait::Isr {
-            self.queue_wait(Goal::InSync(id), max)?;
+            self.queue_wait(WaitTarget::InSync(id), max)?;
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use replication::base::raft::Voter;
 use replication::message::Request;
 use simulation::act::Operation;
 
-use super::waiting::Goal;
+use super::waiting::WaitTarget;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::AdminRequest;
 use crate::language::raft::QuorumCommand;
@@ -37,6 +37,6 @@ impl Runner {
                 )?;
             }
         }
-        if self.begin.is_some() { Ok(()) } else { self.queue_wait(Goal::Settled, SET_UP_TIMEOUT) }
+        if self.begin.is_some() { Ok(()) } else { self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT) }
     }
 }

@@ -5,15 +5,15 @@ use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
 use simulation::act::ClientKind;
 
-use super::waiting::Goal;
+use super::waiting::WaitTarget;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use crate::facts::NamedRequest;
 use crate::language::command::{AdminRequest, RawRequest};
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, NodeName, PartitionName};
-use crate::printed::reassignment::{any_under_way, refused};
+use crate::printed::reassignment::{any_in_progress, refused};
 use crate::printed::{Printout, Tool, admin, print};
 use crate::raw_request::raw_request;
-use crate::reading::NamedRequest;
 
 /// The client that sends these requests.
 const ADMIN: &str = "admin";
@@ -48,10 +48,10 @@ impl Runner {
         if self.begin.is_some() {
             return Ok(());
         }
-        self.wait(Goal::Answer { tag, to: request.api().name() }, SET_UP_TIMEOUT, at)?;
+        self.wait(WaitTarget::Answer { tag, to: request.api().name() }, SET_UP_TIMEOUT, at)?;
         match self.history.track().answer(tag, self.history.position()).and_then(refusal) {
             Some(reason) if name.is_none() => Err(StoryError::new(Code::NotPossible, at, *action, reason)),
-            _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(Goal::Settled, SET_UP_TIMEOUT),
+            _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT),
             _ => Ok(()),
         }
     }
@@ -64,13 +64,13 @@ impl Runner {
         let checked = plan.partitions.iter().filter(|_| admin.name.is_some());
         let targets = checked.flat_map(|partition| partition.replicas.iter().flatten());
         let output = refused(cluster, targets.copied(), admin.additional)?;
-        let command = admin::command(&admin.request, &[], admin.additional && any_under_way(cluster))?;
+        let command = admin::command(&admin.request, &[], admin.additional && any_in_progress(cluster))?;
         Some(Printout::of(command, Err(output)))
     }
 
     /// What a tool prints now.
     pub fn print(&mut self, tool: &Tool) -> Printout {
-        let named = &self.memory;
+        let named = &self.context;
         let answer = |name: &str| named.request(name).and_then(|request| request.tag);
         let refused = match tool {
             Tool::Answer(name) => named.request(name).and_then(|request| request.refused.clone()),
@@ -106,7 +106,7 @@ impl Runner {
     pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
         let at = self.history.position();
         let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, refused });
-        self.memory.requests.extend(named);
+        self.context.requests.extend(named);
     }
 }
 

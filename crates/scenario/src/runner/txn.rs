@@ -95,7 +95,7 @@ pub fn copy_calls(
             return Err("the group's offsets are in another transaction, or ahead of this consumer; let time pass");
         }
         let id = cluster.partition_named(&source.topic, source.partition);
-        for read in id.map_or_else(Vec::new, |id| given(world, consumer, id, from..position.offset)) {
+        for read in id.map_or_else(Vec::new, |id| delivered_records(world, consumer, id, from..position.offset)) {
             let id = RecordId { producer, n: cluster.sent_by(producer) + records.len() as u32 };
             let payload =
                 Payload::new(read.key().as_deref(), read.value().as_deref()).with_headers(read.headers().to_vec());
@@ -113,19 +113,19 @@ pub fn copy_calls(
 }
 
 /// The records at these offsets that a consumer has handed to its application.
-fn given(
+fn delivered_records(
     world: &World,
     consumer: ClientId,
     partition: TopicPartition,
     offsets: std::ops::Range<Offset>,
 ) -> Vec<Record> {
-    let Some(reads) = world.ghosts.reads.get(&(consumer, partition)) else { return Vec::new() };
+    let Some(reads) = world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
     let logs = world.cluster.logs(partition);
     let record = |offset: Offset| {
         let read = reads.iter().rfind(|read| (read.from..read.next).contains(&offset))?;
         let batch =
             logs.iter().filter_map(|(_, log)| log.batch_at(offset)).find(|batch| batch.leader_epoch == read.epoch)?;
-        let is_left_out = batch.control.is_some() || world.ghosts.has_skipped(consumer, partition, batch.base_offset);
+        let is_left_out = batch.control.is_some() || world.truth.has_skipped(consumer, partition, batch.base_offset);
         batch.records.get((offset.0 - batch.base_offset.0) as usize).filter(|_| !is_left_out).cloned()
     };
     // A position can be set far beyond anything that was read.

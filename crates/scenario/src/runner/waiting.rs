@@ -1,7 +1,7 @@
 //! Lets model time pass: to a given time, or until something holds.
 //!
-//! Waiting is what makes a line long. So a command queues it as tasks, which the runner works off one step at a time and can
-//! interrupt between any two steps.
+//! A line that waits can take many steps. It therefore queues tasks, which the runner executes one step at a time and can
+//! interrupt between any two steps, so that the page stays responsive.
 
 use std::sync::Arc;
 
@@ -11,14 +11,14 @@ use simulation::act::{Act, Operation};
 use simulation::settle::is_settled;
 
 use super::{Outcome, Runner};
+use crate::facts::{node_name, partition_name, state, unmet};
 use crate::language::command::Line;
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, print_duration};
-use crate::reading::{node_name, partition_name, state, unmet};
 use crate::unsettled::unsettled;
 
-/// Times are in µs.
+/// Work that a line still has to do. Times are in µs.
 #[derive(Clone, Debug)]
 pub(super) enum Task {
     /// Takes every step that is due up to and including this time.
@@ -32,14 +32,14 @@ pub(super) enum Task {
     CloseEnding,
     /// Fails if the goal is not reached within `max` of `since`, which is set when the task starts.
     Await {
-        goal: Goal,
+        goal: WaitTarget,
         max: u64,
         since: Option<u64>,
     },
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Goal {
+pub(super) enum WaitTarget {
     Settled,
     Holds(Box<Condition>),
     /// A process is in this state.
@@ -63,19 +63,19 @@ impl Runner {
         Ok(())
     }
 
-    pub(super) fn queue_wait(&mut self, goal: Goal, max: u64) -> Outcome {
+    pub(super) fn queue_wait(&mut self, goal: WaitTarget, max: u64) -> Outcome {
         self.tasks.push_back(Task::Await { goal, max, since: None });
         Ok(())
     }
 
-    /// Waits here and now, for a command that has more to do afterwards.
-    pub(super) fn wait(&mut self, goal: Goal, max: u64, at: At) -> Outcome {
+    /// Waits before returning, for a command that needs the result to continue.
+    pub(super) fn wait(&mut self, goal: WaitTarget, max: u64, at: At) -> Outcome {
         self.queue_wait(goal, max)?;
-        self.work_off_tasks(u64::MAX, at)
+        self.run_tasks(u64::MAX, at)
     }
 
     /// Works until no task is left or the history's cost has reached `pause_at`. An error drops the remaining tasks.
-    pub(super) fn work_off_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
+    pub(super) fn run_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
         let mut tasks = std::mem::take(&mut self.tasks);
         while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
             if self.work_on(task, at).or_else(|error| self.is_skipped_by_ending(&error).then_some(true).ok_or(error))? {
@@ -116,31 +116,31 @@ impl Runner {
         self.advance(&Act::Due, at).map(|_| false)
     }
 
-    fn has_reached(&self, goal: &Goal) -> bool {
+    fn has_reached(&self, goal: &WaitTarget) -> bool {
         match goal {
-            Goal::Settled => is_settled(self.history.world()),
-            Goal::InSync(id) => self.out_of_sync(*id).next().is_none(),
+            WaitTarget::Settled => is_settled(self.history.world()),
+            WaitTarget::InSync(id) => self.out_of_sync(*id).next().is_none(),
             _ => self.missing(goal).is_empty(),
         }
     }
 
-    /// What still stands between the run and a goal, as phrases.
-    fn missing(&self, goal: &Goal) -> Vec<String> {
+    /// The reasons why a goal is not reached yet, as phrases for an error message.
+    fn missing(&self, goal: &WaitTarget) -> Vec<String> {
         let history = &self.history;
         let cluster = &history.world().cluster;
         match goal {
-            Goal::Settled => unsettled(history.world()),
-            Goal::Holds(condition) => unmet(condition, history, &self.memory),
-            Goal::InQuorum(id) if cluster.has_rejoined_quorum(*id) => Vec::new(),
-            Goal::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
-            Goal::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
-            Goal::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
-            Goal::InSync(id) => self
+            WaitTarget::Settled => unsettled(history.world()),
+            WaitTarget::Holds(condition) => unmet(condition, history, &self.context),
+            WaitTarget::InQuorum(id) if cluster.has_rejoined_quorum(*id) => Vec::new(),
+            WaitTarget::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
+            WaitTarget::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
+            WaitTarget::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
+            WaitTarget::InSync(id) => self
                 .out_of_sync(*id)
                 .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
                 .collect(),
-            Goal::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
-            Goal::Answer { to, .. } => vec![format!("no answer to {to}")],
+            WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
+            WaitTarget::Answer { to, .. } => vec![format!("no answer to {to}")],
         }
     }
 
@@ -155,10 +155,10 @@ impl Runner {
             .filter(move |partition| !id.broker().is_some_and(|broker| cluster.is_held_back(broker, *partition)))
     }
 
-    fn timed_out(&self, goal: &Goal, max: u64, at: At) -> StoryError {
+    fn timed_out(&self, goal: &WaitTarget, max: u64, at: At) -> StoryError {
         let (found, max) = (self.missing(goal).join(", "), print_duration(max));
         match goal {
-            Goal::Holds(condition) => StoryError::new(
+            WaitTarget::Holds(condition) => StoryError::new(
                 Code::NeverHappened,
                 at,
                 condition.to_string(),

@@ -13,13 +13,13 @@ use super::Session;
 use crate::language::command::Group;
 use crate::language::registry::COMMANDS;
 use crate::language::value::Kind;
-use crate::runner::Done;
+use crate::runner::ExecutedLine;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Move {
     /// Plays on to a time in µs since the run began, and goes to the last position at or before it.
     Go { time: u64, position: Position },
-    /// Does story lines at the current position.
+    /// Runs story lines at the current position.
     Act(String),
 }
 
@@ -27,7 +27,7 @@ pub enum Move {
 pub struct SessionHost<'a> {
     original: &'a mut Session,
     original_consoles: &'a mut ConsoleCache,
-    /// Made at the first change.
+    /// The copy of the session, created at the first change.
     copy: Option<(Session, ConsoleCache)>,
     /// The time on screen, if the first action has to wait for it. The page adds the same wait.
     wait_until: Option<u64>,
@@ -58,10 +58,10 @@ impl<'a> SessionHost<'a> {
     }
 
     /// The user's actions before the current position, newest first.
-    fn actions(&self) -> impl Iterator<Item = &Done> {
+    fn actions(&self) -> impl Iterator<Item = &ExecutedLine> {
         let position = self.session().history().position();
-        let done = self.session().runner.done.iter().rev().take_while(|done| done.by_hand);
-        done.filter(move |done| done.line.group.acts() && done.from.position < position)
+        let executed = self.session().runner.executed.iter().rev().take_while(|executed| executed.is_user_action);
+        executed.filter(move |executed| executed.line.group.acts() && executed.from.position < position)
     }
 }
 
@@ -82,9 +82,9 @@ impl Host for SessionHost<'_> {
     fn act(&mut self, lines: &str) -> Result<String, String> {
         let lines = lines.trim_end_matches('\n');
         let wait = self.wait_until.map_or(String::new(), |time| format!("run to {time}us\n"));
-        let opening = self.session().start_act(self.session().history().position(), &(wait + lines));
-        let next = opening.and_then(|opening| opening.finish()).map_err(|error| error.message())?;
-        let printed = next.runner.done.last().and_then(|done| done.printed.clone());
+        let loader = self.session().start_act(self.session().history().position(), &(wait + lines));
+        let next = loader.and_then(|loader| loader.finish()).map_err(|error| error.message())?;
+        let printed = next.runner.executed.last().and_then(|executed| executed.printed.clone());
         // The copy only moves forwards, so what its clients have printed stays valid.
         self.copy = Some((next, self.copy.take().map(|(_, consoles)| consoles).unwrap_or_default()));
         self.wait_until = None;
@@ -111,14 +111,19 @@ impl Host for SessionHost<'_> {
     }
 
     fn last_action(&self) -> Option<Action> {
-        let done = self.actions().next()?;
-        Some(Action { position: done.from.position + 1, time: done.from.time, line: done.line.text.clone() })
+        let executed = self.actions().next()?;
+        Some(Action {
+            position: executed.from.position + 1,
+            time: executed.from.time,
+            line: executed.line.text.clone(),
+        })
     }
 }
 
 impl ConsoleHost for SessionHost<'_> {
     fn is_in_effect(&self, action: &Action) -> bool {
-        self.actions().any(|done| done.from.position + 1 == action.position && done.line.text == action.line)
+        self.actions()
+            .any(|executed| executed.from.position + 1 == action.position && executed.line.text == action.line)
     }
 
     fn print_line(&mut self, line: &str) -> Option<Printout> {

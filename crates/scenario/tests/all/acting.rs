@@ -1,4 +1,5 @@
-//! What a person can do in a run by one line: to several processes at once, to running clients, to a partition's replicas.
+//! Single lines that a user enters in a session: on several processes at once, on running clients, on a partition's
+//! replicas.
 
 use replication::base::id::{BrokerId, NodeId};
 use scenario::language::error::Code;
@@ -19,7 +20,7 @@ fn open() -> Session {
     Session::open(STORY).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Does lines one after the other, at the end of the run.
+/// Runs lines one after the other, at the end of the run.
 fn act(session: &mut Session, lines: &[&str]) {
     for line in lines {
         let end = session.end().position;
@@ -49,13 +50,13 @@ fn one_line_ends_several_processes_and_is_one_act() {
     let mut session = open();
     act(&mut session, &["crash b1 b3"]);
     assert_eq!([1, 2, 3, 4].map(|id| runs(&session, id)), [false, true, false, true]);
-    assert_eq!(session.acts().filter(|done| done.by_hand).count(), 1);
+    assert_eq!(session.acts().filter(|done| done.is_user_action).count(), 1);
     act(&mut session, &["start b1 b3", "run until b3 state=running max=60s"]);
     assert_eq!([1, 2, 3, 4].map(|id| runs(&session, id)), [true; 4]);
 }
 
 #[test]
-fn a_line_that_is_possible_for_some_only_does_nothing() {
+fn a_line_that_fails_for_one_process_changes_nothing() {
     let mut session = open();
     act(&mut session, &["crash b1"]);
     let end = session.end();

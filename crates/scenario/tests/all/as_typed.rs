@@ -5,7 +5,7 @@ use scenario::language::command::Command;
 use scenario::rebuild::{with_setting, without_expectations};
 use scenario::story::Story;
 
-const WORLD: &str = "cluster brokers=3\ntopic orders replication-factor=3\nproducer shop\n";
+const SET_UP: &str = "cluster brokers=3\ntopic orders replication-factor=3\nproducer shop\n";
 
 fn commands(text: &str) -> Vec<Command> {
     let story = Story::parse(text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
@@ -105,7 +105,7 @@ fn a_line_as_typed_means_the_clean_line() {
         ("produce orders value=5 s", "produce orders key=s value=5"),
         ("produce orders value= k", "produce orders key=k value=\"\""),
     ] {
-        assert_eq!(commands(&format!("{WORLD}{typed}")), commands(&format!("{WORLD}{clean}")), "{typed}");
+        assert_eq!(commands(&format!("{SET_UP}{typed}")), commands(&format!("{SET_UP}{clean}")), "{typed}");
     }
 }
 
@@ -127,7 +127,7 @@ fn a_wrong_word_gets_the_nearest_right_one() {
         ("expect orders-0 hw=-2", "no count, offset or epoch is below -1"),
         ("xylophone", "the story reference lists all"),
     ] {
-        let error = Story::parse(&format!("{WORLD}{line}")).expect_err(line).to_string();
+        let error = Story::parse(&format!("{SET_UP}{line}")).expect_err(line).to_string();
         assert!(error.ends_with(ending), "{line}: {error}");
     }
 }

@@ -66,7 +66,7 @@ fn acting_before_a_stop_drops_it() {
 #[test]
 fn a_record_in_focus_brings_its_partition() {
     let session = Session::open(&story("focus t-0@1 t-0@2 b2")).unwrap();
-    assert_eq!(session.captions()[0].focus.things, ["t-0", "t-0@1", "t-0@2", "b2"]);
+    assert_eq!(session.captions()[0].focus.entities, ["t-0", "t-0@1", "t-0@2", "b2"]);
     let code = |line| Session::open(&story(line)).unwrap_err().code;
     assert_eq!((code("focus t-0@x"), code("focus t-1@0")), (Code::BadValue, Code::UnknownPartition));
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use scenario::checking::{finding_text, unexpected};
+use scenario::checking::{unexpected, violation_at_step};
 use scenario::runner::run;
 use scenario::story::Story;
 
@@ -29,8 +29,9 @@ fn every_case_does_what_it_expects_and_keeps_the_invariants() {
             Ok(mut runner) => {
                 let found = unexpected(&story, &mut runner.history);
                 let world = runner.history.world();
-                wrong
-                    .extend(found.iter().map(|(at, finding)| format!("{name}: {}", finding_text(world, *at, finding))));
+                wrong.extend(
+                    found.iter().map(|(at, violation)| format!("{name}: {}", violation_at_step(world, *at, violation))),
+                );
             }
         }
     }

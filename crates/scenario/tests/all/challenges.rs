@@ -5,7 +5,7 @@ use scenario::challenge::Verdict;
 use scenario::checking::lesson::{check, shorter_solution, start_of_challenge};
 use scenario::language::error::{Code, StoryError};
 use scenario::session::Session;
-use scenario::session::by_hand::Wanted;
+use scenario::session::user_actions::OpenOptions;
 use scenario::story::Story;
 use simulation::history::Position;
 
@@ -92,8 +92,8 @@ fn only_its_moves_change_the_cluster_however_they_arrive() {
         ["crash b1", "stop b1 b2", "produce t k", "finish", "kafka-topics.sh --delete --topic t", "stop b1\nstop b1"]
     {
         assert_eq!(act(&mut session, line).unwrap_err().code, Code::NotAllowed, "{line}");
-        let by_hand = format!("run to 0s steps=1\n{line}");
-        let linked = Session::open_with(STORY, Wanted { by_hand: &by_hand, ..Wanted::default() });
+        let user_actions = format!("run to 0s steps=1\n{line}");
+        let linked = Session::open_with(STORY, OpenOptions { user_actions: &user_actions, ..OpenOptions::default() });
         assert_eq!(linked.unwrap_err().code, Code::NotAllowed, "{line}");
         assert_eq!(Session::open(&format!("{STORY}{line}")).unwrap_err().code, Code::NotAllowed, "{line}");
     }
@@ -108,7 +108,8 @@ fn a_link_and_the_text_of_a_run_give_the_same_verdict() {
         let mut session = Session::open(text).unwrap();
         let verdict = act(&mut session, moves).unwrap();
         assert!(verdict.solved_at.is_some());
-        let linked = Session::open_with(text, Wanted { by_hand: &session.by_hand(), ..Wanted::default() });
+        let linked =
+            Session::open_with(text, OpenOptions { user_actions: &session.user_actions(), ..OpenOptions::default() });
         for mut again in [linked.unwrap(), Session::open(&session.text()).unwrap()] {
             assert_eq!(verdict_at(&mut again, Position::MAX), verdict);
         }

@@ -1,16 +1,16 @@
 //! `describe` prints what Kafka 4.3 printed in the same states (observed on 4.3.1; TopicCommand).
 
-use scenario::printed::topics::{Described, describe};
+use scenario::printed::topics::{DescribeOptions, describe};
 use scenario::runner::run;
 use scenario::story::Story;
 
-const WORLD: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n";
+const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n";
 
 /// The lines of the partition, after this has happened.
 fn check(lines: &str, expected: &str) {
-    let story = Story::parse(&format!("{WORLD}{lines}")).unwrap();
+    let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap();
     let runner = run(&story).unwrap_or_else(|error| panic!("{error}"));
-    let printed = describe(&runner.history.world().cluster, &Described::of("t"));
+    let printed = describe(&runner.history.world().cluster, &DescribeOptions::of("t"));
     let partition = printed.lines().nth(1).unwrap_or_default();
     assert_eq!(partition, expected, "{lines}");
 }
@@ -33,7 +33,7 @@ fn a_topic_line_comes_first() {
     let story =
         Story::parse("cluster brokers=3\ntopic b partitions=2 replication-factor=3\ntopic a assignment=2,1\n").unwrap();
     let runner = run(&story).unwrap();
-    let printed = describe(&runner.history.world().cluster, &Described::default());
+    let printed = describe(&runner.history.world().cluster, &DescribeOptions::default());
     let lines: Vec<&str> = printed.lines().collect();
     assert_eq!(lines.len(), 5);
     let fields: Vec<&str> = lines[0].split('\t').collect();
@@ -48,11 +48,11 @@ fn a_topic_line_comes_first() {
 }
 
 #[test]
-fn an_unknown_topic_is_said_as_kafka_says_it() {
+fn an_unknown_topic_gets_kafkas_message() {
     let story = Story::parse("cluster brokers=1\n").unwrap();
     let runner = run(&story).unwrap();
     assert_eq!(
-        describe(&runner.history.world().cluster, &Described::of("x")),
+        describe(&runner.history.world().cluster, &DescribeOptions::of("x")),
         "Error while executing topic command : Topic 'x' does not exist as expected\n"
     );
 }

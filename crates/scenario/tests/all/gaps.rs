@@ -24,7 +24,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
         ("scenario/cases/reused_offsets_leave_two_members_with_one_partition", |gaps| gaps.reused_offsets),
         ("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", |gaps| gaps.stale_checkpoint),
         ("scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
-            gaps.overslept
+            gaps.stale_follower_state
         }),
         ("scenario/cases/deleted_records_that_come_back_without_epochs_fork_the_log", |gaps| gaps.lost_epochs),
         ("scenario/cases/a_restarted_coordinator_writes_over_offsets_that_it_lost", |gaps| gaps.reused_offsets),
@@ -45,7 +45,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
         let mut history = played(name, "").history;
         let mut was_reached = false;
         history.each_step(0, history.end(), &mut |_, world| {
-            was_reached |= world.ghosts.partitions.values().any(|ghost| is_open(ghost.gaps));
+            was_reached |= world.truth.partitions.values().any(|ghost| is_open(ghost.gaps));
         });
         assert!(was_reached, "{name}");
         assert_eq!(history.check(), [], "{name}");
@@ -87,8 +87,8 @@ fn reused_offsets_leave_two_members_with_one_partition() {
 #[test]
 fn a_transaction_that_is_not_reopened_is_reported() {
     let name = "lab/stories/a_replica_whose_producers_have_expired_does_not_reopen_a_transaction";
-    let findings = played(name, "").history.check();
-    assert_eq!(findings.first().map(|(_, finding)| finding.invariant), Some("I-27"));
+    let violations = played(name, "").history.check();
+    assert_eq!(violations.first().map(|(_, violation)| violation.invariant), Some("I-27"));
 }
 
 #[test]

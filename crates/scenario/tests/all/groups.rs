@@ -46,7 +46,7 @@ fn describe_has_a_row_for_each_partition_that_is_owned_or_committed() {
     let member = |name| format!("consumer {name} group.id=g enable.auto.commit=false\nsubscribe t by={name}\n");
     let members = ["a", "b", "c"].map(member).concat();
     let runner = play(&format!("\ntopic t partitions=2\ntopic s partitions=2\ngiven offsets g t-1@100 s-0@100\n{members}settle\ngroups describe g")).unwrap();
-    let rows = runner.done.last().unwrap().printed.as_ref().unwrap().lines().skip(2).map(|row| {
+    let rows = runner.executed.last().unwrap().printed.as_ref().unwrap().lines().skip(2).map(|row| {
         let cells = Vec::from_iter(row.split_whitespace());
         [&cells[1..6], &cells[7..]].concat().join(" ")
     });

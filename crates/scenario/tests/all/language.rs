@@ -11,7 +11,7 @@ use scenario::language::{grammar, limits};
 use scenario::story::Story;
 
 /// The setup that precedes each invalid line.
-const WORLD: &str = "\
+const SET_UP: &str = "\
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1
 producer order-service enable.idempotence=false
@@ -97,7 +97,7 @@ fn every_mistake_has_its_code_and_place() {
         ("request write-txn-markers b1 orders.placed-0 producer-id=1 result=perhaps", Code::BadValue, 67),
     ];
     for (line, code, column) in table {
-        let found = error(&format!("{WORLD}{line}"));
+        let found = error(&format!("{SET_UP}{line}"));
         assert_eq!((found.0, found.1, found.2), (*code, FIRST, *column), "{line}: {}", found.3);
     }
     let whole: &[(&str, Code, u32, u32)] = &[
@@ -115,7 +115,7 @@ fn every_mistake_has_its_code_and_place() {
     assert_eq!(error(&"\n".repeat(limits::LINES + 1)).0, Code::TextTooLong);
     assert_eq!(error(&"x".repeat(limits::TEXT_BYTES + 1)).0, Code::TextTooLong);
 
-    // The others belong to the run: tests/stories.rs and the runner's own tests.
+    // The other codes arise while a story runs, and are tested in stories.rs, user_actions.rs and challenges.rs.
     let of_the_run = [
         Code::UnknownStory,
         Code::ExpectationFailed,
@@ -136,7 +136,7 @@ fn every_mistake_has_its_code_and_place() {
 }
 
 #[test]
-fn sentences_say_what_would_be_right() {
+fn messages_say_what_was_expected() {
     let table = [
         ("crash b9", "line 7, column 7: unknown broker b9; this cluster has b1, b2, b3"),
         (
@@ -165,7 +165,7 @@ fn sentences_say_what_would_be_right() {
         ),
     ];
     for (line, sentence) in table {
-        assert_eq!(error(&format!("{WORLD}{line}")).3, sentence);
+        assert_eq!(error(&format!("{SET_UP}{line}")).3, sentence);
     }
 }
 
@@ -206,8 +206,8 @@ fn commands_parse_with_their_optional_arguments() {
         reassign plan orders.placed-0=2,3 orders.placed-1=1,2 additional=false allow-replication-factor-change=false\n\
         reassign list\nreassign generate orders.placed brokers=3,1,2\nreassign verify orders.placed-0=2,3\nreassign cancel orders.placed-0 orders.placed-1\nunregister b3\n\
         get-offsets\nget-offsets orders.placed-3 time=-2\nexpect printed \"orders.placed:3:0\" \"a\\tb\"\n";
-    let story = Story::parse(&format!("{WORLD}{lines}")).unwrap_or_else(|error| panic!("{error}"));
-    assert_eq!(story.lines.len(), WORLD.lines().count() + lines.lines().count());
+    let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap_or_else(|error| panic!("{error}"));
+    assert_eq!(story.lines.len(), SET_UP.lines().count() + lines.lines().count());
 }
 
 /// Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs, TransactionManager.ensureTransactional.
@@ -253,7 +253,7 @@ fn a_line_remembers_how_it_was_written() {
 #[test]
 fn another_acks_is_another_producer() {
     let senders = |lines: &str| -> Vec<(String, bool)> {
-        let story = Story::parse(&format!("{WORLD}{lines}")).unwrap_or_else(|error| panic!("{error}"));
+        let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap_or_else(|error| panic!("{error}"));
         let produce = |command: &Command| match command {
             Command::Produce(Produce { from, .. }) => Some((from.name.clone(), from.new)),
             _ => None,
@@ -291,7 +291,7 @@ fn a_producer_is_idempotent_unless_it_cannot_be() {
         ("producer p retries=0", false),
         ("producer p acks=0", false),
     ] {
-        let story = Story::parse(&format!("{WORLD}{line}")).unwrap_or_else(|error| panic!("{line}: {error}"));
+        let story = Story::parse(&format!("{SET_UP}{line}")).unwrap_or_else(|error| panic!("{line}: {error}"));
         let config = match &story.lines.last().expect("a line").command {
             Command::Produce(Produce { config, .. }) | Command::Producer { config, .. } => config,
             other => panic!("{other:?}"),
@@ -302,9 +302,9 @@ fn a_producer_is_idempotent_unless_it_cannot_be() {
 
 #[test]
 fn a_producer_does_not_become_idempotent_or_cease_to_be() {
-    let (code, _, column, _) = error(&format!("{WORLD}config producer order-service enable.idempotence=true"));
+    let (code, _, column, _) = error(&format!("{SET_UP}config producer order-service enable.idempotence=true"));
     assert_eq!((code, column), (Code::ConfigConflict, 1));
-    let text = format!("{WORLD}config producer order-service request.timeout.ms=200000");
+    let text = format!("{SET_UP}config producer order-service request.timeout.ms=200000");
     let story = Story::parse(&text).unwrap_or_else(|error| panic!("{error}"));
     let settings = story.lines.iter().find_map(|line| match &line.command {
         Command::Configure { settings, .. } => Some(settings.clone()),

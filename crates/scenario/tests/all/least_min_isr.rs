@@ -27,7 +27,7 @@ run 12s
 
 /// Looks at all partitions at every step, which the run itself does not.
 #[test]
-fn the_least_min_isr_is_that_of_a_look_at_every_partition_at_every_step() {
+fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
     let mut session = Session::open(STORY).unwrap_or_else(|error| panic!("{error}"));
     let end = session.end().position;
     let mut least = BTreeMap::new();
@@ -43,7 +43,7 @@ fn the_least_min_isr_is_that_of_a_look_at_every_partition_at_every_step() {
             let now = image.effective_min_insync_replicas(*partition);
             let before = least.insert(*partition, now.min(least.get(partition).copied().unwrap_or(i32::MAX)));
             moves += u32::from(before.is_some_and(|before| now < before));
-            let remembered = world.ghosts.partitions[partition].least_min_isr;
+            let remembered = world.truth.partitions[partition].least_min_isr;
             assert_eq!(remembered, least[partition], "{partition:?} at {position}");
         }
     }

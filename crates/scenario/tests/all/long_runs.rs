@@ -1,4 +1,4 @@
-//! What makes long runs fast changes nothing about them.
+//! The optimisations for long runs do not change their results.
 
 use replication::node::Node;
 use replication::partition::replica::Replica;
@@ -6,8 +6,8 @@ use scenario::catalog::STORIES;
 use scenario::recording::recording;
 use scenario::runner::run;
 use scenario::session::Session;
-use scenario::session::by_hand::Wanted;
-use scenario::session::opening::Opening;
+use scenario::session::loader::SessionLoader;
+use scenario::session::user_actions::OpenOptions;
 use scenario::story::Story;
 use simulation::diff::diff;
 use simulation::world::World;
@@ -15,12 +15,13 @@ use simulation::world::World;
 #[test]
 fn a_story_opened_in_slices_is_the_same_run() {
     for story in STORIES {
-        let mut opening = Opening::new(story.text, Wanted::default()).unwrap();
+        let mut loader = SessionLoader::new(story.text, OpenOptions::default()).unwrap();
         let mut progress = Vec::new();
-        while !opening.advance(7).unwrap() {
-            progress.push(opening.progress());
+        while !loader.advance(7).unwrap() {
+            progress.push(loader.progress());
         }
-        let (sliced, whole) = (opening.finish().unwrap(), Session::open_with(story.text, Wanted::default()).unwrap());
+        let (sliced, whole) =
+            (loader.finish().unwrap(), Session::open_with(story.text, OpenOptions::default()).unwrap());
         assert!(progress.is_sorted() && progress.len() as u64 > whole.history().end() / 20, "{}", story.name);
         assert!(
             sliced.history().world() == whole.history().world() && sliced.acts().eq(whole.acts()),

@@ -2,7 +2,6 @@
 
 mod acting;
 mod as_typed;
-mod by_hand;
 mod captions;
 mod cases;
 mod challenges;
@@ -23,3 +22,4 @@ mod rate;
 mod rules;
 mod session;
 mod stories;
+mod user_actions;

@@ -1,15 +1,15 @@
-//! `docs/not-modelled.md` says what the model leaves out, and is what the page shows. It is held against the code: a
-//! file that says it simplifies something is named there, and what is named says so.
+//! `docs/not-modelled.md` says what the model leaves out, and is what the page shows. These tests compare it with the code:
+//! every file that marks a simplification is named there, and every file named there has a marker.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The markers of a deviation from Kafka.
-const REMARKS: [&str; 4] = ["Not modelled", "Simplified:", "Differs:", "Not printed"];
+const MARKERS: [&str; 4] = ["Not modelled", "Simplified:", "Differs:", "Not printed"];
 
-/// Where a file may say it, and by which part of its path the list names it.
-const ROOMS: [&str; 4] = ["replication/src", "simulation/src", "tools/src", "scenario/src"];
+/// The folders that are searched for markers. The list names a file by its path below one of them.
+const SOURCE_FOLDERS: [&str; 4] = ["replication/src", "simulation/src", "tools/src", "scenario/src"];
 
 fn crates() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
@@ -27,9 +27,9 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 }
 
 /// Files with a remark, as the list names them: `broker/fetcher.rs`.
-fn remarking() -> BTreeSet<String> {
-    let mut remarking = BTreeSet::new();
-    for room in ROOMS {
+fn files_with_markers() -> BTreeSet<String> {
+    let mut files_with_markers = BTreeSet::new();
+    for room in SOURCE_FOLDERS {
         let room = crates().join(room);
         let mut found = Vec::new();
         sources(&room, &mut found);
@@ -37,15 +37,15 @@ fn remarking() -> BTreeSet<String> {
             let text = fs::read_to_string(&path).expect("it is text");
             let said = |line: &str| {
                 let comment = line.trim_start().starts_with("//");
-                comment && REMARKS.iter().any(|remark| line.contains(remark))
+                comment && MARKERS.iter().any(|remark| line.contains(remark))
             };
             if text.lines().any(said) {
                 let name = path.strip_prefix(&room).expect("it is below").to_string_lossy();
-                remarking.insert(name.replace('\\', "/"));
+                files_with_markers.insert(name.replace('\\', "/"));
             }
         }
     }
-    remarking
+    files_with_markers
 }
 
 fn list() -> String {
@@ -56,15 +56,15 @@ fn list() -> String {
 fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
     let list = list();
     let named: BTreeSet<String> = list.split('`').filter(|word| word.ends_with(".rs")).map(String::from).collect();
-    let remarking = remarking();
-    let missing: Vec<_> = remarking.difference(&named).collect();
+    let files_with_markers = files_with_markers();
+    let missing: Vec<_> = files_with_markers.difference(&named).collect();
     assert!(missing.is_empty(), "docs/not-modelled.md does not name {missing:?}");
-    let idle: Vec<_> = named.difference(&remarking).collect();
+    let idle: Vec<_> = named.difference(&files_with_markers).collect();
     assert!(idle.is_empty(), "docs/not-modelled.md names {idle:?}, which simplify nothing");
 }
 
 #[test]
-fn every_point_says_what_and_what_is_therefore_not_seen() {
+fn every_entry_names_the_simplification_and_its_consequence() {
     let list = list();
     let points = list.lines().filter(|line| line.starts_with("- "));
     let mut titles = BTreeSet::new();

@@ -1,5 +1,6 @@
 //! What Kafka's tools print, by the format strings in their sources and, where
-//! Kafka 4.3.1 was seen to print something else, by the recordings of the lab. Stories say it themselves, letter by letter: `expect printed` fails with what was printed.
+//! Kafka 4.3.1 was seen to print something else, by the recordings of the lab. Each test is a story with the exact
+//! output: `expect printed` fails with what was printed.
 
 use scenario::language::error::Code;
 use scenario::runner::run;
@@ -72,7 +73,7 @@ topic u assignment=1/1 max.message.bytes=2000
     };
     let story = Story::parse(&story("describe only=topics-with-overrides")).unwrap();
     let runner = run(&story).unwrap();
-    let printed = runner.done.last().unwrap().printed.clone().unwrap();
+    let printed = runner.executed.last().unwrap().printed.clone().unwrap();
     assert_eq!(printed.lines().count(), 1, "{printed}");
     assert!(printed.starts_with("Topic: u\tTopicId: "), "{printed}");
     assert!(
@@ -306,7 +307,7 @@ reassign generate foo brokers=3";
     ));
     let story = story_of("reassign generate foo brokers=3,1\nexpect foo-0 leader=1");
     let runner = run(&Story::parse(&story).unwrap()).unwrap_or_else(|error| panic!("{error}"));
-    let printed = runner.done.iter().find_map(|done| done.printed.clone()).unwrap();
+    let printed = runner.executed.iter().find_map(|done| done.printed.clone()).unwrap();
     let lines: Vec<&str> = printed.lines().collect();
     assert_eq!(lines[0], "Current partition replica assignment");
     assert_eq!(
@@ -437,9 +438,9 @@ run 3s
 expect shell failed=1 error=NOT_ENOUGH_REPLICAS
 print shell";
     let run = run(&Story::parse(story).unwrap()).unwrap_or_else(|error| panic!("{error}"));
-    let printed = run.done.last().unwrap().printed.clone().unwrap();
+    let printed = run.executed.last().unwrap().printed.clone().unwrap();
     let lines: Vec<String> = printed.lines().map(|line| format!("\"{line}\"")).collect();
-    // When exactly is the network's affair: the times and numbers of the requests are taken from the lines.
+    // Times and correlation ids depend on latencies, so the test takes them from the output.
     let word = |line: &str, before: &str, after: char| {
         let rest = &line[line.find(before).unwrap() + before.len()..];
         rest[..rest.find(after).unwrap()].to_string()
@@ -482,7 +483,7 @@ produce t value=vw from=shell
 run 70s
 print shell";
     let run = run(&Story::parse(story).unwrap()).unwrap_or_else(|error| panic!("{error}"));
-    let printed = run.done.last().unwrap().printed.clone().unwrap();
+    let printed = run.executed.last().unwrap().printed.clone().unwrap();
     let lines: Vec<&str> = printed.lines().collect();
     assert!(
         lines[0].ends_with(
@@ -510,7 +511,7 @@ produce t value=v count=2 from=shell
 run 5s
 print shell";
     let run = run(&Story::parse(story).unwrap()).unwrap_or_else(|error| panic!("{error}"));
-    let printed = run.done.last().unwrap().printed.clone().unwrap();
+    let printed = run.executed.last().unwrap().printed.clone().unwrap();
     let lines: Vec<&str> = printed.lines().collect();
     assert!(
         lines[0].ends_with(
@@ -563,7 +564,7 @@ expect printed t:0:1",
 }
 
 #[test]
-fn what_was_printed_is_compared_letter_by_letter_and_as_a_whole() {
+fn expect_printed_compares_the_whole_output_exactly() {
     let world = "cluster brokers=1\ntopic t assignment=1\n";
     for wrong in [
         "get-offsets t\nexpect printed t:0:1",
@@ -576,7 +577,7 @@ fn what_was_printed_is_compared_letter_by_letter_and_as_a_whole() {
 }
 
 #[test]
-fn a_name_is_needed_to_be_refused_while_setting_up() {
+fn only_a_named_request_may_fail_during_set_up() {
     let world = "cluster brokers=1\ntopic t assignment=1\n";
     assert_eq!(mistake(&format!("{world}create-partitions t 1")), Code::NotPossible);
     check(&format!("{world}create-partitions t 1 as=no\nexpect no error=INVALID_PARTITIONS"));

@@ -1,4 +1,4 @@
-//! What the stories in `cases/quorum_*` cannot say: mistakes, and what holds over many seeds.
+//! Tests of the quorum that the stories in `cases/quorum_*` cannot express: error messages, and statistics over many seeds.
 
 use scenario::language::error::{Code, StoryError};
 use scenario::runner::{Runner, run};
@@ -9,7 +9,7 @@ fn play(text: &str) -> Result<Runner, StoryError> {
 }
 
 #[test]
-fn a_mistake_says_what_would_be_right() {
+fn an_error_says_what_was_expected() {
     for (rest, code, advice) in [
         ("controllers=10", Code::OutOfBounds, "from 1 to 9"),
         ("kraft.version=1", Code::MissingArgument, "controllers="),
@@ -19,7 +19,7 @@ fn a_mistake_says_what_would_be_right() {
         ("controllers=3\ncrash c4", Code::UnknownNode, "c1, c2"),
         ("controllers=3\ncrash activ", Code::UnknownNode, "did you mean `active`"),
         ("controllers=3\nCrash Active\nstart active", Code::UnknownNode, "no controller has this role now"),
-        ("controllers=3\nalias standby1 c1", Code::NameTaken, "name of its own"),
+        ("controllers=3\nalias standby1 c1", Code::NameTaken, "choose another name"),
         ("controllers=3\nadd-voter b1", Code::BadValue, "a controller"),
         ("controllers=3\nadd-controller", Code::NotPossible, "kraft.version=1"),
         ("\nlose-disk c1", Code::NotPossible, "controllers="),

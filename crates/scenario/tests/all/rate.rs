@@ -1,4 +1,4 @@
-//! An application that sends at a rate: when each record goes, how the rate changes, and that it is part of the run.
+//! An application that sends at a rate: when each record is sent, how the rate changes, and that it is part of the run.
 
 use replication::base::id::NodeId;
 use scenario::language::error::Code;
@@ -36,12 +36,12 @@ fn sent_at(session: &mut Session) -> Vec<u64> {
     let world = session.history().world();
     let client = world.cluster.client_named("app").expect("the story starts it");
     assert!(world.cluster.slots.contains_key(&NodeId::Client(client)));
-    let records = world.ghosts.senders[&client].records.iter();
+    let records = world.truth.senders[&client].records.iter();
     records.skip(1).map(|record| record.sent_at.0 - begin).collect()
 }
 
 #[test]
-fn each_record_goes_after_the_same_time() {
+fn records_are_sent_at_equal_intervals() {
     let mut session = Session::open(&format!("{STORY}settle\n")).unwrap();
     assert_eq!(sent_at(&mut session), [0, 4_000, 8_000, 12_000, 16_000]);
     check(
@@ -56,7 +56,7 @@ fn settling_waits_for_all_of_them() {
 }
 
 #[test]
-fn another_rate_counts_from_now_and_none_holds_the_rest() {
+fn a_new_rate_applies_from_now_and_zero_pauses() {
     // Two have gone at 5 ms; at 500 a second the next go at 7, 9, 11 ms.
     let mut session = Session::open(&format!("{STORY}run 5ms\nrate app 500\nsettle\n")).unwrap();
     assert_eq!(sent_at(&mut session), [0, 4_000, 7_000, 9_000, 11_000]);
@@ -64,7 +64,7 @@ fn another_rate_counts_from_now_and_none_holds_the_rest() {
 }
 
 #[test]
-fn others_of_the_same_producer_go_between_them() {
+fn other_records_of_the_producer_are_sent_in_between() {
     check(
         "run 5ms\nproduce t key=other from=app\nsettle\nexpect app sent=7 acknowledged=7\nexpect t-0@3 key=other\nexpect t-0@4 key=k12",
     );

@@ -1,5 +1,5 @@
-//! Each of Kafka's safety rules, switched off, turns an invariant red in a story that is kept; switched on, the same story
-//! finds nothing. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
+//! Each of Kafka's safety rules, switched off, violates an invariant in a shipped story; switched on, the same story
+//! violates none. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
 //!
 //! Two safeguards have no switch. An answer never reaches a later process of the same broker, because its connection ends with
 //! the process. And a follower is judged only while its Fetch is handled, in the epoch that Fetch names.
@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use scenario::catalog::{STORIES, find};
-use scenario::checking::{finding_text, unexpected};
+use scenario::checking::{unexpected, violation_at_step};
 use scenario::language::value::print_duration;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
@@ -21,9 +21,9 @@ struct Mutation {
 }
 
 enum Shows {
-    /// Invariants that turn red.
+    /// The invariants that are violated.
     Findings(&'static [&'static str]),
-    /// After all harm has stopped a live replica does not rejoin the ISR. With the rule it does.
+    /// After all faults have ended, a live replica does not rejoin the ISR. With the rule it does.
     NeverRejoins,
 }
 
@@ -161,8 +161,8 @@ fn text_of(mutation: &Mutation) -> &'static str {
 }
 
 fn found_codes(runner: &Runner) -> BTreeSet<&'static str> {
-    let found = runner.history.track().findings().iter();
-    found.map(|(_, finding)| finding.invariant).collect()
+    let found = runner.history.track().violations().iter();
+    found.map(|(_, violation)| violation.invariant).collect()
 }
 
 /// The errors of a story that declares no expected findings.
@@ -171,11 +171,11 @@ fn left_when_nothing_is_expected(mutation: &Mutation) -> BTreeSet<&'static str> 
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("expect finding")).collect();
     let (story, mut runner) = played(mutation.story, &lines.join("\n"));
     let left = unexpected(&story, &mut runner.history);
-    left.iter().map(|(_, finding)| finding.invariant).collect()
+    left.iter().map(|(_, violation)| violation.invariant).collect()
 }
 
 #[test]
-fn without_its_rule_each_story_turns_red() {
+fn without_its_rule_each_story_violates_an_invariant() {
     let mut table = String::new();
     for mutation in MUTATIONS {
         let (story, mut runner) = played(mutation.story, text_of(mutation));
@@ -183,7 +183,7 @@ fn without_its_rule_each_story_turns_red() {
         assert!(left.is_empty(), "{}: {left:?}", mutation.story);
         assert_eq!(left_when_nothing_is_expected(mutation), found_codes(&runner));
         let begin = runner.begin.expect("it begins");
-        let found = runner.history.track().findings().to_vec();
+        let found = runner.history.track().violations().to_vec();
         let codes = found_codes(&runner);
         let what = match mutation.shows {
             Findings(expected) => {
@@ -226,13 +226,13 @@ fn with_the_rule(mutation: &Mutation) -> String {
 }
 
 #[test]
-fn with_its_rule_each_story_stays_green() {
+fn with_its_rule_each_story_violates_nothing() {
     for mutation in MUTATIONS {
         let (_, mut runner) = played(mutation.story, &with_the_rule(mutation));
-        let mut found = runner.history.track().findings().to_vec();
+        let mut found = runner.history.track().violations().to_vec();
         found.extend(runner.history.check());
         let world = runner.history.world();
-        let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
+        let texts: Vec<String> = found.iter().map(|(at, violation)| violation_at_step(world, *at, violation)).collect();
         assert!(texts.is_empty(), "{}:\n{}", mutation.story, texts.join("\n"));
     }
 }

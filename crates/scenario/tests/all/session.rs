@@ -64,7 +64,7 @@ fn acting_at_the_end_leaves_nothing_behind() {
     session.act(end.position, "produce t k2 acks=1").unwrap();
     session.run_on(50_000);
     session.act(u64::MAX, "crash b1").unwrap();
-    let acts: Vec<(&str, bool)> = session.acts().map(|done| (done.line.text.as_str(), done.by_hand)).collect();
+    let acts: Vec<(&str, bool)> = session.acts().map(|done| (done.line.text.as_str(), done.is_user_action)).collect();
     let tail = &acts[acts.len() - 3..];
     assert_eq!(tail, [("produce t k1 acks=1", false), ("produce t k2 acks=1", true), ("crash b1", true)]);
     check_reopens(&mut session);
@@ -106,7 +106,7 @@ fn what_is_refused_changes_nothing() {
 }
 
 #[test]
-fn a_name_of_a_future_that_was_left_is_free_again() {
+fn a_name_from_an_abandoned_branch_is_free_again() {
     let mut session = Session::open(STORY).unwrap();
     let begin = session.begin().position;
     session.act(begin, "producer late acks=1").unwrap();

@@ -5,12 +5,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use scenario::catalog::{STORIES, find};
-use scenario::checking::{finding_text, unexpected};
+use scenario::checking::{unexpected, violation_at_step};
 use scenario::language::error::Code;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::invariant::{INVARIANTS, Seen};
+use simulation::invariant::{INVARIANTS, ReachedSituations};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")
@@ -51,19 +51,19 @@ fn an_outcome_does_not_depend_on_times() {
 
 #[test]
 fn every_story_keeps_the_invariants() {
-    let mut seen = Seen::default();
+    let mut seen = ReachedSituations::default();
     for story in STORIES {
         let (parsed, mut runner) = played(story.name, story.text);
         let found = unexpected(&parsed, &mut runner.history);
         let end = runner.history.end();
-        runner.history.each_step(0, end, &mut |_, world| seen.look(world));
+        runner.history.each_step(0, end, &mut |_, world| seen.record(world));
         let world = runner.history.world();
-        let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
+        let texts: Vec<String> = found.iter().map(|(at, violation)| violation_at_step(world, *at, violation)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));
     }
     // None holds vacuously. The workloads of the simulation show that for those before I-40.
     for invariant in INVARIANTS.iter().filter(|invariant| invariant.code >= "I-40") {
-        assert!(!seen.missing().contains(&invariant.sometimes), "{}", invariant.sometimes);
+        assert!(!seen.missing().contains(&invariant.situation), "{}", invariant.situation);
     }
 }
 
@@ -130,10 +130,10 @@ fn a_rolling_restart_goes_on_when_each_broker_is_back() {
 }
 
 #[test]
-fn what_a_run_refuses_has_a_code_and_a_place() {
-    const WORLD: &str = "cluster brokers=3\ntopic t assignment=1,2,3\n";
+fn run_time_errors_have_a_code_and_a_location() {
+    const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3\n";
     let error = |lines: &str| {
-        let story = Story::parse(&format!("{WORLD}{lines}")).unwrap();
+        let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap();
         let error = run(&story).expect_err(lines);
         (error.code, error.line, error.to_string())
     };
@@ -169,7 +169,7 @@ fn what_a_run_refuses_has_a_code_and_a_place() {
         (
             "rule truncation-by-epoch off\nrun 1s\nexpect finding I-10 I-12",
             Code::ExpectationFailed,
-            "line 5, column 1: found no finding; expected findings of I-10, I-12",
+            "line 5, column 1: found no violation; expected violations of I-10, I-12",
         ),
         ("run 60min\nrun 1s", Code::RunTooLong, ""),
         (

@@ -1,7 +1,7 @@
 //! The console producer and consumer.
 
 use replication::base::id::NodeId;
-use scenario::reading::state;
+use scenario::facts::state;
 
 use crate::terminal::{READ, STORY, Terminal, assert_contains};
 

@@ -138,7 +138,7 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
         let printed = terminal.enter(text);
         assert!(printed.failed, "{text}");
         assert_contains(&printed.notes, reason);
-        assert_eq!(terminal.session.by_hand(), "");
+        assert_eq!(terminal.session.user_actions(), "");
     }
 }
 

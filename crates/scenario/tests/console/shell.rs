@@ -1,7 +1,7 @@
 //! Pipes, files, story lines at the prompt, and completion.
 
 use scenario::session::Session;
-use scenario::session::by_hand::Wanted;
+use scenario::session::user_actions::OpenOptions;
 use tools::complete::complete;
 use tools::shell::needs_more;
 
@@ -54,7 +54,7 @@ fn story_lines_mean_at_the_prompt_what_they_mean_in_a_file() {
     ] {
         let mut terminal = Terminal::open(STORY);
         assert_eq!(terminal.enter(typed), ok(""), "{typed}");
-        assert_eq!(terminal.session.by_hand().lines().last(), Some(kept));
+        assert_eq!(terminal.session.user_actions().lines().last(), Some(kept));
     }
 }
 
@@ -64,8 +64,9 @@ fn the_run_is_the_same_when_its_story_is_opened_again() {
     terminal.enter(&format!(
         "kafka-topics --create --topic orders\nkafka-topics --delete --topic payments\nseq 3 | kafka-console-producer --topic orders\n{READ}"
     ));
-    let by_hand = terminal.session.by_hand();
-    let mut again = Session::open_with(STORY, Wanted { by_hand: &by_hand, ..Wanted::default() }).unwrap();
+    let user_actions = terminal.session.user_actions();
+    let mut again =
+        Session::open_with(STORY, OpenOptions { user_actions: &user_actions, ..OpenOptions::default() }).unwrap();
     again.history_mut().seek(terminal.position());
     assert_eq!(again.print(&again.printing("get-offsets").unwrap()).output, "orders:0:3\n");
     assert_eq!(again.history().world().state_digest(), terminal.session.history().world().state_digest());

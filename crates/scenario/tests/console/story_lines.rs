@@ -34,7 +34,7 @@ fn a_line_prints_what_the_console_prints() {
         "kcat -L",
         "kafka-log-dirs --help",
     ] {
-        let printed = run(&story(command)).unwrap().done.pop().unwrap().printed.unwrap();
+        let printed = run(&story(command)).unwrap().executed.pop().unwrap().printed.unwrap();
         let without_notes = String::from_iter(printed.split_inclusive('\n').filter(|line| !line.starts_with("# ")));
         assert_eq!(without_notes, Terminal::open(STORY).enter(command).output, "{command}");
     }
@@ -86,7 +86,7 @@ fn a_line_that_is_done_by_hand_is_kept_as_typed_and_can_be_undone() {
     let end = session.end().position;
     session.act(end, "produce t k").unwrap();
     let again = Session::open(&session.text()).unwrap();
-    assert_contains(&session.by_hand(), "\nkafka-topics.sh --create --topic t\n");
+    assert_contains(&session.user_actions(), "\nkafka-topics.sh --create --topic t\n");
     assert_eq!(again.history().world().state_digest(), session.history().world().state_digest());
     session.undo_to(begin);
     assert_eq!(session.act(begin, "produce t k").unwrap_err().code, Code::UnknownTopic);

@@ -14,7 +14,7 @@ use crate::cluster::Slot;
 use crate::observe::Change;
 use crate::queries::{Role, replica_of};
 
-/// What is compared of a broker, as it was before a step.
+/// The parts of a broker's state that are compared, as they were before a step.
 pub(super) struct BrokerBefore {
     metadata_end: i64,
     /// Keys of the newest parked requests. Keys only rise.
@@ -97,7 +97,7 @@ impl BrokerBefore {
     }
 }
 
-/// The end of a log, and how far it is flushed.
+/// Detects appends, truncations, deletions and flushes of one log.
 fn log_changes(
     broker: BrokerId,
     partition: TopicPartition,
@@ -134,7 +134,7 @@ fn log_changes(
     {
         changes.push(Change::LogStartRestored { broker, partition, from: before.start, to: log.log_start_offset() });
     }
-    // A log that lagged behind its leader's start begins anew there: nothing was copied up to it.
+    // A follower that was behind its leader's log start restarts there, and has not copied the offsets in between.
     let from = from.max(log.log_start_offset());
     if to > from {
         changes.push(Change::Appended {
@@ -160,7 +160,7 @@ fn log_changes(
     }
 }
 
-/// Role, high watermark, and what a leader knows of its followers.
+/// Detects changes of a replica's role, its high watermark and its leader state.
 fn partition_changes(
     broker: BrokerId,
     before: Option<&Partition>,
@@ -173,10 +173,10 @@ fn partition_changes(
         return;
     };
     let is_leader = replica.role == Role::Leader;
-    let same_term = before.is_some_and(|before| {
+    let same_leadership = before.is_some_and(|before| {
         before.leader_epoch == after.leader_epoch && before.as_leader().is_some() == after.as_leader().is_some()
     });
-    if !same_term {
+    if !same_leadership {
         changes.push(Change::RoleChanged {
             broker,
             partition,
@@ -190,14 +190,14 @@ fn partition_changes(
     if let (Some(was), Some(is)) = (before.and_then(Partition::as_leader), after.as_leader()) {
         leader_changes(broker, partition, was, is, changes);
     }
-    // After what moved it: a fetch, or a change of the ISR.
+    // Listed last, so that it follows its cause: a fetch or a change of the ISR.
     let from = before.map_or(Offset::ZERO, |before| before.high_watermark);
     if from != after.high_watermark {
         changes.push(Change::HighWatermarkMoved { broker, partition, from, to: after.high_watermark, is_leader });
     }
 }
 
-/// What a leader heard of its followers, and what it proposed.
+/// Detects changes of a leader's follower state and ISR proposal.
 fn leader_changes(broker: BrokerId, partition: TopicPartition, was: &Leader, is: &Leader, changes: &mut Vec<Change>) {
     for follower in &is.remote_replicas {
         if let Some(known) = was.replica(follower.broker)

@@ -8,7 +8,7 @@ use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
 
 use crate::observe::Change;
 
-/// What the controller added to the metadata log. `known` is its record of a partition before.
+/// The changes that new metadata records make. `known` returns a partition's state before them.
 pub(super) fn metadata_changes(
     records: &[Arc<MetadataRecord>],
     known: impl Fn(TopicPartition) -> Option<Arc<PartitionRegistration>>,
@@ -71,7 +71,7 @@ pub(super) fn metadata_changes(
     changes
 }
 
-/// The topic itself is among the records.
+/// Whether the records create the topic.
 fn is_created(records: &[Arc<MetadataRecord>], topic: TopicId) -> bool {
     let creates =
         |record: &Arc<MetadataRecord>| matches!(&**record, MetadataRecord::Topic { topic: of, .. } if *of == topic);

@@ -1,12 +1,12 @@
 //! Finds what a step changed by comparing the state before and after it.
 //!
 //! `diff` compares two whole worlds. That needs a copy of the world, after which the process that acts must copy whatever it writes.
-//! Nearly all steps hand one input to one process, so `Before` records just what that input can change, and falls back on a copy
+//! Nearly all steps hand one input to one process, so `StateBefore` records just what that input can change, and falls back on a copy
 //! for the rest. Both ways give the same changes in the same order.
 
 mod broker;
 mod metadata;
-mod passing;
+mod transient;
 
 use std::sync::Arc;
 
@@ -22,17 +22,17 @@ use replication::node::Node;
 
 use self::broker::{BrokerBefore, broker_in};
 use self::metadata::metadata_changes;
-use self::passing::{explained_changes, sent_changes, told_changes};
+use self::transient::{completion_changes, explained_changes, sent_changes};
 use crate::act::Act;
 use crate::cluster::{Cluster, Slot};
 use crate::event::{Event, Step};
-use crate::ghost::PartitionGhost;
+use crate::ground_truth::PartitionTruth;
 use crate::network::{Condition, Content, Link, Path};
 use crate::observe::Change;
 use crate::world::World;
 
-/// As much of a world as its next step can change.
-pub(crate) struct Before {
+/// The part of a world that its next step can change.
+pub(crate) struct StateBefore {
     /// Number of processes that had ended.
     ends: usize,
     scope: Scope,
@@ -47,19 +47,22 @@ enum Scope {
 
 enum ProcessBefore {
     Broker(BrokerBefore),
-    Controller { log_length: usize, partitions: Arc<Map<TopicPartition, Arc<PartitionGhost>>> },
+    Controller { log_length: usize, partitions: Arc<Map<TopicPartition, Arc<PartitionTruth>>> },
     Consumer { saved: Map<NamedPartition, SavedOffset> },
     Other,
 }
 
-impl Before {
+impl StateBefore {
     pub(crate) fn of(world: &World, act: &Act) -> Self {
         let scope = match act {
             Act::Due => scope_of_next_event(world),
             Act::Wait(_) => Some(Scope::NoProcess),
             Act::Deliver(..) | Act::Operate(_) => None,
         };
-        Before { ends: world.ghosts.ends.len(), scope: scope.unwrap_or_else(|| Scope::World(Box::new(world.clone()))) }
+        StateBefore {
+            ends: world.truth.ends.len(),
+            scope: scope.unwrap_or_else(|| Scope::World(Box::new(world.clone()))),
+        }
     }
 
     /// What the step changed. `sent_on` lists the connections on which it sent messages.
@@ -85,19 +88,19 @@ fn scope_of_next_event(world: &World) -> Option<Scope> {
         Event::Arrival(link, direction) => {
             let link = network.link(link);
             let lane = Some(link.lane(direction)).filter(|lane| !lane.condition.lose)?;
-            let input = match &lane.parcels.front()?.content {
+            let input = match &lane.packets.front()?.content {
                 Content::Message(envelope) => Input::Message(envelope),
                 Content::Closed => Input::Disconnected(link.connection),
             };
             (link.receiver(direction), input)
         }
         Event::Feed(_) => return Some(Scope::NoProcess),
-        Event::Late(..) => return None,
+        Event::Deferred(..) => return None,
     };
     let slot = world.cluster.slot(id)?;
     let mut reached = Vec::new();
     if let Some(broker) = broker_in(slot) {
-        broker.reach(&slot.disk, &input, &mut reached);
+        broker.affected_partitions(&slot.disk, &input, &mut reached);
     }
     Some(Scope::Process(id, ProcessBefore::of(world, id, &reached)))
 }
@@ -116,7 +119,7 @@ pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
         ProcessBefore::of(before, *id, &partitions).changes(*id, after, &mut changes);
     }
     let links = after.cluster.network.links_since(&before.cluster.network);
-    step_changes(step, links, before.ghosts.ends.len(), after, &mut changes);
+    step_changes(step, links, before.truth.ends.len(), after, &mut changes);
     link_changes(before, after, &mut changes);
     changes
 }
@@ -130,20 +133,20 @@ fn step_changes<'a>(
 ) {
     explained_changes(step, changes);
     links.for_each(|link| sent_changes(link, step, changes));
-    let ends = (ends_before..).map_while(|n| after.ghosts.ends.get(n));
+    let ends = (ends_before..).map_while(|n| after.truth.ends.get(n));
     changes.extend(ends.map(|ended| Change::ProcessEnded { node: ended.node, end: ended.end }));
-    told_changes(step, changes);
+    completion_changes(step, changes);
 }
 
 impl ProcessBefore {
-    /// Of a broker, only the replicas of `partitions` are recorded.
+    /// For a broker, only the replicas of `partitions` are recorded.
     fn of(world: &World, id: NodeId, partitions: &[TopicPartition]) -> Self {
         let slot = world.cluster.slot(id);
         match (id, slot, slot.and_then(Slot::node)) {
             (NodeId::Broker(_), Some(slot), _) => ProcessBefore::Broker(BrokerBefore::of(slot, partitions)),
             (NodeId::Controller(_), ..) => ProcessBefore::Controller {
                 log_length: world.cluster.metadata().map_or(0, |image| image.end_offset as usize),
-                partitions: world.ghosts.partitions.clone(),
+                partitions: world.truth.partitions.clone(),
             },
             (_, _, Some(Node::Consumer(consumer))) => ProcessBefore::Consumer { saved: consumer.saved().clone() },
             _ => ProcessBefore::Other,
@@ -189,7 +192,7 @@ impl ProcessBefore {
     }
 }
 
-/// Starts, pauses, slowness of the disk.
+/// Detects starts, pauses and changes of disk latency.
 fn lifecycle_changes(node: NodeId, old: Option<&Slot>, new: &Slot, changes: &mut Vec<Change>) {
     let ran = old.is_some_and(|slot| slot.process.is_some());
     let runs = new.process.is_some();

@@ -1,7 +1,7 @@
 //! Read-only access to consumer groups, for facts, tools, invariants and the view.
 
 pub(crate) mod changes;
-pub mod ghost;
+pub mod ground_truth;
 pub(crate) mod settle;
 
 use std::sync::Arc;
@@ -81,7 +81,8 @@ pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
                     None => GroupProtocol::Consumer,
                 },
                 epoch: member.current.epoch,
-                // With what it has yet to give up. Source: ConsumerGroupMember.asConsumerGroupDescribeMember.
+                // Includes the partitions that it is still revoking. Source:
+                // ConsumerGroupMember.asConsumerGroupDescribeMember.
                 assigned: Set::from_iter(member.current.assigned.keys().chain(member.current.revoking.keys()))
                     .into_iter()
                     .cloned()
@@ -93,7 +94,7 @@ pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
 }
 
 impl Cluster {
-    /// By name: those that a consumer names, and those that a coordinator knows.
+    /// All groups that a consumer is configured with or a coordinator knows, sorted by name.
     #[inline(never)]
     pub fn groups(&self) -> Vec<GroupSummary> {
         let shards = self.brokers().filter_map(|(id, _)| self.coordinators_of(id)).flat_map(|all| all.groups.values());
@@ -111,7 +112,8 @@ impl Cluster {
         let from_log = partition.filter(|_| coordinator.is_none() || loading).and_then(|id| self.stored_groups(id));
         let shard = partition.and_then(|id| self.group_shard(id));
         let stored = from_log.as_ref().or(shard.map(|shard| &shard.committed)).and_then(|store| store.groups.get(name));
-        // Most of a classic group's life is in memory only.
+        // A classic group is written to the log only when a rebalance completes, so its current state is read from
+        // memory.
         let classic = self.coordinated_group(name).filter(|group| matches!(group.membership, Membership::Classic(_)));
         let membership = stored.map(|stored| &classic.unwrap_or(stored).membership);
         let consumers = Vec::from_iter(self.group_consumers().filter(|(_, group, _)| *group == name));
@@ -149,13 +151,13 @@ impl Cluster {
         self.group_leader(self.group_partition(name)?)
     }
 
-    /// The leader on record, if it knows that it leads. It need not have heard of its latest epoch.
+    /// The leader in the metadata, if it acts as leader. It may still be in an earlier epoch.
     fn group_leader(&self, id: TopicPartition) -> Option<BrokerId> {
         let leader = self.registration(id)?.leader?;
         self.replica(leader, id)?.leader.filter(|believed| *believed == leader)
     }
 
-    /// The group in its coordinator's memory, with what is not replicated yet.
+    /// The group in its coordinator's memory, including changes that are not replicated yet.
     pub fn coordinated_group(&self, name: &str) -> Option<&Group> {
         self.group_shard(self.group_partition(name)?)?.latest.groups.get(name)
     }
@@ -171,7 +173,7 @@ impl Cluster {
         }
     }
 
-    /// What every replica has that could be elected cleanly.
+    /// The groups in the shortest log among the ISR and ELR, which survive any clean election.
     fn stored_groups(&self, id: TopicPartition) -> Option<GroupStore> {
         let record = self.registration(id)?;
         let logs = record.isr.iter().chain(&record.elr).filter_map(|broker| self.log(*broker, id));
@@ -186,7 +188,7 @@ impl Cluster {
         })
     }
 
-    /// The process that is this member, if it runs and still thinks so.
+    /// The running consumer that has this member id.
     pub fn group_member(&self, id: MemberId) -> Option<&Consumer> {
         self.consumer(id.client).filter(|consumer| consumer.group().is_some_and(|group| group.member == Some(id)))
     }

@@ -1,4 +1,5 @@
-//! Whether the groups are at rest. Heartbeats and the next commit by time do not count; a dead member's session does.
+//! Whether the consumer groups have settled. Heartbeats and the next auto-commit do not count as pending work; the
+//! session of a dead member does.
 
 use replication::base::config::{ConsumerConfig, Isolation};
 use replication::base::id::{ClientId, NamedPartition, NodeId};
@@ -13,23 +14,24 @@ use crate::settle::NotSettled;
 use crate::txn;
 
 #[inline(never)]
-pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
+pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (client, name, config) in cluster.group_consumers() {
         let is_paused = cluster.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused);
         let consumer = cluster.consumer(client).filter(|_| !is_paused);
         if can_write(cluster, name) && !agrees_with_coordinator(cluster, client, consumer, name) {
-            open.push(match cluster.group_partition(name) {
+            pending.push(match cluster.group_partition(name) {
                 Some(_) => NotSettled::MemberBusy(client),
                 None => NotSettled::NoOffsetsPartition(client),
             });
         }
         for (partition, assigned) in consumer.iter().flat_map(|consumer| consumer.assigned()) {
-            open.extend(behind(cluster, client, config, partition, assigned));
+            pending.extend(behind(cluster, client, config, partition, assigned));
         }
     }
 }
 
-/// Nobody waits for a coordinator whose partition has no leader or is below min ISR.
+/// Whether the coordinator can write. There is no point in waiting while its partition has no leader or is below min
+/// ISR.
 fn can_write(cluster: &Cluster, group: &str) -> bool {
     let Some(id) = cluster.group_partition(group) else { return true };
     cluster

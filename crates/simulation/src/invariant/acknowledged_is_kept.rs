@@ -1,6 +1,6 @@
-//! I-20: what was acknowledged with acks=all is in the log of whoever leads, at the offset that was told.
+//! I-20: a record that was acknowledged with acks=all is in the current leader's log, at the acknowledged offset.
 //!
-//! As far as the contract goes: see `is_exempt`.
+//! Not checked while the partition is exempt (`exemption.rs`).
 
 use replication::base::config::Acks;
 use replication::base::epoch::LeaderEpoch;
@@ -9,26 +9,26 @@ use replication::base::offset::Offset;
 use replication::log::log::Log;
 
 use super::{Check, Invariant, Report, deleted_below, is_exempt, txn, was_lost_while_exempt};
-use crate::ghost::Outcome;
+use crate::ground_truth::Outcome;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-20",
-    statement: "what was acknowledged with acks=all is in the leader's log",
+    statement: "a record acknowledged with acks=all is in the leader's log",
     source: "the contract of acks=all, min.insync.replicas and KIP-966",
     check: Check::Whole(check),
-    sometimes: "records were acknowledged with acks=all",
-    seen: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
+    situation: "records were acknowledged with acks=all",
+    is_reached: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
 };
 
 /// A batch that was acknowledged with acks=all.
-pub struct Acknowledged {
+pub struct AcknowledgedBatch {
     pub offset: Offset,
     pub first: RecordId,
     epoch: LeaderEpoch,
 }
 
-impl Acknowledged {
+impl AcknowledgedBatch {
     pub fn is_in(&self, log: &Log) -> bool {
         log.batch_at(self.offset).is_some_and(|batch| batch.records[0].id == self.first)
     }
@@ -39,18 +39,18 @@ impl Acknowledged {
     }
 }
 
-pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Report) -> Vec<Acknowledged> {
+pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Report) -> Vec<AcknowledgedBatch> {
     let mut acknowledged = Vec::new();
     for batch in report.sent_to(world, partition) {
         if !batch.is_raw_copy
             && batch.acks == Some(Acks::All)
-            && let Some(told) = batch.told
-            && let Outcome::Acknowledged { base_offset: Some(offset) } = told.outcome
-            && !(batch.append.is_none() && world.ghosts.txn.is_some() && txn::may_pass_for_a_duplicate(world, &batch))
+            && let Some(result) = batch.result
+            && let Outcome::Acknowledged { base_offset: Some(offset) } = result.outcome
+            && !(batch.append.is_none() && world.truth.txn.is_some() && txn::may_pass_for_a_duplicate(world, &batch))
         {
             let append = batch.append.iter().chain(&batch.copies).rfind(|append| append.base_offset == offset);
             let epoch = append.map_or(LeaderEpoch::ZERO, |append| append.epoch);
-            acknowledged.push(Acknowledged { offset, first: batch.first, epoch });
+            acknowledged.push(AcknowledgedBatch { offset, first: batch.first, epoch });
         }
     }
     acknowledged

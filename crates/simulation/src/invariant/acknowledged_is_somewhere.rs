@@ -1,19 +1,20 @@
-//! I-21: what was acknowledged with acks=all is on one disk at least, as long as fewer disks than min ISR lost records.
+//! I-21: a record that was acknowledged with acks=all is on at least one disk, as long as fewer than
+//! `min.insync.replicas` disks have lost records.
 
 use replication::base::id::TopicPartition;
 
 use super::acknowledged_is_kept::acknowledged;
 use super::{Check, Invariant, Report, is_exempt};
-use crate::ghost::Election;
+use crate::ground_truth::Election;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-21",
-    statement: "what was acknowledged with acks=all is on some disk",
+    statement: "a record acknowledged with acks=all is on at least one disk",
     source: "NoCommittedRecordLostGlobally of the TLA+ model",
     check: Check::Whole(check),
-    sometimes: "acknowledged records are not on every disk",
-    seen: |world, partition| {
+    situation: "acknowledged records are not on every disk",
+    is_reached: |world, partition| {
         let logs = world.cluster.logs(partition);
         let missing = |offset| logs.iter().any(|(_, log)| log.batch_at(offset).is_none());
         acknowledged(world, partition, &mut Report::default()).last().is_some_and(|batch| missing(batch.offset))
@@ -21,14 +22,14 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    let Some(ghost) = world.ghosts.partitions.get(&partition) else {
+    let Some(tracked) = world.truth.partitions.get(&partition) else {
         return;
     };
-    // A leader that misses it makes the others cut it.
-    if is_exempt(world, partition) || ghost.worst.lossy as i32 >= ghost.least_min_isr {
+    // During an exemption, a leader that lacks the record makes the other replicas truncate it.
+    if is_exempt(world, partition) || tracked.worst_failures.lossy_disks as i32 >= tracked.least_min_isr {
         return;
     }
-    if ghost.riskiest_election == Election::LastKnownLeader {
+    if tracked.riskiest_election == Election::LastKnownLeader {
         return;
     }
     let logs = world.cluster.logs(partition);

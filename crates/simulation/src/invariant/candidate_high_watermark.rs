@@ -1,19 +1,19 @@
-//! I-11: every member of the controller's ISR and ELR reaches at least to the high watermark of any leader that can still
-//! commit: nobody can be elected who lacks what is committed.
+//! I-11: the log of every member of the controller's ISR and ELR reaches the high watermark of every broker that acts
+//! as leader. So no replica that lacks committed records can be elected cleanly.
 
 use replication::base::id::{BrokerId, TopicPartition};
 
-use super::{Check, Invariant, Report, candidates, is_exempt, is_lossy_unknown};
+use super::{Check, Invariant, Report, candidates, is_exempt, is_loss_unknown_to};
 use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-11",
-    statement: "every candidate for leadership reaches to the high watermark of any leader",
+    statement: "the log of every ISR or ELR member reaches every leader's high watermark",
     source: "Partition.maybeIncrementLeaderHW; KIP-497; ValidHighWatermark of the TLA+ model",
     check: Check::State(check),
-    sometimes: "a follower in the ISR lacks records that its leader has",
-    seen: |world, partition| {
+    situation: "a follower in the ISR lacks records that its leader has",
+    is_reached: |world, partition| {
         let Some((_, leader)) = world.cluster.acting_leader(partition) else {
             return false;
         };
@@ -38,8 +38,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         if replica.role != Role::Leader {
             continue;
         }
-        let known_whole = |member: &&BrokerId| !is_lossy_unknown(world, image, **member, partition);
-        for member in candidates(record).filter(known_whole) {
+        let is_intact = |member: &&BrokerId| !is_loss_unknown_to(world, image, **member, partition);
+        for member in candidates(record).filter(is_intact) {
             let end = world.cluster.log(*member, partition).map_or(0, |log| log.log_end_offset().0);
             report.expect(
                 end >= replica.high_watermark.0,

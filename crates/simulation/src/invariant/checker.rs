@@ -8,11 +8,11 @@ use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
 
-use super::{Finding, PartitionSnapshot, Report, raft};
+use super::{PartitionSnapshot, Report, Violation, raft};
 use crate::act::{Act, Operation};
-use crate::event::{Happening, Step};
+use crate::event::{Step, StepKind};
 use crate::exemption::has_lost_metadata;
-use crate::watch::Notes;
+use crate::recorder::StepNotes;
 use crate::world::World;
 
 /// Model time in µs, summed over all partitions.
@@ -25,10 +25,10 @@ pub struct Coverage {
 
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
-    /// As they were after the last step.
+    /// The state of each partition after the previous step.
     partitions: Map<TopicPartition, PartitionSnapshot>,
     exempt_partitions: u64,
-    /// Records of the controller's metadata log.
+    /// The end of the metadata log after the previous step.
     metadata_end: i64,
     now: SimTime,
     coverage: Coverage,
@@ -40,17 +40,18 @@ impl Checker {
     }
 
     /// Must be called for every step of a run, with the notes of that step and the world after it.
-    pub fn check(&mut self, act: &Act, step: &Step, notes: &Notes, world: &World) -> Vec<Finding> {
+    pub fn check(&mut self, act: &Act, step: &Step, notes: &StepNotes, world: &World) -> Vec<Violation> {
         self.count_time(world);
         let mut report = Report::default();
-        // What a broker applies too early shows at the next step of a controller.
+        // The quorum is checked only in controllers' steps, so a broker that applies a record too early is caught at
+        // the next one.
         if world.cluster.quorum.is_some() && step.actor().is_none_or(|actor| actor.controller().is_some()) {
             raft::check(&world.cluster, &mut report);
         }
-        match (step.actor(), &step.happening) {
+        match (step.actor(), &step.kind) {
             (Some(NodeId::Client(_)), _) => {}
             // A checkpoint changes no replica, but can end an exemption.
-            (_, Happening::TimerFired { timer: Timer::HighWatermarkCheckpoint, .. }) if self.exempt_partitions > 0 => {
+            (_, StepKind::TimerFired { timer: Timer::HighWatermarkCheckpoint, .. }) if self.exempt_partitions > 0 => {
                 self.check_cluster(world, &mut report)
             }
             (Some(NodeId::Broker(broker)), _) => self.check_broker(broker, notes, world, &mut report),
@@ -58,16 +59,16 @@ impl Checker {
             // No process handled an input.
             (
                 _,
-                Happening::Refused { .. }
-                | Happening::InSocket { .. }
-                | Happening::Lost { .. }
-                | Happening::TimerOverdue { .. }
-                | Happening::Waited,
+                StepKind::Refused { .. }
+                | StepKind::InSocket { .. }
+                | StepKind::Lost { .. }
+                | StepKind::TimerOverdue { .. }
+                | StepKind::Waited,
             ) => {}
             _ if matches!(act, Act::Operate(Operation::Command { .. })) => {}
             _ => self.check_cluster(world, &mut report),
         }
-        report.findings
+        report.violations
     }
 
     fn count_time(&mut self, world: &World) {
@@ -78,8 +79,8 @@ impl Checker {
             elapsed * if has_lost_metadata(&world.cluster) { partitions } else { self.exempt_partitions };
     }
 
-    fn check_broker(&mut self, broker: BrokerId, notes: &Notes, world: &World, report: &mut Report) {
-        // A process that has exited has left all its replicas.
+    fn check_broker(&mut self, broker: BrokerId, notes: &StepNotes, world: &World, report: &mut Report) {
+        // A broker that exited in this step has dropped all its replicas, so every partition is checked.
         let Some(reached) = notes.reached().filter(|_| world.cluster.node(NodeId::Broker(broker)).is_some()) else {
             return self.check_cluster(world, report);
         };
@@ -91,13 +92,14 @@ impl Checker {
             self.exempt_partitions -= u64::from(snapshot.is_exempt);
             snapshot.update(broker, world, partition, |before, growth| {
                 report.growth = growth;
-                report.look(Some(before), world, partition, false);
+                report.check_partition(Some(before), world, partition, false);
             });
             self.exempt_partitions += u64::from(snapshot.is_exempt);
         }
     }
 
-    /// Any metadata record concerns every partition: it may say who is registered, fenced or stopping.
+    /// Checks all partitions that have changed. New metadata concerns every partition, because it may register or fence
+    /// a broker.
     fn check_cluster(&mut self, world: &World, report: &mut Report) {
         let metadata_end = world.cluster.metadata_changed_at();
         let has_new_metadata = std::mem::replace(&mut self.metadata_end, metadata_end) != metadata_end;
@@ -105,7 +107,7 @@ impl Checker {
         for partition in world.cluster.partitions() {
             let snapshot = self.partitions.entry(partition).or_default();
             if has_new_metadata || !snapshot.is_current(world, partition) {
-                report.look(Some(snapshot), world, partition, false);
+                report.check_partition(Some(snapshot), world, partition, false);
                 *snapshot = PartitionSnapshot::of(world, partition);
             }
         }

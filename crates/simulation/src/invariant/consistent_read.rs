@@ -7,14 +7,14 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-25",
-    statement: "what a consumer was given stays in the leader's log",
+    statement: "a record that a consumer has read stays in the leader's log",
     source: "Partition.fetchRecords: consumers read below the high watermark",
     check: Check::Whole(check),
-    sometimes: "a consumer has read records of two leader epochs",
-    seen: |world, partition| {
+    situation: "a consumer has read records of two leader epochs",
+    is_reached: |world, partition| {
         let of = |key: &(_, TopicPartition)| key.1 == partition;
-        let epochs = |reads: &[crate::ghost::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
-        world.ghosts.reads.iter().any(|(key, reads)| of(key) && epochs(reads))
+        let epochs = |reads: &[crate::ground_truth::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
+        world.truth.reads.iter().any(|(key, reads)| of(key) && epochs(reads))
     },
 };
 
@@ -29,7 +29,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         return;
     }
     let deleted = deleted_below(world, partition);
-    for read in world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
+    for read in world.truth.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
         let mut held = log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
         let replaced = held.find(|batch| batch.leader_epoch != read.epoch).map(|batch| batch.base_offset);
         let missing = replaced.or(Some(log.log_end_offset()).filter(|end| *end < read.next));

@@ -1,5 +1,6 @@
-//! I-02: the leader epoch cache rises strictly in both columns, has an entry for each epoch in the log where its first record
-//! is, and none beyond the log end. An entry at the log end belongs to a leader that has appended nothing.
+//! I-02: in the leader epoch cache, both epochs and start offsets rise strictly. Each epoch in the log has an entry at
+//! its first record, and no entry lies beyond the log end. An entry at the log end belongs to a leader that has
+//! appended nothing.
 
 use replication::base::id::TopicPartition;
 
@@ -8,11 +9,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-02",
-    statement: "the leader epoch cache rises strictly and names the first offset of each epoch in the log",
+    statement: "the leader epoch cache rises strictly and has the first offset of each epoch in the log",
     source: "LeaderEpochFileCache.assign, truncateFromEndAsyncFlush; KIP-101",
     check: Check::State(check),
-    sometimes: "an epoch begins above offset 0",
-    seen: |world, partition| {
+    situation: "an epoch begins above offset 0",
+    is_reached: |world, partition| {
         let later = |entry: &replication::log::leader_epoch_cache::EpochEntry| entry.start_offset.0 > 0;
         world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().iter().any(later))
     },
@@ -44,13 +45,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             if previous != Some(batch.leader_epoch) {
                 let first = batch.base_offset.max(from);
                 let entry = entries.iter().find(|entry| entry.epoch == batch.leader_epoch);
-                // Where the log start has moved, the entry of the epoch in force there moves with it.
+                // When the log start moves, the entry of the epoch at that offset moves with it.
                 let fits = entry.is_some_and(|entry| entry.start_offset == first || entry.start_offset < from);
                 // A leader that lost its tail notes its epoch at the new log end. When it then copies the rest of an older
                 // epoch, that epoch's entry is replaced by a later one (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries).
                 // A further truncation removes that one too.
                 let is_late = entry.is_none_or(|entry| entry.start_offset > first);
-                let fits = fits || is_late && world.ghosts.disk_lost_records(broker, partition);
+                let fits = fits || is_late && world.truth.disk_lost_records(broker, partition);
                 report.expect(
                     fits,
                     &[broker],

@@ -13,8 +13,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "leader epoch and partition epoch never decrease, and a leader epoch has one leader",
     source: "PartitionRegistration.merge; KIP-101, KIP-497",
     check: Check::Step(check),
-    sometimes: "a partition is in its second leader epoch",
-    seen: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.leader_epoch.0 > 0),
+    situation: "a partition is in its second leader epoch",
+    is_reached: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.leader_epoch.0 > 0),
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
@@ -31,10 +31,10 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
             || *old == PartitionRegistration { in_lost_directory: old.in_lost_directory.clone(), ..new.clone() };
         report.expect(old == new || risen || unchanged(), &[], &epochs);
     }
-    let terms = after.ghosts.partitions.get(&partition).map_or(&[][..], |ghost| &ghost.terms);
+    let leaderships = after.truth.partitions.get(&partition).map_or(&[][..], |tracked| &tracked.leaderships);
     for (broker, replica) in after.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let elected = terms.iter().any(|t| t.epoch == replica.leader_epoch && t.leader == Some(broker));
+            let elected = leaderships.iter().any(|t| t.epoch == replica.leader_epoch && t.leader == Some(broker));
             report.expect(elected, &[broker], &[("leader_epoch", i64::from(replica.leader_epoch.0))]);
         }
     }

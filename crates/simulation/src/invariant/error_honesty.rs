@@ -1,12 +1,12 @@
-//! I-22: an answer that says "refused before anything was written" is true of that attempt.
+//! I-22: a batch that was refused with an error that means "nothing was written" is in no log.
 //!
-//! Looked at where there was one attempt only: after a time-out or a lost connection nobody can know.
+//! Only batches with a single attempt are checked, because an earlier attempt may have been appended.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
 
 use super::{Check, Invariant, Report};
-use crate::ghost::{BatchGhost, Outcome};
+use crate::ground_truth::{BatchTruth, Outcome};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -14,15 +14,15 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a batch refused before the append is in no log",
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
     check: Check::Whole(check),
-    sometimes: "a batch was refused before the append",
-    seen: |world, partition| {
+    situation: "a batch was refused before the append",
+    is_reached: |world, partition| {
         Report::default().sent_to(world, partition).iter().any(|batch| refused_before_append(batch))
     },
 };
 
-fn refused_before_append(batch: &BatchGhost) -> bool {
-    let Some(told) = batch.told else { return false };
-    let Outcome::Refused(error) = told.outcome else {
+fn refused_before_append(batch: &BatchTruth) -> bool {
+    let Some(result) = batch.result else { return false };
+    let Outcome::Refused(error) = result.outcome else {
         return false;
     };
     let before = matches!(

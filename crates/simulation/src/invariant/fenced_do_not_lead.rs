@@ -13,8 +13,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a fenced or stopping broker is in no ISR and leads nothing",
     source: "ReplicationControlManager.handleBrokerFenced, handleBrokerInControlledShutdown; KIP-841",
     check: Check::State(check),
-    sometimes: "a broker is fenced",
-    seen: |world, _| {
+    situation: "a broker is fenced",
+    is_reached: |world, _| {
         let fenced = |image: &replication::quorum::image::MetadataImage| image.brokers.values().any(|b| b.fenced);
         world.cluster.metadata().is_some_and(fenced)
     },
@@ -29,7 +29,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     if let Some(leader) = record.leader {
         report.expect(image.is_active(leader), &[leader], &[epoch]);
     }
-    let was_reverted = || world.ghosts.gaps(partition).reverted_to_fenced;
+    let was_reverted = || world.truth.gaps(partition).reverted_to_fenced;
     let last_one_kept = record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
     for member in record.isr.iter().filter(|_| !last_one_kept) {
         report.expect(image.is_active(*member), &[*member], &[epoch]);

@@ -3,7 +3,7 @@
 use replication::base::id::TopicPartition;
 
 use super::{Check, Invariant, PartitionSnapshot, Report};
-use crate::queries::{Leading, Role};
+use crate::queries::{LeaderState, Role};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -11,8 +11,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a high watermark does not move while the ISR is below min ISR",
     source: "Partition.maybeIncrementLeaderHW, isUnderMinIsr; KIP-966",
     check: Check::Step(check),
-    sometimes: "a leader below min ISR has records above its high watermark",
-    seen: |world, partition| {
+    situation: "a leader below min ISR has records above its high watermark",
+    is_reached: |world, partition| {
         world.cluster.acting_leader(partition).is_some_and(|(broker, replica)| {
             let leading = world.cluster.leading(broker, partition);
             replica.high_watermark < replica.log_end_offset && leading.is_some_and(|leading| leading.under_min_isr)
@@ -25,9 +25,10 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         let Some(old) = before.replica(broker) else {
             continue;
         };
-        let frozen = |leading: Option<Leading>| leading.is_some_and(|leading| leading.under_min_isr);
-        let same_term = old.role == Role::Leader && new.role == Role::Leader && old.leader_epoch == new.leader_epoch;
-        if same_term && frozen(before.leading(broker)) && frozen(after.cluster.leading(broker, partition)) {
+        let frozen = |leading: Option<LeaderState>| leading.is_some_and(|leading| leading.under_min_isr);
+        let same_leadership =
+            old.role == Role::Leader && new.role == Role::Leader && old.leader_epoch == new.leader_epoch;
+        if same_leadership && frozen(before.leading(broker)) && frozen(after.cluster.leading(broker, partition)) {
             report.expect(
                 old.high_watermark == new.high_watermark,
                 &[broker],

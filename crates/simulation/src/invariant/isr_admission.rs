@@ -1,6 +1,6 @@
-//! I-17: a follower enters the ISR only if, in the present epoch, it asked for an offset at or above the high watermark and
-//! the start of the epoch, and only while the controller has it unfenced and not shutting down, and registered as the
-//! process that fetched.
+//! I-17: a follower joins the ISR only if it has fetched in the current epoch, at or above both the high watermark and
+//! the start of that epoch. Its broker must be unfenced, not shutting down, and registered with the broker epoch that
+//! it fetched with.
 
 use replication::base::id::{BrokerId, TopicPartition};
 
@@ -9,11 +9,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-17",
-    statement: "a follower joins the ISR caught up, as the process it fetched as, unfenced and not shutting down",
+    statement: "a follower joins the ISR only if it is caught up, has its current broker epoch, and is neither fenced nor stopping",
     source: "Partition.maybeExpandIsr, ReplicationControlManager.alterPartition; KIP-841, KIP-903",
     check: Check::Step(check),
-    sometimes: "a follower is about to join the ISR",
-    seen: |world, partition| {
+    situation: "a follower is about to join the ISR",
+    is_reached: |world, partition| {
         let leader = world.cluster.acting_leader(partition);
         let leading = leader.and_then(|(broker, _)| world.cluster.leading(broker, partition));
         leading.is_some_and(|leading| leading.maximal_isr.len() > leading.isr.len())
@@ -21,7 +21,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
-    // As the leader judged it, when it made the proposal.
+    // The leader's conditions, checked when it makes the proposal.
     if let Some((leader, replica)) = after.cluster.acting_leader(partition)
         && let Some(leading) = after.cluster.leading(leader, partition)
     {
@@ -41,7 +41,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
             );
         }
     }
-    // As the controller decided it.
+    // The controller's conditions, checked when it changes the ISR.
     let (Some(old), Some(image)) = (before.registration(), after.cluster.metadata()) else {
         return;
     };
@@ -52,13 +52,13 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     if after.cluster.quorum.is_some() && new.partition_epoch > old.partition_epoch.next() {
         return;
     }
-    if new.leader.is_none() && after.ghosts.gaps(partition).reverted_to_fenced {
+    if new.leader.is_none() && after.truth.gaps(partition).reverted_to_fenced {
         return;
     }
     for member in new.isr.iter().filter(|member| !old.isr.contains(member)) {
         let epoch = ("partition_epoch", i64::from(new.partition_epoch.0));
         report.expect(image.is_active(*member), &[*member], &[epoch]);
-        // The leader whose proposal it is knows as which process the member fetched.
+        // The proposing leader knows the broker epoch with which the member fetched.
         let registered = image.brokers.get(member).map(|registration| registration.broker_epoch);
         let leading = new.leader.and_then(|leader| before.leading(leader));
         // A broker that fetched before it had registered is proposed with epoch -1, which the controller does not check

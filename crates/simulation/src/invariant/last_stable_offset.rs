@@ -1,8 +1,8 @@
-//! I-27, as far as a broker answers for it: the last stable offset is neither above the high watermark nor beyond the first
-//! offset of a transaction that is open.
+//! I-27: the last stable offset is neither above the high watermark nor above the first offset of an open transaction.
 //!
-//! Compared with a plain walk over the log. Transactions that ended above the high watermark hold it back too, but a restart
-//! forgets those, in Kafka as here. That a consumer leaves aborted records out is the consumer's part.
+//! The check scans the log and does not use the broker's indexes. A transaction whose marker is above the high
+//! watermark also holds the last stable offset back, but that is not checked: a restart forgets it, in Kafka as here.
+//! I-50 checks that consumers skip aborted records.
 
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::map::Map;
@@ -15,11 +15,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-27",
-    statement: "read-committed readers are let no further than the first open transaction",
+    statement: "the last stable offset does not pass the first open transaction",
     source: "UnifiedLog.lastStableOffset, ProducerStateManager.firstUnstableOffset; KIP-98",
     check: Check::Whole(check),
-    sometimes: "a transaction is open below the high watermark",
-    seen: |world, partition| {
+    situation: "a transaction is open below the high watermark",
+    is_reached: |world, partition| {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().any(|(broker, replica)| {
             let log = world.cluster.log(*broker, partition);
@@ -34,11 +34,11 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         let (Some(Node::Broker(process)), Some(log)) = (process, world.cluster.log(broker, partition)) else {
             continue;
         };
-        let Some(held) = process.partitions.get(&partition) else {
+        let Some(hosted) = process.partitions.get(&partition) else {
             continue;
         };
-        let last_stable_offset = held.last_stable_offset(log);
-        // What began before the log start can hold back no further than that.
+        let last_stable_offset = hosted.last_stable_offset(log);
+        // A transaction that began before the log start holds the last stable offset at the log start.
         let open = first_open(log).map(|first| first.max(log.log_start_offset()));
         let bound = open.map_or(replica.high_watermark, |first| first.min(replica.high_watermark));
         report.expect(
@@ -53,7 +53,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
-/// Where the first transaction began that no marker in the log has ended.
+/// The first offset of the oldest transaction that has no marker in the log.
 fn first_open(log: &Log) -> Option<Offset> {
     let mut open: Map<i64, Offset> = Map::new();
     for batch in log.batches() {

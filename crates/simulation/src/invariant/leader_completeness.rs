@@ -1,5 +1,5 @@
-//! I-12: when a leader elected by the controller takes up its epoch, its log reaches to the highest high watermark ever and
-//! holds every record acknowledged with acks=all.
+//! I-12: when a broker becomes leader, its log reaches the highest high watermark so far and holds every record that
+//! was acknowledged with acks=all.
 
 use replication::base::id::TopicPartition;
 
@@ -10,11 +10,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-12",
-    statement: "a new leader has everything that was committed",
+    statement: "a new leader has all committed records",
     source: "ReplicationControlManager, PartitionChangeBuilder.electLeader; LeaderCompleteness of the TLA+ model",
     check: Check::Step(check),
-    sometimes: "a leader begins above offset 0",
-    seen: |world, partition| {
+    situation: "a leader begins above offset 0",
+    is_reached: |world, partition| {
         let leading = world.cluster.acting_leader(partition).and_then(|(b, _)| world.cluster.leading(b, partition));
         leading.is_some_and(|leading| leading.epoch_start_offset.0 > 0)
     },
@@ -26,7 +26,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     };
     let old = before.replica(leader);
     let led = old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
-    // The exemption of a single replica begins and ends when it takes up the leadership.
+    // With only one replica, an exemption begins and ends in the step in which it becomes leader.
     let has_just_recovered =
         last_recovery(after, partition).is_some_and(|recovery| recovery.step == after.cluster.steps);
     if led || has_just_recovered || is_exempt(after, partition) {

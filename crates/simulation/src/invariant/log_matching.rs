@@ -1,7 +1,7 @@
-//! I-08: below the lesser of two replicas' high watermarks their records are the same.
+//! I-08: two replicas have the same records below the lower of their high watermarks.
 //!
-//! Not expected of a partition whose lineage was broken off: a replica that returns keeps its old high watermark until its
-//! first fetch.
+//! Not checked while the partition is exempt: after an unclean election, a returning replica keeps its old high
+//! watermark until its first fetch.
 
 use replication::base::id::TopicPartition;
 
@@ -13,8 +13,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "records below two replicas' high watermarks are the same",
     source: "KIP-101, KIP-279, KIP-320; LogMatching of the TLA+ model",
     check: Check::State(check),
-    sometimes: "two replicas have different high watermarks",
-    seen: |world, partition| {
+    situation: "two replicas have different high watermarks",
+    is_reached: |world, partition| {
         let replicas = world.cluster.replicas(partition);
         replicas.windows(2).any(|pair| pair[0].1.high_watermark != pair[1].1.high_watermark)
     },
@@ -33,7 +33,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             if let Some(offset) =
                 first_difference(world, partition, x, y, report.committed_from(&[*one, *other])..bound)
             {
-                report.broken(&[*one, *other], &[("offset", offset.0), ("below", bound.0)]);
+                report.violation(&[*one, *other], &[("offset", offset.0), ("below", bound.0)]);
             }
         }
     }

@@ -1,8 +1,8 @@
-//! I-01: offsets in a log are contiguous from its start, leader epochs never decrease along it, and
-//! `log_start_offset <= high_watermark <= log_end_offset`.
+//! I-01: the offsets in a log are contiguous, its leader epochs never decrease, and `log_start_offset <= high_watermark
+//! <= log_end_offset`.
 //!
-//! A follower that cuts its log within a batch, because its leader's begins there, loses the batch as a whole and goes on from
-//! where it cut (LogSegment.truncateTo): below the latest log start there may be a gap.
+//! Gaps are allowed below the highest log start offset. If the leader's log starts within a batch, a follower that
+//! truncates there loses the whole batch and continues from the truncation point (LogSegment.truncateTo).
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -15,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "offsets in a log are contiguous, epochs never decrease along it, log start <= high watermark <= log end",
     source: "UnifiedLog.append, UnifiedLog.updateHighWatermark",
     check: Check::State(check),
-    sometimes: "a log holds two leader epochs",
-    seen: |world, partition| world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().len() > 1),
+    situation: "a log holds two leader epochs",
+    is_reached: |world, partition| world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().len() > 1),
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {

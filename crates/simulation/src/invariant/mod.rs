@@ -1,8 +1,8 @@
-//! What must hold at every moment, and what must be seen so that it does not hold for want of trying.
+//! The invariants: properties that must hold after every step.
 //!
-//! One file per invariant, one line in the registry. An invariant looks and never acts; what it finds is data. What the
-//! modelled system may legitimately break (an unclean election, lost disks beyond the contract) is decided in `exemption.rs`.
-//! Stories name them by number (docs/invariants.md); each *always* has a *sometimes* twin.
+//! Each has a file and a line in `INVARIANTS`, and stories refer to it by number (docs/invariants.md). Each also names
+//! a situation that some test must reach, so that it does not hold vacuously. `exemption.rs` decides when Kafka itself
+//! gives no guarantee, such as after an unclean election.
 
 mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;
@@ -52,7 +52,7 @@ use replication::quorum::image::MetadataImage;
 
 use crate::cluster::Cluster;
 use crate::exemption::{has_lost_metadata, has_uncovered_loss, is_exempt, last_recovery, was_lost_while_exempt};
-use crate::ghost::{BatchGhost, LossCause};
+use crate::ground_truth::{BatchTruth, LossCause};
 use crate::raft::Quorum;
 use crate::world::World;
 pub use checker::{Checker, Coverage};
@@ -62,23 +62,22 @@ pub use txn::coordinator_has_forgotten;
 
 const BEYOND_ANY_LOG: Offset = Offset(i64::MAX);
 
-/// One line of the registry.
 #[derive(Clone, Copy, Debug)]
 pub struct Invariant {
     /// The number by which stories name it, e.g. `I-07`.
     pub code: &'static str,
     pub statement: &'static str,
-    /// Where the rule that it watches comes from.
+    /// The Kafka class or KIP that guarantees it.
     pub source: &'static str,
     pub check: Check,
     /// A situation that some test run must reach, so that the invariant does not hold vacuously.
-    pub sometimes: &'static str,
-    pub seen: fn(&World, TopicPartition) -> bool,
+    pub situation: &'static str,
+    pub is_reached: fn(&World, TopicPartition) -> bool,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum Check {
-    /// Holds of one world.
+    /// A property of one state.
     State(fn(&World, TopicPartition, &mut Report)),
     /// A property of one state. It reads whole logs, so only the full check runs it.
     Whole(fn(&World, TopicPartition, &mut Report)),
@@ -125,20 +124,20 @@ pub const INVARIANTS: &[Invariant] = &[
     one_member_per_partition::INVARIANT,
 ];
 
-/// An invariant that does not hold.
+/// A violated invariant.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Finding {
+pub struct Violation {
     pub invariant: &'static str,
     pub partition: TopicPartition,
     pub brokers: Vec<BrokerId>,
-    /// Named numbers that show it.
+    /// The values that show the violation.
     pub facts: Vec<(&'static str, i64)>,
 }
 
-/// Where invariants put what they find.
+/// Collects the violations of one round of checks.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Report {
-    pub findings: Vec<Finding>,
+    pub violations: Vec<Violation>,
     invariant: &'static str,
     partition: Option<TopicPartition>,
     /// Set if the step only extended one replica, so that all earlier records have been checked already.
@@ -149,9 +148,15 @@ pub struct Report {
 
 impl Report {
     /// Runs every applicable invariant on a partition.
-    fn look(&mut self, before: Option<&PartitionSnapshot>, after: &World, partition: TopicPartition, whole_logs: bool) {
+    fn check_partition(
+        &mut self,
+        before: Option<&PartitionSnapshot>,
+        after: &World,
+        partition: TopicPartition,
+        whole_logs: bool,
+    ) {
         // Kafka promises nothing about the records of a deleted topic.
-        if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
+        if after.truth.partitions.get(&partition).is_some_and(|tracked| tracked.deleted_at.is_some()) {
             return;
         }
         if has_lost_metadata(&after.cluster) {
@@ -169,12 +174,12 @@ impl Report {
         }
     }
 
-    /// Where to begin reading the logs of these brokers: at the last record that was there before the step.
+    /// The offset from which the logs of these brokers need checking: the last record that was there before the step.
     fn appended_from(&self, brokers: &[BrokerId]) -> Offset {
         self.unchecked_from(brokers, |growth| growth.log_end_offset + -1)
     }
 
-    /// Where to begin reading what lies below the high watermarks of these brokers.
+    /// The offset from which the committed records of these brokers need checking.
     fn committed_from(&self, brokers: &[BrokerId]) -> Offset {
         self.unchecked_from(brokers, |growth| growth.high_watermark)
     }
@@ -188,8 +193,8 @@ impl Report {
     }
 
     /// The batches that clients have sent to a partition.
-    fn sent_to<'a>(&mut self, world: &'a World, partition: TopicPartition) -> Vec<Cow<'a, BatchGhost>> {
-        let senders = &world.ghosts.senders;
+    fn sent_to<'a>(&mut self, world: &'a World, partition: TopicPartition) -> Vec<Cow<'a, BatchTruth>> {
+        let senders = &world.truth.senders;
         let sent = self.sent.get_or_insert_with(|| {
             let mut sent: Map<_, Vec<_>> = Map::new();
             for (client, sender) in senders {
@@ -205,8 +210,8 @@ impl Report {
         batches.filter_map(|(client, index)| senders[client].batches.get(*index)).collect()
     }
 
-    fn broken(&mut self, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
-        self.findings.extend(self.partition.map(|partition| Finding {
+    fn violation(&mut self, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
+        self.violations.extend(self.partition.map(|partition| Violation {
             invariant: self.invariant,
             partition,
             brokers: brokers.to_vec(),
@@ -214,98 +219,98 @@ impl Report {
         }));
     }
 
-    /// Reports unless it holds.
+    /// Reports a violation unless `holds` is true.
     fn expect(&mut self, holds: bool, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
         if !holds {
-            self.broken(brokers, facts);
+            self.violation(brokers, facts);
         }
     }
 }
 
-impl Finding {
+impl Violation {
     pub fn statement(&self) -> &'static str {
         let of = INVARIANTS.iter().find(|invariant| invariant.code == self.invariant);
         of.map_or("", |invariant| invariant.statement)
     }
 }
 
-/// Checks the partitions that differ between two worlds a step apart, whole logs as well: for short runs in which
-/// something is to be found.
-pub fn check_closely(before: &World, after: &World) -> Vec<Finding> {
+/// Like `check_touched`, including the checks that read whole logs. It is meant for short runs with a rule switched
+/// off.
+pub fn check_closely(before: &World, after: &World) -> Vec<Violation> {
     check_touched(before, after, true)
 }
 
 /// Checks the partitions that differ between two worlds a step apart. `Checker` finds the same with far less work.
-pub fn check_touched(before: &World, after: &World, whole_logs: bool) -> Vec<Finding> {
+pub fn check_touched(before: &World, after: &World, whole_logs: bool) -> Vec<Violation> {
     let mut report = Report::default();
     if after.cluster.quorum.is_some() {
         raft::check(&after.cluster, &mut report);
     }
     for (partition, before) in &snapshot::touched(before, after) {
-        report.look(Some(before), after, *partition, whole_logs);
+        report.check_partition(Some(before), after, *partition, whole_logs);
     }
-    report.findings
+    report.violations
 }
 
-/// Checks everything that holds of one world.
-pub fn check_all(world: &World) -> Vec<Finding> {
+/// Checks every invariant that concerns a single state.
+pub fn check_all(world: &World) -> Vec<Violation> {
     let mut report = Report::default();
     if world.cluster.quorum.is_some() {
         raft::check(&world.cluster, &mut report);
     }
     for partition in world.cluster.partitions() {
-        report.look(None, world, partition, true);
+        report.check_partition(None, world, partition, true);
     }
-    report.findings
+    report.violations
 }
 
-/// Below it records were deleted on purpose, from some log at least. A follower's log may begin lower until its next fetch, and
-/// then a tail that should have gone may still be there: with its records the leader forgot where the epochs began.
-///
-/// Source: LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
+/// The highest log start offset that any replica has had. Logs need not agree below it: the leader has dropped the
+/// epochs of deleted records, so a follower whose log starts lower may keep a divergent tail there. Source:
+/// LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
 fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
     let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.highest_start_offset());
-    let remembered = world.ghosts.partitions.get(&partition).map(|ghost| ghost.deleted_below);
+    let remembered = world.truth.partitions.get(&partition).map(|tracked| tracked.deleted_below);
     starts.chain(remembered).max().unwrap_or(Offset::ZERO)
 }
 
-/// Below it, batches were written over lost offsets (`Gaps::reused_offsets`), so they need not line up with each other or
-/// with the leader epoch cache.
+/// Below this offset, batches were written over lost ones (`Gaps::reused_offsets`), so they need not line up with each
+/// other or with the leader epoch cache.
 fn reused_below(world: &World, partition: TopicPartition) -> Offset {
-    match world.ghosts.partitions.get(&partition) {
-        Some(ghost) if ghost.gaps.reused_offsets => BEYOND_ANY_LOG,
-        ghost => ghost.map_or(Offset::ZERO, |ghost| ghost.reused_below),
+    match world.truth.partitions.get(&partition) {
+        Some(tracked) if tracked.gaps.reused_offsets => BEYOND_ANY_LOG,
+        tracked => tracked.map_or(Offset::ZERO, |tracked| tracked.reused_below),
     }
 }
 
-/// Where the log ended when the partition's latest exemption did.
+/// The log end offset at the end of the partition's latest exemption.
 fn recovered_from(world: &World, partition: TopicPartition) -> Offset {
     last_recovery(world, partition).map_or(Offset::ZERO, |recovery| recovery.log_end_offset)
 }
 
-/// Whom the controller may elect: members of ISR and ELR. One that a reassignment has removed may stay in the ELR (as seen on
-/// 4.3.1), and one that it has added anew has to fetch everything first.
+/// The replicas that the controller may elect cleanly: the ISR and the ELR. This leaves out ELR members that a
+/// reassignment has removed, which can stay listed (observed on 4.3.1), and those that it is adding again.
 fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId> {
     let stays = |member: &&BrokerId| record.replicas.contains(member) && !record.adding_replicas.contains(member);
     record.isr.iter().chain(record.elr.iter().filter(stays))
 }
 
-/// Whether a broker lost records of the partition and a process has not yet seen its new registration. That process
-/// rightly still counts it in the ISR or ELR. After a loss that the guarantee does not cover, any process may.
-fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partition: TopicPartition) -> bool {
-    if has_uncovered_loss(world, partition) && world.ghosts.partitions[&partition].damaged.contains(&broker) {
+/// Whether a broker has lost records of the partition, and the metadata `image` is from before it registered again. A
+/// process with that metadata rightly still counts the broker in the ISR or ELR. After a loss that the guarantee does
+/// not cover, any process may.
+fn is_loss_unknown_to(world: &World, image: &MetadataImage, broker: BrokerId, partition: TopicPartition) -> bool {
+    if has_uncovered_loss(world, partition) && world.truth.partitions[&partition].damaged.contains(&broker) {
         return true;
     }
     let node = NodeId::Broker(broker);
-    let mut losses = world.ghosts.losses.iter();
+    let mut losses = world.truth.losses.iter();
     let last = losses
         .rfind(|loss| loss.broker == broker && loss.partition == partition && loss.cause != LossCause::Truncation);
     let Some(last) = last else { return false };
-    let Some(known) = to.brokers.get(&broker) else {
+    let Some(known) = image.brokers.get(&broker) else {
         return true;
     };
-    // Each start of a process ends once, so the end of the n-th is the n-th end.
-    let mut ends = world.ghosts.ends.iter().filter(|ended| ended.node == node);
+    // Every incarnation ends exactly once, so the n-th end belongs to the n-th incarnation.
+    let mut ends = world.truth.ends.iter().filter(|ended| ended.node == node);
     let end_of_known = ends.nth(known.incarnation.0.saturating_sub(1) as usize);
     end_of_known.is_some_and(|ended| last.step >= ended.step)
 }
@@ -335,30 +340,30 @@ pub(crate) fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offs
             (None, None) => return None,
             (Some(x), Some(y)) if Arc::ptr_eq(x, y) || x == y => {}
             (Some(x), Some(y)) => return Some(x.base_offset.max(y.base_offset).max(start)),
-            // One ends below the bound.
+            // One log ends below the bound.
             (Some(only), None) | (None, Some(only)) => return Some(only.base_offset.max(start)),
         }
     }
 }
 
-/// The invariants whose `sometimes` situation a test has reached.
+/// The invariants whose `situation` a test has reached.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Seen(Set<&'static str>);
+pub struct ReachedSituations(Set<&'static str>);
 
-impl Seen {
-    /// Looks at every partition of a world.
-    pub fn look(&mut self, world: &World) {
+impl ReachedSituations {
+    /// Records the situations that hold in any partition of a world.
+    pub fn record(&mut self, world: &World) {
         let partitions = world.cluster.partitions();
         for invariant in INVARIANTS {
-            if !self.0.contains(invariant.code) && partitions.iter().any(|p| (invariant.seen)(world, *p)) {
+            if !self.0.contains(invariant.code) && partitions.iter().any(|p| (invariant.is_reached)(world, *p)) {
                 self.0.insert(invariant.code);
             }
         }
     }
 
-    /// Twins that were never seen.
+    /// The situations that were never reached.
     pub fn missing(&self) -> Vec<&'static str> {
         let missing = INVARIANTS.iter().filter(|invariant| !self.0.contains(invariant.code));
-        missing.map(|invariant| invariant.sometimes).collect()
+        missing.map(|invariant| invariant.situation).collect()
     }
 }

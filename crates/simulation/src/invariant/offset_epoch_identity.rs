@@ -11,11 +11,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-07",
-    statement: "the same epoch at the same offset is the same record, and what comes before it is the same",
+    statement: "two logs with the same epoch at the same offset are identical up to that offset",
     source: "follows from KIP-101, KIP-279, KIP-320 and I-04",
     check: Check::State(check),
-    sometimes: "two logs hold different records at one offset",
-    seen: |world, partition| {
+    situation: "two logs hold different records at one offset",
+    is_reached: |world, partition| {
         let logs = world.cluster.logs(partition);
         let differ = |a: &Log, b: &Log| {
             let bound = a.log_end_offset().min(b.log_end_offset());
@@ -26,7 +26,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if world.ghosts.gaps(partition).logs_may_differ() {
+    if world.truth.gaps(partition).logs_may_differ() {
         return;
     }
     let logs = world.cluster.logs(partition);
@@ -35,7 +35,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             let from = report.appended_from(&[*one, *other]);
             let agreed = last_common(a, b, from);
             if let Some(offset) = agreed.and_then(|end| first_difference(world, partition, a, b, from..end)) {
-                report.broken(&[*one, *other], &[("offset", offset.0)]);
+                report.violation(&[*one, *other], &[("offset", offset.0)]);
             }
         }
     }

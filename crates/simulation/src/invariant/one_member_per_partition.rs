@@ -1,9 +1,9 @@
-//! A coordinator never counts two members as holders of one partition.
+//! I-41: a coordinator never has one partition assigned to two members.
 //!
-//! A consumer that the group has removed may go on reading until it finds out. That every partition has exactly one
-//! reader in the end is checked by the fuzzer, once the faults are healed.
+//! A consumer that the group has removed may keep reading until it finds out. The fuzzer checks that every partition
+//! has exactly one reader once the faults are healed.
 //!
-//! It does not apply while replicas hold different records at reused offsets (`Gaps::reused_offsets`): one of them can lack
+//! Not checked while replicas hold different records at reused offsets (`Gaps::reused_offsets`): one of them can lack
 //! the removal of a member and have the assignment of its successor. Source: ConsumerGroup.addPartitionEpochs.
 
 use super::{Check, Invariant};
@@ -13,12 +13,12 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "no two members of a group hold the same partition",
     source: "CurrentAssignmentBuilder, RangeAssignor; KIP-848",
     check: Check::State(|world, partition, report| {
-        if world.ghosts.groups.is_some() && !world.ghosts.gaps(partition).reused_offsets {
+        if world.truth.groups.is_some() && !world.truth.gaps(partition).reused_offsets {
             group::check(world, partition, report);
         }
     }),
-    sometimes: "two members of a group hold partitions",
-    seen: |world, partition| world.ghosts.groups.is_some() && group::seen(world, partition),
+    situation: "two members of a group hold partitions",
+    is_reached: |world, partition| world.truth.groups.is_some() && group::is_reached(world, partition),
 };
 
 mod group {
@@ -55,7 +55,7 @@ mod group {
     }
 
     #[inline(never)]
-    pub(super) fn seen(world: &World, id: TopicPartition) -> bool {
+    pub(super) fn is_reached(world: &World, id: TopicPartition) -> bool {
         holdings(world, id).any(|members| members.iter().filter(|held| !held.is_empty()).count() >= 2)
     }
 }

@@ -1,4 +1,4 @@
-//! I-26: a consumer reads on from its position unless its application seeks.
+//! I-26: each read of a consumer continues where the previous one ended, unless its position was set or reset.
 
 use replication::base::id::TopicPartition;
 
@@ -7,12 +7,12 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-26",
-    statement: "a consumer skips nothing and reads nothing twice by itself",
+    statement: "a consumer neither skips nor repeats records unless its position is changed",
     source: "SubscriptionState, Fetcher; KIP-320",
     check: Check::Whole(check),
-    sometimes: "a consumer has read ten batches",
-    seen: |world, partition| {
-        let reads = world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition);
+    situation: "a consumer has read ten batches",
+    is_reached: |world, partition| {
+        let reads = world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
         reads.flat_map(|(_, reads)| reads.iter()).any(|read| read.next.0 - read.from.0 >= 10)
     },
 };
@@ -22,7 +22,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         return;
     }
     let exempt_until = last_recovery(world, partition).map_or(0, |recovery| recovery.step);
-    for jump in world.ghosts.jumps.iter().filter(|jump| jump.partition == partition && jump.step > exempt_until) {
-        report.broken(&[], &[("from", jump.from.0), ("to", jump.to.0)]);
+    for jump in world.truth.jumps.iter().filter(|jump| jump.partition == partition && jump.step > exempt_until) {
+        report.violation(&[], &[("from", jump.from.0), ("to", jump.to.0)]);
     }
 }

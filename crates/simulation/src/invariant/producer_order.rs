@@ -15,12 +15,12 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-24",
-    statement: "an idempotent producer's records stand in the order of send()",
+    statement: "an idempotent producer's records are in the log in the order of send()",
     source: "RecordAccumulator.insertInSequenceOrder, ProducerAppendInfo.checkSequence; KIP-98",
     check: Check::Whole(check),
-    sometimes: "an idempotent producer had two batches of a partition in flight",
-    seen: |world, partition| {
-        let senders = world.ghosts.senders.keys();
+    situation: "an idempotent producer had two batches of a partition in flight",
+    is_reached: |world, partition| {
+        let senders = world.truth.senders.keys();
         senders
             .filter_map(|client| world.cluster.node(NodeId::Client(*client)))
             .any(|node| has_two_in_flight(node, partition))
@@ -30,7 +30,7 @@ pub const INVARIANT: Invariant = Invariant {
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let expiration = shortest_expiration(world);
     for (broker, log) in world.cluster.logs(partition) {
-        // The newest record of each, and when it was sent.
+        // The newest record of each producer epoch, and its timestamp.
         let mut last: Map<ProducerIdAndEpoch, (RecordId, i64)> = Map::new();
         for batch in log.batches() {
             let Some(producer) = batch.producer.filter(|_| batch.base_sequence != NO_SEQUENCE) else {
@@ -49,7 +49,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                     ("record", i64::from(first.n)),
                     ("after_record", i64::from(before.n)),
                 ];
-                report.broken(&[broker], &facts);
+                report.violation(&[broker], &facts);
                 break;
             }
         }

@@ -13,8 +13,8 @@ pub const ONE_LEADER: Invariant = Invariant {
     statement: "an epoch of the controller quorum has at most one leader",
     source: "QuorumState; KIP-595",
     check: Check::Quorum(one_leader),
-    sometimes: "the quorum has elected a second leader",
-    seen: |world, _| world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.leaders.len() > 1),
+    situation: "the quorum has elected a second leader",
+    is_reached: |world, _| world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.leaders.len() > 1),
 };
 
 pub const COMMITTED_IS_KEPT: Invariant = Invariant {
@@ -22,8 +22,8 @@ pub const COMMITTED_IS_KEPT: Invariant = Invariant {
     statement: "every later leader of the quorum has all committed metadata records",
     source: "KafkaRaftClient.handleVoteRequest; KIP-595",
     check: Check::Quorum(committed_is_kept),
-    sometimes: "another controller than the first has committed records",
-    seen: |world, _| {
+    situation: "another controller than the first has committed records",
+    is_reached: |world, _| {
         world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.committed_by != quorum.setup.first_leader)
     },
 };
@@ -33,8 +33,8 @@ pub const COMMITTED_IS_ON_A_MAJORITY: Invariant = Invariant {
     statement: "committed metadata records have reached the disks of a majority of the voters",
     source: "LeaderState.maybeUpdateHighWatermark; KIP-595",
     check: Check::Quorum(committed_is_on_a_majority),
-    sometimes: "the quorum has lost its majority",
-    seen: |world, _| world.cluster.quorum.is_some() && !world.cluster.has_majority(),
+    situation: "the quorum has lost its majority",
+    is_reached: |world, _| world.cluster.quorum.is_some() && !world.cluster.has_majority(),
 };
 
 pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
@@ -42,8 +42,8 @@ pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
     statement: "no broker or standby controller applies a metadata record before it is committed",
     source: "KafkaRaftClient.updateListenersProgress; KIP-631",
     check: Check::Quorum(applied_is_committed),
-    sometimes: "a controller holds records that are not committed",
-    seen: |world, _| {
+    situation: "a controller holds records that are not committed",
+    is_reached: |world, _| {
         world.cluster.quorum.is_some()
             && world.cluster.controllers().any(|id| !world.cluster.uncommitted(id).is_empty())
     },
@@ -63,13 +63,16 @@ pub(super) fn check(cluster: &Cluster, report: &mut Report) {
 
 fn one_leader(_: &Cluster, quorum: &Quorum, report: &mut Report) {
     if let Some([(epoch, other), (_, leader)]) = quorum.leaders.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-        report.broken(&[], &[("epoch", epoch.0.into()), ("leader", leader.0.into()), ("other_leader", other.0.into())]);
+        report.violation(
+            &[],
+            &[("epoch", epoch.0.into()), ("leader", leader.0.into()), ("other_leader", other.0.into())],
+        );
     }
 }
 
 fn committed_is_kept(cluster: &Cluster, quorum: &Quorum, report: &mut Report) {
     if let Some(offset) = quorum.rewritten_from {
-        report.broken(&[], &[("replaced_from", offset)]);
+        report.violation(&[], &[("replaced_from", offset)]);
     }
     let committed = quorum.committed.end();
     for id in cluster.controllers() {

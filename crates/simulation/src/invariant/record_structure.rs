@@ -1,8 +1,9 @@
-//! I-03: the controller's record of a partition is consistent: ISR and ELR are replicas and share nobody, a leader is in the
-//! ISR, the ELR is empty while the ISR has min ISR members, and an empty ISR means that ELR is on and nobody leads.
+//! I-03: the controller's state of a partition is consistent. The ISR and ELR are disjoint subsets of the replicas, the
+//! leader is in the ISR, and the ELR is empty while the ISR has `min.insync.replicas` members. The ISR can be empty
+//! only with ELR enabled and without a leader.
 //!
-//! Legitimately broken in one way, seen on 4.3.1: a reassignment of a partition without a leader leaves a removed replica in
-//! the ELR. Such a member is not a replica any more; it is left out here.
+//! Kafka has one exception, observed on 4.3.1: reassigning a leaderless partition leaves a removed replica in the ELR.
+//! Such members are ignored here.
 
 use replication::base::id::TopicPartition;
 
@@ -14,8 +15,10 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "ISR and ELR are disjoint sets of replicas, and a leader is in the ISR",
     source: "PartitionChangeBuilder.build, PartitionRegistration; KIP-966",
     check: Check::State(check),
-    sometimes: "a partition has an ISR smaller than its assignment",
-    seen: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.isr.len() < r.replicas.len()),
+    situation: "a partition has an ISR smaller than its assignment",
+    is_reached: |world, partition| {
+        world.cluster.registration(partition).is_some_and(|r| r.isr.len() < r.replicas.len())
+    },
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {

@@ -1,5 +1,5 @@
-//! I-06: a broker that acts as leader is the leader in the metadata it has applied and pulls from nobody; a follower pulls
-//! from one broker at most; a running broker is registered.
+//! I-06: a broker acts as leader only if its own metadata says so, and then fetches from nobody. A follower fetches
+//! from at most one broker, and a running broker is registered.
 
 use replication::base::id::{NodeId, TopicPartition};
 
@@ -9,11 +9,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-06",
-    statement: "a broker acts as leader only where the metadata it has applied says so, and a follower pulls from one broker",
+    statement: "a broker acts as leader only if its own metadata says so, and a follower fetches from one broker",
     source: "ReplicaManager.applyDelta, ReplicaFetcherManager",
     check: Check::State(check),
-    sometimes: "one broker leads a partition and follows in another",
-    seen: |world, _| {
+    situation: "one broker leads a partition and follows another",
+    is_reached: |world, _| {
         let roles = |broker| {
             let mut roles: Vec<Role> = Vec::new();
             for partition in world.cluster.partitions() {
@@ -39,9 +39,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         let facts = [epoch, ("fetches_from", sources as i64)];
         match replica.role {
             Role::Leader => {
-                let says_so =
+                let is_leader_in_metadata =
                     applied.is_some_and(|r| r.leader == Some(broker) && r.leader_epoch == replica.leader_epoch);
-                report.expect(says_so && sources == 0, &[broker], &facts);
+                report.expect(is_leader_in_metadata && sources == 0, &[broker], &facts);
             }
             Role::Follower => report.expect(sources <= 1, &[broker], &facts),
             Role::Offline => {}

@@ -19,7 +19,7 @@ use replication::partition::Partition;
 
 use crate::cluster::{Cluster, Slot};
 use crate::exemption::is_exempt;
-use crate::queries::{Leading, Replica, leading_in, replica_of};
+use crate::queries::{LeaderState, Replica, leading_in, replica_of};
 use crate::world::World;
 
 /// A partition as it was before a step.
@@ -39,13 +39,13 @@ pub(super) struct Growth {
     pub high_watermark: Offset,
 }
 
-/// A replica: on its disk, and in its process while that runs.
+/// A replica's log and, while its broker is up, its state in memory.
 #[derive(Clone, Debug, Default)]
 struct ReplicaSnapshot {
     log: Option<LogOutline>,
     process: Option<Arc<Partition>>,
     replica: Option<Replica>,
-    /// The record that the process has applied.
+    /// The partition's state in the broker's own metadata.
     applied: Option<Arc<PartitionRegistration>>,
     /// The sum of the broker epochs that the process knows. It changes when the process learns of a restart.
     broker_epochs: i64,
@@ -119,7 +119,7 @@ impl ReplicaSnapshot {
         has_only_grown.then_some(Growth { broker, log_end_offset, high_watermark })
     }
 
-    fn leading(&self) -> Option<Leading> {
+    fn leading(&self) -> Option<LeaderState> {
         leading_in(self.process.as_ref()?)
     }
 }
@@ -142,12 +142,12 @@ fn same<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
 impl PartitionSnapshot {
     pub fn of(world: &World, partition: TopicPartition) -> PartitionSnapshot {
         let image = world.cluster.metadata();
-        let held = |(broker, slot): (BrokerId, &Slot)| (broker, ReplicaSnapshot::of(slot, partition));
+        let snapshot_of = |(broker, slot): (BrokerId, &Slot)| (broker, ReplicaSnapshot::of(slot, partition));
         PartitionSnapshot {
             registration: image.and_then(|image| image.partitions.get(&partition)).cloned(),
             true_high_watermark: true_high_watermark(world, partition),
             is_exempt: is_exempt(world, partition),
-            replicas: world.cluster.brokers().map(held).collect(),
+            replicas: world.cluster.brokers().map(snapshot_of).collect(),
         }
     }
 
@@ -155,24 +155,24 @@ impl PartitionSnapshot {
         self.registration.as_deref()
     }
 
-    /// `None` before there was one.
+    /// `None` before the partition existed.
     pub fn true_high_watermark(&self) -> Option<Offset> {
         self.true_high_watermark
     }
 
-    /// As the broker's running process held it.
+    /// `None` if the broker was down.
     pub fn replica(&self, broker: BrokerId) -> Option<Replica> {
-        self.held(broker)?.replica
+        self.snapshot_of(broker)?.replica
     }
 
-    /// What the broker knew as leader.
-    pub fn leading(&self, broker: BrokerId) -> Option<Leading> {
-        self.held(broker)?.leading()
+    /// `None` if the broker was not the leader.
+    pub fn leading(&self, broker: BrokerId) -> Option<LeaderState> {
+        self.snapshot_of(broker)?.leading()
     }
 
-    fn held(&self, broker: BrokerId) -> Option<&ReplicaSnapshot> {
+    fn snapshot_of(&self, broker: BrokerId) -> Option<&ReplicaSnapshot> {
         let of_broker = self.replicas.iter().find(|(other, _)| *other == broker);
-        of_broker.map(|(_, held)| held)
+        of_broker.map(|(_, snapshot)| snapshot)
     }
 
     /// Whether everything that invariants read is unchanged.
@@ -185,10 +185,10 @@ impl PartitionSnapshot {
 
     pub(super) fn is_current_on(&self, broker: BrokerId, world: &World, partition: TopicPartition) -> bool {
         let slot = world.cluster.slot(NodeId::Broker(broker));
-        self.held(broker).zip(slot).is_some_and(|(held, slot)| held.is_current(slot, partition))
+        self.snapshot_of(broker).zip(slot).is_some_and(|(snapshot, slot)| snapshot.is_current(slot, partition))
     }
 
-    /// Takes in a step of one broker. `check` is called before, with the snapshot as it was.
+    /// Updates the snapshot after a step of one broker. `check` is called first, with the old snapshot.
     pub(super) fn update(
         &mut self,
         broker: BrokerId,
@@ -207,11 +207,11 @@ impl PartitionSnapshot {
 }
 
 fn true_high_watermark(world: &World, partition: TopicPartition) -> Option<Offset> {
-    let ghost = world.ghosts.partitions.get(&partition);
-    ghost.map(|ghost| ghost.true_high_watermark)
+    let tracked = world.truth.partitions.get(&partition);
+    tracked.map(|tracked| tracked.true_high_watermark)
 }
 
-/// Partitions of which a broker, its disk or the controller's record reads differently, as they were before.
+/// The old snapshots of all partitions whose replicas, logs or metadata have changed.
 pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
     let have_brokers_changed = registered(&before.cluster) != registered(&after.cluster);
     let of = |partition| {

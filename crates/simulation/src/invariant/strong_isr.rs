@@ -1,4 +1,4 @@
-//! I-10: for every broker that believes it leads, each member of the controller's ISR holds the same records below that
+//! I-10: for every broker that acts as leader, each member of the controller's ISR has the same records below that
 //! leader's high watermark.
 
 use replication::base::id::TopicPartition;
@@ -10,11 +10,11 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-10",
-    statement: "each member of the controller's ISR holds what lies below any leader's high watermark",
+    statement: "each member of the controller's ISR has the records below every leader's high watermark",
     source: "KIP-320; StrongIsr of the TLA+ model",
     check: Check::State(check),
-    sometimes: "two brokers believe that they lead",
-    seen: |world, partition| {
+    situation: "two brokers believe that they lead",
+    is_reached: |world, partition| {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().filter(|(_, replica)| replica.role == Role::Leader).count() > 1
     },

@@ -1,5 +1,5 @@
-//! The promises of transactions. Outcomes are read by a plain walk over the leader's log, not from the indexes that
-//! brokers use. Each promise holds for a transaction unless one of its partitions was exempt while it was open, or
+//! The checks of I-50, I-51 and I-52. They read each transaction's outcome by scanning the leader's log, not from the
+//! indexes that brokers use. A transaction is not checked if one of its partitions was exempt while it was open, or if
 //! its coordinator has lost a record about it.
 
 use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
@@ -10,29 +10,30 @@ use replication::log::record_batch::{RecordBatch, TransactionResult};
 
 use super::{Report, deleted_below, is_exempt, recovered_from};
 use crate::exemption::was_ever_exempt;
-use crate::ghost::{self, BatchGhost};
+use crate::ground_truth::{self, BatchTruth};
 use crate::txn::settle::reads_committed;
 use crate::txn::{self, Outcome};
 use crate::world::World;
 
 /// A transactional batch in its leader's log.
-struct Written<'a> {
+struct TxnBatch<'a> {
     leader: BrokerId,
     batch: &'a RecordBatch,
     producer: ProducerIdAndEpoch,
-    /// By the next marker of its producer.
+    /// Given by the next marker of its producer.
     outcome: Outcome,
 }
 
-/// Without transactions that were open when an exemption ended: they may have lost records or a marker.
-fn written(world: &World, partition: TopicPartition) -> Vec<Written<'_>> {
-    let (mut open, mut all): (Map<i64, Vec<Written<'_>>>, _) = (Map::new(), Vec::new());
+/// The transactional batches in the leader's log. Transactions that were open when an exemption ended are left out,
+/// because they may have lost records or a marker.
+fn written(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
+    let (mut open, mut all): (Map<i64, Vec<TxnBatch<'_>>>, _) = (Map::new(), Vec::new());
     let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
     let Some((leader, _)) = leader else { return all };
     let from = recovered_from(world, partition);
     let mut end = |batches: Vec<_>, outcome| {
-        if batches.first().is_some_and(|first: &Written<'_>| first.batch.base_offset >= from) {
-            all.extend(batches.into_iter().map(|written| Written { outcome, ..written }));
+        if batches.first().is_some_and(|first: &TxnBatch<'_>| first.batch.base_offset >= from) {
+            all.extend(batches.into_iter().map(|written| TxnBatch { outcome, ..written }));
         }
     };
     for batch in world.cluster.log(leader, partition).into_iter().flat_map(|log| log.batches()) {
@@ -41,7 +42,7 @@ fn written(world: &World, partition: TopicPartition) -> Vec<Written<'_>> {
         match batch.control.map(|marker| marker.result) {
             Some(TransactionResult::Commit) => end(std::mem::take(batches), Outcome::Committed),
             Some(TransactionResult::Abort) => end(std::mem::take(batches), Outcome::Aborted),
-            None => batches.push(Written { leader, batch, producer, outcome: Outcome::Open }),
+            None => batches.push(TxnBatch { leader, batch, producer, outcome: Outcome::Open }),
         }
     }
     open.into_iter().for_each(|(_, batches)| end(batches, Outcome::Open));
@@ -55,14 +56,14 @@ pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) ->
 
 #[inline(never)]
 pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, report: &mut Report) {
-    let Some(ghosts) = &world.ghosts.txn else { return };
-    let readers = world.ghosts.reads.iter().filter(|((client, of), _)| {
-        *of == partition && reads_committed(&world.cluster, *client) && !ghosts.read_uncommitted.contains(client)
+    let Some(truth) = &world.truth.txn else { return };
+    let readers = world.truth.reads.iter().filter(|((client, of), _)| {
+        *of == partition && reads_committed(&world.cluster, *client) && !truth.read_uncommitted.contains(client)
     });
     for ((client, _), reads) in readers {
-        for Written { leader, batch, outcome, .. } in written(world, partition) {
+        for TxnBatch { leader, batch, outcome, .. } in written(world, partition) {
             let offset = batch.last_offset();
-            if outcome != Outcome::Committed && !ghosts.has_skipped(*client, partition, batch.base_offset) {
+            if outcome != Outcome::Committed && !truth.has_skipped(*client, partition, batch.base_offset) {
                 let was_read = reads
                     .iter()
                     .any(|read| read.epoch == batch.leader_epoch && (read.from..read.next).contains(&offset));
@@ -76,7 +77,7 @@ pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, r
 /// land in the producer's next transaction, so nothing is promised there.
 #[inline(never)]
 pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, report: &mut Report) {
-    let (cluster, Some(ghosts)) = (&world.cluster, &world.ghosts.txn) else { return };
+    let (cluster, Some(truth)) = (&world.cluster, &world.truth.txn) else { return };
     let is_coordinated_here = |client| {
         txn::transactional_id(cluster, client).and_then(|id| txn::state_partition(cluster, id)) == Some(state_partition)
     };
@@ -86,15 +87,15 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
         return;
     }
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
-    for Written { leader, batch, producer, outcome } in
+    for TxnBatch { leader, batch, producer, outcome } in
         cluster.partitions().into_iter().flat_map(|id| written(world, id))
     {
         let record = batch.records[0].id;
         let counts = outcome != Outcome::Open
             && producers.contains(&record.producer)
-            && !ghosts.ended_by_hand.contains(&producer.id);
-        if let Some((first, told)) = ghosts.transaction_of(record).filter(|_| counts) {
-            let expected = *outcomes.entry(first).or_insert_with(|| told.unwrap_or(outcome));
+            && !truth.ended_by_hand.contains(&producer.id);
+        if let Some((first, reported)) = truth.transaction_of(record).filter(|_| counts) {
+            let expected = *outcomes.entry(first).or_insert_with(|| reported.unwrap_or(outcome));
             let holds = outcome == expected || is_forgotten(world, state_partition, producer);
             report.expect(holds, &[leader], &[("producer_id", producer.id), ("record", record.n.into())]);
         }
@@ -134,7 +135,7 @@ fn is_forgotten(world: &World, state_partition: TopicPartition, producer: Produc
     let cluster = &world.cluster;
     let current = cluster.acting_leader(state_partition).and_then(|(leader, _)| cluster.log(leader, state_partition));
     let removed =
-        world.ghosts.losses.iter().filter(|loss| loss.partition == state_partition).flat_map(|loss| &loss.batches);
+        world.truth.losses.iter().filter(|loss| loss.partition == state_partition).flat_map(|loss| &loss.batches);
     let stored = cluster.logs(state_partition).into_iter().flat_map(|(_, log)| log.batches());
     coordinator_has_forgotten(world, state_partition)
         && removed.chain(stored).any(|batch| {
@@ -151,15 +152,17 @@ fn is_forgotten(world: &World, state_partition: TopicPartition, producer: Produc
 /// A restarted broker that the metadata still names as leader does so too, and sends markers before it is registered.
 /// Source: TransactionStateManager.loadTransactionMetadata, BrokerServer.startup.
 pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition) -> bool {
-    let terms = world.ghosts.partitions.get(&state_partition).into_iter().flat_map(|ghost| &ghost.terms);
-    let mut restarts = world.ghosts.txn.iter().flat_map(|ghosts| ghosts.led_at_startup.iter());
+    let leaderships = world.truth.partitions.get(&state_partition).into_iter().flat_map(|tracked| &tracked.leaderships);
+    let mut restarts = world.truth.txn.iter().flat_map(|truth| truth.led_at_startup.iter());
     let lost_after_restart = restarts.any(|&(partition, epoch, end)| {
         partition == state_partition
-            && terms.clone().any(|term| term.epoch > epoch && term.start_offset.is_some_and(|start| start < end))
+            && leaderships
+                .clone()
+                .any(|leadership| leadership.epoch > epoch && leadership.start_offset.is_some_and(|start| start < end))
     });
     was_ever_exempt(world, state_partition)
         || lost_after_restart
-        || !terms.filter_map(|term| term.start_offset).is_sorted()
+        || !leaderships.filter_map(|leadership| leadership.start_offset).is_sorted()
 }
 
 /// Whether a batch that was never appended may have had the epoch and sequence of an earlier one. Kafka then acknowledges it as
@@ -167,10 +170,11 @@ pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition)
 /// `transaction.version=1` a batch fails during a commit, which frees its sequence without raising the epoch.
 /// Source: TransactionManager.maybeTransitionToErrorState.
 #[inline(never)]
-pub(super) fn may_pass_for_a_duplicate(world: &World, own: &BatchGhost) -> bool {
+pub(super) fn may_pass_for_a_duplicate(world: &World, own: &BatchTruth) -> bool {
     let Some(id) = txn::transactional_id(&world.cluster, own.first.producer) else { return false };
-    let written_one_failed = world.ghosts.senders[&own.first.producer].batches.iter().any(|batch| {
-        let has_failed = batch.told.is_some_and(|told| matches!(told.outcome, ghost::Outcome::Failed(_)));
+    let written_one_failed = world.truth.senders[&own.first.producer].batches.iter().any(|batch| {
+        let has_failed =
+            batch.result.is_some_and(|reported| matches!(reported.outcome, ground_truth::Outcome::Failed(_)));
         has_failed && batch.append.is_some() && batch.partition == own.partition && batch.first.n < own.first.n
     });
     written_one_failed && !bumps_epochs(world)

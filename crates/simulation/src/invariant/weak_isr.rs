@@ -1,24 +1,24 @@
-//! I-09: for every broker that believes it leads, each member of the ISR it believes in holds the same records below that
-//! leader's high watermark.
+//! I-09: for every broker that acts as leader, each member of that leader's own ISR has the same records below its high
+//! watermark.
 //!
-//! A member that a reassignment has removed, or removed and added anew, has deleted its log by decision; the leader hears of it
-//! later.
+//! Members that a reassignment has removed, or removed and added again, are skipped: they have deleted their logs, and
+//! the leader learns of that later.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::quorum::image::MetadataImage;
 
-use super::{Check, Invariant, Report, first_difference, is_exempt, is_lossy_unknown};
+use super::{Check, Invariant, Report, first_difference, is_exempt, is_loss_unknown_to};
 use crate::queries::{Role, image_of};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-09",
-    statement: "each member of the ISR that a leader believes in holds what lies below its high watermark",
+    statement: "each member of a leader's own ISR has the records below that leader's high watermark",
     source: "Partition.maybeIncrementLeaderHW; WeakIsr of the TLA+ model",
     check: Check::State(check),
-    sometimes: "a leader has committed records",
-    seen: |world, partition| {
+    situation: "a leader has committed records",
+    is_reached: |world, partition| {
         world.cluster.acting_leader(partition).is_some_and(|(_, replica)| replica.high_watermark > Offset::ZERO)
     },
 };
@@ -55,7 +55,7 @@ pub fn holds_committed(
     let Some(of_leader) = world.cluster.log(leader, partition) else {
         return;
     };
-    for member in members.filter(|member| *member != leader && !is_lossy_unknown(world, known, *member, partition)) {
+    for member in members.filter(|member| *member != leader && !is_loss_unknown_to(world, known, *member, partition)) {
         let missing = match world.cluster.log(member, partition) {
             None => (high_watermark > Offset::ZERO).then_some(Offset::ZERO),
             Some(log) => {
@@ -63,7 +63,7 @@ pub fn holds_committed(
             }
         };
         if let Some(offset) = missing {
-            report.broken(&[leader, member], &[("offset", offset.0), ("high_watermark", high_watermark.0)]);
+            report.violation(&[leader, member], &[("offset", offset.0), ("high_watermark", high_watermark.0)]);
         }
     }
 }

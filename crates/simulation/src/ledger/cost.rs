@@ -1,7 +1,6 @@
-//! What a run cost, as facts: time until an acknowledgement, bytes on disk, bytes on the wire.
+//! What a run cost: the latency of acknowledgements, and the size of logs.
 //!
-//! Simplified: bytes are those of record batches in Kafka's v2 layout; requests, answers and indexes around them are not
-//! counted.
+//! Simplified: sizes are those of record batches in Kafka's v2 format. Requests, responses and indexes are not counted.
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
@@ -9,49 +8,48 @@ use replication::base::map::Map;
 use replication::base::time::{Micros, SimTime};
 
 use super::Ledger;
-use crate::ghost::Outcome;
+use crate::ground_truth::Outcome;
 
-/// How long producers waited, with one value of acks.
+/// The time from `send()` to the acknowledgement, for one value of acks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Waited {
+pub struct Latency {
     pub acks: Acks,
     /// Records acknowledged.
     pub records: u32,
-    /// From `send()` to the acknowledgement.
     pub least: Micros,
     /// For an even count, the lower of the two middle values.
     pub median: Micros,
     pub most: Micros,
 }
 
-/// One replica's log.
+/// The size of one replica's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct OnDisk {
+pub struct LogSize {
     pub partition: TopicPartition,
     pub broker: BrokerId,
     pub bytes: u64,
-    /// Of these, forced to disk.
+    /// How many of the bytes are flushed.
     pub flushed: u64,
 }
 
 impl Ledger<'_> {
-    /// Of records handed to `send()` at or after a time.
-    pub fn waited(&self, since: SimTime) -> Vec<Waited> {
+    /// The latencies of the records that were passed to `send()` at or after a time.
+    pub fn latencies(&self, since: SimTime) -> Vec<Latency> {
         let mut waits: Map<Acks, Vec<u64>> = Map::new();
-        for sender in self.world.ghosts.senders.values() {
+        for sender in self.world.truth.senders.values() {
             for record in sender.records.iter().filter(|record| record.sent_at >= since) {
-                let batch = record.batch.and_then(|place| sender.batches.get(place as usize));
+                let batch = record.batch.and_then(|index| sender.batches.get(index as usize));
                 if let Some(batch) = batch
-                    && let (Some(told), Some(acks)) = (batch.told, batch.acks)
-                    && matches!(told.outcome, Outcome::Acknowledged { .. })
+                    && let (Some(result), Some(acks)) = (batch.result, batch.acks)
+                    && matches!(result.outcome, Outcome::Acknowledged { .. })
                 {
-                    waits.entry(acks).or_default().push(told.at.since(record.sent_at).0);
+                    waits.entry(acks).or_default().push(result.at.since(record.sent_at).0);
                 }
             }
         }
-        let waited = |(acks, waits): (Acks, Vec<u64>)| {
+        let summarize = |(acks, waits): (Acks, Vec<u64>)| {
             let (least, most) = (waits.iter().min().copied()?, waits.iter().max().copied()?);
-            Some(Waited {
+            Some(Latency {
                 acks,
                 records: waits.len() as u32,
                 least: Micros(least),
@@ -59,11 +57,11 @@ impl Ledger<'_> {
                 most: Micros(most),
             })
         };
-        waits.into_iter().filter_map(waited).collect()
+        waits.into_iter().filter_map(summarize).collect()
     }
 
-    /// Every log with a record in it.
-    pub fn on_disk(&self) -> Vec<OnDisk> {
+    /// The size of every log that is not empty.
+    pub fn log_sizes(&self) -> Vec<LogSize> {
         let cluster = &self.world.cluster;
         let mut all = Vec::new();
         for partition in cluster.partitions() {
@@ -77,7 +75,7 @@ impl Ledger<'_> {
                     }
                 }
                 if bytes > 0 {
-                    all.push(OnDisk { partition, broker, bytes, flushed });
+                    all.push(LogSize { partition, broker, bytes, flushed });
                 }
             }
         }

@@ -1,10 +1,10 @@
-//! Why a record is gone, and which setting would have kept it, worked out from what happened.
+//! Why a record was lost, and which settings would have kept it.
 //!
-//! The turning point is the first leader that took up its role with a log that ends at or below the record. How it came to
-//! lead, and what had become of its own copy, is the cause. A setting is named only where it would have led to something else
-//! in just this case: to a record that is kept, or to a producer that is not told success.
+//! The loss is traced to the first leader whose log ended at or below the record when it took over. The cause is how
+//! that leader was elected, or what had happened to its own copy. A setting is suggested only if it would have changed
+//! this very case: either the record would have been kept, or its send would have failed.
 //!
-//! Source: the acknowledged-loss contract of acks, min.insync.replicas, unclean.leader.election.enable and KIP-966.
+//! Source: the guarantees of acks, min.insync.replicas, unclean.leader.election.enable and KIP-966.
 
 use replication::base::config::{Acks, ProcessConfig, TopicConfig};
 use replication::base::epoch::LeaderEpoch;
@@ -13,15 +13,15 @@ use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
 
-use super::{Ledger, Removal, places};
+use super::{Ledger, Removal, appends};
 use crate::cluster::End;
-use crate::ghost::{Append, BatchGhost, Election, LossCause, Rejection, Term};
+use crate::ground_truth::{Append, BatchTruth, Election, Leadership, LossCause, Rejection};
 
-/// A record that is lost.
+/// The explanation of a lost record.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Lost {
+pub struct LossExplanation {
     pub cause: Cause,
-    /// When that was settled; the last copy may go later.
+    /// When the loss became certain. The last copy may be removed later.
     pub at: SimTime,
     /// The producer reported success, which with acks=0 means only that it was sent.
     pub promised: bool,
@@ -35,7 +35,7 @@ pub enum Cause {
     /// acks=0: no leader ever appended it.
     NeverAppended {
         sent_to: Option<BrokerId>,
-        turned_away: Option<Rejection>,
+        rejected_by: Option<Rejection>,
     },
     /// Its leader was replaced before the next one had copied it.
     NotCopied {
@@ -62,7 +62,7 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
-    /// It was in the page cache only of brokers that lost power.
+    /// The brokers that had it lost power before they flushed it.
     Unflushed {
         brokers: Vec<BrokerId>,
         elected: Option<(BrokerId, LeaderEpoch)>,
@@ -71,7 +71,7 @@ pub enum Cause {
         brokers: Vec<BrokerId>,
         elected: Option<(BrokerId, LeaderEpoch)>,
     },
-    /// Kafka would have kept it; a rule of it is switched off.
+    /// Kafka would have kept it, but one of its safety rules is switched off.
     RuleOff {
         leader: BrokerId,
         epoch: LeaderEpoch,
@@ -97,56 +97,56 @@ pub enum Setting {
     EligibleLeaderReplicas,
     /// `enable.idempotence=true`.
     Idempotence,
-    /// A rule of Kafka, switched on again.
+    /// A safety rule that is switched on again.
     Rule(Rule),
 }
 
-/// What a loss is judged by.
+/// The facts from which the cause of a loss is derived.
 struct Case<'a> {
-    batch: &'a BatchGhost,
+    batch: &'a BatchTruth,
     partition: TopicPartition,
     removals: Vec<Removal>,
-    /// Took up its role without the record.
-    term: Option<Term>,
+    /// The first leadership that began without the record.
+    leadership: Option<Leadership>,
     topic: TopicConfig,
     replication_factor: i32,
-    /// Members of the ISR when the record was committed, or else acknowledged.
+    /// The size of the ISR when the record was committed, or else when it was acknowledged.
     in_sync: Option<i32>,
 }
 
 impl Ledger<'_> {
-    /// Of a batch whose fate is `Lost`.
-    pub fn lost(&self, batch: &BatchGhost) -> Lost {
+    /// Explains a batch whose fate is `Fate::Lost`.
+    pub fn explain_loss(&self, batch: &BatchTruth) -> LossExplanation {
         let promised = self.is_acknowledged(batch);
-        let told_at = batch.told.map_or(SimTime::ZERO, |told| told.at);
-        let (Some(append), Some(partition)) = (places(batch).next_back(), batch.partition) else {
-            return Lost {
-                cause: Cause::NeverAppended { sent_to: batch.sent_to, turned_away: batch.turned_away },
-                at: told_at,
+        let result_at = batch.result.map_or(SimTime::ZERO, |result| result.at);
+        let (Some(append), Some(partition)) = (appends(batch).next_back(), batch.partition) else {
+            return LossExplanation {
+                cause: Cause::NeverAppended { sent_to: batch.sent_to, rejected_by: batch.rejected_by },
+                at: result_at,
                 promised,
                 kept_with: vec![vec![Setting::Acks(Acks::Leader)]],
             };
         };
         let case = self.case(batch, partition, append);
-        if let (None, Some(at)) = (case.term, self.deleted_at(partition)) {
-            return Lost { cause: Cause::TopicDeleted, at, promised, kept_with: Vec::new() };
+        if let (None, Some(at)) = (case.leadership, self.deleted_at(partition)) {
+            return LossExplanation { cause: Cause::TopicDeleted, at, promised, kept_with: Vec::new() };
         }
         let cause = self.cause(&case, append);
-        let at = match (&cause, case.term) {
+        let at = match (&cause, case.leadership) {
             (Cause::DeposedLeader { .. }, _) => append.at,
-            (_, Some(term)) => term.at,
-            (_, None) => case.removals.last().map_or(told_at, |removal| removal.at),
+            (_, Some(leadership)) => leadership.at,
+            (_, None) => case.removals.last().map_or(result_at, |removal| removal.at),
         };
         let is_committed = batch.committed.is_some();
         let kept_with = match promised || is_committed {
             true => self.kept_with(&case, &cause),
             false => Vec::new(),
         };
-        Lost { cause, at, promised, kept_with }
+        LossExplanation { cause, at, promised, kept_with }
     }
 
-    /// What would have kept a batch from being appended twice.
-    pub fn written_once_with(&self, batch: &BatchGhost) -> Vec<Vec<Setting>> {
+    /// The settings that would have prevented a duplicate of this batch.
+    pub fn written_once_with(&self, batch: &BatchTruth) -> Vec<Vec<Setting>> {
         let sender = self.world.cluster.slots.get(&NodeId::Client(batch.first.producer));
         match sender.map(|slot| &slot.config.process) {
             Some(ProcessConfig::Producer(config)) if !config.enable_idempotence => match batch.acks {
@@ -157,27 +157,27 @@ impl Ledger<'_> {
         }
     }
 
-    fn case<'b>(&self, batch: &'b BatchGhost, partition: TopicPartition, append: &Append) -> Case<'b> {
-        let ghost = self.ghost(partition);
-        let without = |term: &&Term| {
-            let starts = term.start_offset.is_some_and(|start| start <= append.base_offset);
-            starts && term.epoch > append.epoch
+    fn case<'b>(&self, batch: &'b BatchTruth, partition: TopicPartition, append: &Append) -> Case<'b> {
+        let tracked = self.partition_truth(partition);
+        let without = |leadership: &&Leadership| {
+            let starts = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
+            starts && leadership.epoch > append.epoch
         };
         let decided = batch.committed.map(|(_, step)| step);
-        let decided = decided.or_else(|| batch.told.map(|told| told.step));
+        let decided = decided.or_else(|| batch.result.map(|result| result.step));
         let image = self.world.cluster.metadata();
         Case {
             batch,
             partition,
             removals: self.removals(batch),
-            term: ghost.and_then(|ghost| ghost.terms.iter().find(without).copied()),
+            leadership: tracked.and_then(|tracked| tracked.leaderships.iter().find(without).copied()),
             topic: image.map_or_else(TopicConfig::default, |image| image.topic_config(partition.topic)),
-            replication_factor: ghost.map_or(0, |ghost| ghost.registration.replicas.len() as i32),
+            replication_factor: tracked.map_or(0, |tracked| tracked.registration.replicas.len() as i32),
             in_sync: decided.and_then(|step| self.members_in_sync(partition, step)),
         }
     }
 
-    /// Members of the ISR on record after a step.
+    /// The size of the controller's ISR after a step.
     fn members_in_sync(&self, partition: TopicPartition, step: u64) -> Option<i32> {
         let points = &self.track.lanes().get(&partition)?.leaders;
         let point = points.iter().rev().find(|point| point.position <= step)?;
@@ -185,37 +185,40 @@ impl Ledger<'_> {
     }
 
     fn cause(&self, case: &Case<'_>, append: &Append) -> Cause {
-        let Some(term) = case.term else {
+        let Some(leadership) = case.leadership else {
             return self.cause_without_election(case, append);
         };
-        let (Some(leader), epoch) = (term.leader, term.epoch) else {
+        let (Some(leader), epoch) = (leadership.leader, leadership.epoch) else {
             return self.cause_without_election(case, append);
         };
         // Appended after the election: the old leader had not heard of it yet.
-        if append.step > term.step {
+        if append.step > leadership.step {
             return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
         }
-        let before = |removal: &&Removal| removal.step < term.step;
-        let its_own = case.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
+        let before = |removal: &&Removal| removal.step < leadership.step;
+        let own = case.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
         // If the new leader once had the record and its disk lost it, that is the cause, however it was elected.
         // Otherwise the election is. A clean one can lose only uncommitted records, unless a rule is off.
-        match (its_own.map(|removal| removal.cause), term.election) {
-            (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => harmed(case, cause, elected),
-            (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: term.asked },
+        match (own.map(|removal| removal.cause), leadership.election) {
+            (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => disk_cause(case, cause, elected),
+            (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: leadership.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
-            (_, Election::Clean) if case.batch.committed.is_none() => {
-                Cause::NotCopied { appended_by: append.broker, end: self.how_ended(append, &term), leader, epoch }
-            }
+            (_, Election::Clean) if case.batch.committed.is_none() => Cause::NotCopied {
+                appended_by: append.broker,
+                end: self.old_leaders_end(append, &leadership),
+                leader,
+                epoch,
+            },
             (_, Election::Clean | Election::WithoutConsent) => self.unexplained(leader, epoch),
         }
     }
 
     /// The cause when no election lost the record: disks lost its last copies.
     fn cause_without_election(&self, case: &Case<'_>, append: &Append) -> Cause {
-        let harm = |removal: &&Removal| removal.cause != LossCause::Truncation;
-        match case.removals.iter().rfind(harm) {
-            Some(removal) => harmed(case, removal.cause, None),
+        let is_disk_fault = |removal: &&Removal| removal.cause != LossCause::Truncation;
+        match case.removals.iter().rfind(is_disk_fault) {
+            Some(removal) => disk_cause(case, removal.cause, None),
             None => self.unexplained(append.broker, append.epoch),
         }
     }
@@ -227,13 +230,13 @@ impl Ledger<'_> {
         }
     }
 
-    /// How the process that appended ended before the next leader was elected.
-    fn how_ended(&self, append: &Append, term: &Term) -> Option<End> {
+    /// How the broker that appended the record went down before the next election, if it did.
+    fn old_leaders_end(&self, append: &Append, leadership: &Leadership) -> Option<End> {
         let node = NodeId::Broker(append.broker);
-        let between = |step| (append.step..=term.step).contains(&step);
-        let ends = self.world.ghosts.ends.iter().rev();
-        let mut its_own = ends.filter(|ended| ended.node == node && between(ended.step));
-        its_own.next().map(|ended| ended.end)
+        let between = |step| (append.step..=leadership.step).contains(&step);
+        let ends = self.world.truth.ends.iter().rev();
+        let mut own = ends.filter(|ended| ended.node == node && between(ended.step));
+        own.next().map(|ended| ended.end)
     }
 
     fn kept_with(&self, case: &Case<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
@@ -244,37 +247,37 @@ impl Ledger<'_> {
                 _ => vec![vec![Setting::Acks(Acks::All)]],
             },
             Cause::UncleanElection { asked, .. } => {
-                let mut ways = Vec::new();
+                let mut remedies = Vec::new();
                 if !asked {
-                    ways.push(vec![Setting::NoUncleanElection]);
+                    remedies.push(vec![Setting::NoUncleanElection]);
                 }
-                ways.extend(case.refused_below());
-                ways
+                remedies.extend(case.higher_min_isr());
+                remedies
             }
-            Cause::LastKnownLeader { .. } => Vec::from_iter(case.refused_below()),
+            Cause::LastKnownLeader { .. } => Vec::from_iter(case.higher_min_isr()),
             Cause::Unflushed { elected, .. } => {
-                let mut ways = self.kept_on_others(case, elected.is_some());
+                let mut remedies = self.kept_on_others(case, elected.is_some());
                 if case.topic.flush_messages > 1 {
-                    ways.push(vec![Setting::FlushEveryMessage]);
+                    remedies.push(vec![Setting::FlushEveryMessage]);
                 }
-                ways
+                remedies
             }
             Cause::DiskLost { elected, .. } => self.kept_on_others(case, elected.is_some()),
             Cause::RuleOff { .. } => vec![self.world.cluster.rules.off().map(Setting::Rule).collect()],
         }
     }
 
-    /// What would have kept a record that disks lost, by way of other replicas.
+    /// The settings with which other replicas would have kept a record that disks lost.
     fn kept_on_others(&self, case: &Case<'_>, is_led: bool) -> Vec<Vec<Setting>> {
         if case.replication_factor == 1 {
             return vec![case.with_acks_all(Setting::ReplicationFactor(3))];
         }
-        let after = |removal: &Removal| case.term.is_some_and(|term| removal.step > term.step);
+        let after = |removal: &Removal| case.leadership.is_some_and(|leadership| removal.step > leadership.step);
         let survived = self.holders(case.batch).next().is_some() || case.removals.iter().any(after);
         // If every copy was lost, only more copies would have helped. If one survived, the wrong replica was elected,
         // which the ELR prevents when min ISR is at least 2.
         if !survived {
-            return Vec::from_iter(case.refused_below());
+            return Vec::from_iter(case.higher_min_isr());
         }
         let image = self.world.cluster.metadata();
         let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(case.partition));
@@ -295,7 +298,7 @@ impl Ledger<'_> {
 
 impl Case<'_> {
     /// With min.insync.replicas one above the ISR size, the Produce would have been refused.
-    fn refused_below(&self) -> Option<Vec<Setting>> {
+    fn higher_min_isr(&self) -> Option<Vec<Setting>> {
         let in_sync = self.in_sync.filter(|members| *members < self.replication_factor)?;
         Some(self.with_acks_all(Setting::MinInsyncReplicas(in_sync + 1)))
     }
@@ -309,8 +312,8 @@ impl Case<'_> {
 }
 
 /// The brokers whose disks lost the record before a leader without it took over.
-fn harmed(case: &Case<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
-    let in_time = |removal: &&Removal| case.term.is_none_or(|term| removal.step < term.step);
+fn disk_cause(case: &Case<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
+    let in_time = |removal: &&Removal| case.leadership.is_none_or(|leadership| removal.step < leadership.step);
     let same = case.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);
     let brokers: Set<BrokerId> = same.map(|removal| removal.broker).collect();
     let brokers = brokers.iter().copied().collect();

@@ -1,10 +1,11 @@
-//! The durability ledger: what became of every record that was handed to `send()`, at one moment of a run.
+//! The ledger: the fate of every record that was passed to `send()`, at one position of a run.
 //!
-//! Nothing is kept for it beyond the ghosts: where a record lies is looked up in the logs, why it is gone is worked out from
-//! what the ghosts saw (`loss.rs`). A batch is the unit of append, copy and truncation, so its records share their fate.
+//! It has no state of its own. A record's location is looked up in the logs, and the cause of its loss is derived from
+//! the ground truth (`loss.rs`). Batches are appended, copied and truncated as a whole, so their records share one
+//! fate.
 //!
-//! *Lost* is said of a record that once was in a log, or that its producer was told is sent, as soon as a leader has taken up
-//! its role without it. As long as nobody has, and some disk still holds it, its fate is undecided.
+//! A record is *lost* if it was appended or reported as sent, and a leader has since taken over without it. While there
+//! is no leader and some disk still holds it, its fate is undecided.
 
 pub mod cost;
 pub mod loss;
@@ -19,7 +20,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::message::{Body, Request};
 
 use crate::act::Direction;
-use crate::ghost::{Append, BatchGhost, LossCause, Outcome, PartitionGhost, Term};
+use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth};
 use crate::network::Content;
 use crate::queries::{Replica, Role};
 use crate::track::Track;
@@ -28,20 +29,20 @@ use crate::world::World;
 /// What became of a record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Fate {
-    /// The leader does not have it; its producer still does, or it is on its way.
+    /// The leader does not have it yet. It is in the producer's buffer or in flight.
     Waiting,
     /// It is in the leader's log, at or above the high watermark.
     Uncommitted,
     /// It is in the leader's log, below the high watermark; or it was, until retention or DeleteRecords removed it.
     Committed,
-    /// Nobody leads. It lies on some disk; who leads next decides.
+    /// The partition has no leader, and some disk holds the record. The next election decides.
     Undecided,
     /// It was never appended and never reported as sent.
     NotStored,
     Lost,
 }
 
-/// Records went from a replica's log, these among them.
+/// The removal of a batch from one replica's log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Removal {
     pub broker: BrokerId,
@@ -50,29 +51,29 @@ pub struct Removal {
     pub step: u64,
 }
 
-/// A world whose records are looked up.
+/// Looks up the fate of records in one world.
 #[derive(Debug)]
 pub struct Ledger<'a> {
     pub world: &'a World,
     track: &'a Track,
-    /// First records of batches that travel to a broker.
-    on_the_way: Set<RecordId>,
+    /// The first record of each batch that is in flight to a broker.
+    in_flight: Set<RecordId>,
 }
 
 impl<'a> Ledger<'a> {
-    /// `track` is that of the run; what it holds of later steps is not looked at.
+    /// `track` may extend beyond `world`; its later steps are ignored.
     pub fn new(world: &'a World, track: &'a Track) -> Self {
-        Ledger { world, track, on_the_way: on_the_way(world) }
+        Ledger { world, track, in_flight: in_flight(world) }
     }
 
-    /// Of a record that is in no batch yet.
+    /// The fate of a record that is not in a batch yet.
     pub fn fate_outside_a_batch(&self, sender: ClientId) -> Fate {
-        if self.still_tries(sender) { Fate::Waiting } else { Fate::NotStored }
+        if self.may_retry(sender) { Fate::Waiting } else { Fate::NotStored }
     }
 
-    pub fn fate(&self, batch: &BatchGhost) -> Fate {
-        if let Some((place, high_watermark)) = self.places_at_leader(batch).next() {
-            let next = place.base_offset + i64::from(batch.records);
+    pub fn fate(&self, batch: &BatchTruth) -> Fate {
+        if let Some((append, high_watermark)) = self.appends_at_leader(batch).next() {
+            let next = append.base_offset + i64::from(batch.records);
             return if next <= high_watermark { Fate::Committed } else { Fate::Uncommitted };
         }
         if self.has_expired(batch) {
@@ -81,8 +82,8 @@ impl<'a> Ledger<'a> {
         if self.is_undecided(batch) {
             return Fate::Undecided;
         }
-        let told_nothing = batch.told.is_none() && self.still_tries(batch.first.producer);
-        if told_nothing || self.on_the_way.contains(&batch.first) {
+        let is_pending = batch.result.is_none() && self.may_retry(batch.first.producer);
+        if is_pending || self.in_flight.contains(&batch.first) {
             return Fate::Waiting;
         }
         match batch.append {
@@ -92,29 +93,30 @@ impl<'a> Ledger<'a> {
     }
 
     /// Whether the producer reported success, with acks=0 too.
-    pub fn is_acknowledged(&self, batch: &BatchGhost) -> bool {
+    pub fn is_acknowledged(&self, batch: &BatchTruth) -> bool {
         let acknowledged = |outcome| matches!(outcome, Outcome::Acknowledged { .. });
-        batch.told.is_some_and(|told| acknowledged(told.outcome))
+        batch.result.is_some_and(|result| acknowledged(result.outcome))
     }
 
     /// Where the log of the acting leader holds a batch, with its high watermark.
-    pub fn places_at_leader(&self, batch: &'a BatchGhost) -> impl Iterator<Item = (&'a Append, Offset)> {
+    pub fn appends_at_leader(&self, batch: &'a BatchTruth) -> impl Iterator<Item = (&'a Append, Offset)> {
         let leader = batch.partition.and_then(|partition| {
             let (broker, replica) = self.acting_leader(partition)?;
             Some((self.world.cluster.log(broker, partition)?, replica.high_watermark))
         });
         leader.into_iter().flat_map(move |(log, high_watermark)| {
-            let here = places(batch).filter(move |place| lies_in(log, batch.first, place));
-            here.map(move |place| (place, high_watermark))
+            let here = appends(batch).filter(move |append| is_stored_in(log, batch.first, append));
+            here.map(move |append| (append, high_watermark))
         })
     }
 
-    /// The record of a partition as a controller wrote it last.
+    /// The latest state of a partition in the metadata.
     pub fn registration(&self, partition: TopicPartition) -> Option<&'a PartitionRegistration> {
-        Some(&self.ghost(partition)?.registration)
+        Some(&self.partition_truth(partition)?.registration)
     }
 
-    /// Who acts as leader in the epoch on record, also while no controller is there to be asked.
+    /// The broker that acts as leader in the latest epoch. Unlike `Cluster::acting_leader`, it need not accept requests
+    /// yet.
     pub fn acting_leader(&self, partition: TopicPartition) -> Option<(BrokerId, Replica)> {
         let record = self.registration(partition)?;
         let leader = record.leader?;
@@ -123,30 +125,30 @@ impl<'a> Ledger<'a> {
         acts.then_some((leader, replica))
     }
 
-    /// Brokers whose disks hold a batch, with the place.
-    pub fn holders(&self, batch: &'a BatchGhost) -> impl Iterator<Item = (BrokerId, &'a Log, &'a Append)> {
+    /// The brokers whose disks hold a batch, each with its log and the append that put it there.
+    pub fn holders(&self, batch: &'a BatchTruth) -> impl Iterator<Item = (BrokerId, &'a Log, &'a Append)> {
         let partition = batch.partition;
         self.world.cluster.brokers().filter_map(move |(broker, slot)| {
             let log = slot.disk.log(partition?)?;
-            let place = places(batch).find(|place| lies_in(log, batch.first, place))?;
-            Some((broker, log, place))
+            let append = appends(batch).find(|append| is_stored_in(log, batch.first, append))?;
+            Some((broker, log, append))
         })
     }
 
-    /// Every time a batch went from a log, oldest first.
-    pub fn removals(&self, batch: &BatchGhost) -> Vec<Removal> {
-        let of_partition = self.world.ghosts.losses.iter();
+    /// Every removal of a batch from a log, oldest first.
+    pub fn removals(&self, batch: &BatchTruth) -> Vec<Removal> {
+        let of_partition = self.world.truth.losses.iter();
         let of_partition = of_partition.filter(|loss| Some(loss.partition) == batch.partition);
         let with_it = of_partition.filter(|loss| {
-            let among = |place: &Append| {
-                let at = loss.batches.partition_point(|lost| lost.base_offset < place.base_offset);
+            let among = |append: &Append| {
+                let at = loss.batches.partition_point(|lost| lost.base_offset < append.base_offset);
                 loss.batches
                     .get(at)
-                    .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == place.epoch)
+                    .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == append.epoch)
             };
-            places(batch).any(among)
+            appends(batch).any(among)
         });
-        let removal = |loss: &std::sync::Arc<crate::ghost::Loss>| Removal {
+        let removal = |loss: &std::sync::Arc<crate::ground_truth::Loss>| Removal {
             broker: loss.broker,
             cause: loss.cause,
             at: loss.at,
@@ -155,106 +157,111 @@ impl<'a> Ledger<'a> {
         with_it.map(removal).collect()
     }
 
-    /// How the batch's transaction stands in the leader's log; `None` outside transactions.
-    pub fn transaction(&self, batch: &BatchGhost) -> Option<crate::txn::Outcome> {
-        let partition = batch.partition.filter(|_| self.world.ghosts.txn.is_some())?;
+    /// The outcome of the batch's transaction in the leader's log; `None` if it is not transactional.
+    pub fn transaction(&self, batch: &BatchTruth) -> Option<crate::txn::Outcome> {
+        let partition = batch.partition.filter(|_| self.world.truth.txn.is_some())?;
         let log = self.world.cluster.log(self.acting_leader(partition)?.0, partition)?;
-        let place = places(batch).find(|place| lies_in(log, batch.first, place))?;
-        crate::txn::outcome(log, log.batch_at(place.base_offset)?)
+        let append = appends(batch).find(|append| is_stored_in(log, batch.first, append))?;
+        crate::txn::outcome(log, log.batch_at(append.base_offset)?)
     }
 
-    /// Consumers that were given a record.
-    pub fn readers(&self, partition: TopicPartition, place: &Append, offset: Offset) -> Vec<ClientId> {
-        let here = self.world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition);
+    /// The consumers that have received a record.
+    pub fn readers(&self, partition: TopicPartition, append: &Append, offset: Offset) -> Vec<ClientId> {
+        let here = self.world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
         let got = here.filter(|(_, reads)| {
-            let covers =
-                |read: &crate::ghost::Read| read.epoch == place.epoch && (read.from..read.next).contains(&offset);
+            let covers = |read: &crate::ground_truth::Read| {
+                read.epoch == append.epoch && (read.from..read.next).contains(&offset)
+            };
             reads.iter().any(covers)
         });
         got.map(|(key, _)| key.0)
-            .filter(|reader| !self.world.ghosts.has_skipped(*reader, partition, place.base_offset))
+            .filter(|reader| !self.world.truth.has_skipped(*reader, partition, append.base_offset))
             .collect()
     }
 
     fn deleted_at(&self, partition: TopicPartition) -> Option<SimTime> {
-        self.ghost(partition)?.deleted_at
+        self.partition_truth(partition)?.deleted_at
     }
 
-    fn ghost(&self, partition: TopicPartition) -> Option<&'a PartitionGhost> {
-        self.world.ghosts.partitions.get(&partition).map(AsRef::as_ref)
+    fn partition_truth(&self, partition: TopicPartition) -> Option<&'a PartitionTruth> {
+        self.world.truth.partitions.get(&partition).map(AsRef::as_ref)
     }
 
     /// Whether the log start has passed a committed batch. One that was lost before then stays lost.
-    fn has_expired(&self, batch: &BatchGhost) -> bool {
-        let ghost = batch.partition.and_then(|partition| self.ghost(partition));
-        let Some(ghost) = ghost.filter(|ghost| batch.committed.is_some() && ghost.deleted_at.is_none()) else {
+    fn has_expired(&self, batch: &BatchTruth) -> bool {
+        let tracked = batch.partition.and_then(|partition| self.partition_truth(partition));
+        let Some(tracked) = tracked.filter(|tracked| batch.committed.is_some() && tracked.deleted_at.is_none()) else {
             return false;
         };
-        let was_kept = |place: &Append| {
-            let later = ghost.terms.iter().rev().take_while(|term| term.epoch > place.epoch);
-            let began_without = |term: &&Term| term.start_offset.is_some_and(|start| start <= place.base_offset);
+        let was_kept = |append: &Append| {
+            let later = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > append.epoch);
+            let began_without =
+                |leadership: &&Leadership| leadership.start_offset.is_some_and(|start| start <= append.base_offset);
             let Some(first) = later.clone().filter(began_without).last() else { return true };
             // A second unclean election can bring back a replica that has held the batch all along.
-            later.take_while(|term| term.epoch > first.epoch).find(|term| term.start_offset.is_some()).is_some_and(
-                |last| {
-                    last.leader == Some(place.broker)
-                        && !self.removals(batch).iter().any(|gone| gone.broker == place.broker)
-                },
-            )
+            later
+                .take_while(|leadership| leadership.epoch > first.epoch)
+                .find(|leadership| leadership.start_offset.is_some())
+                .is_some_and(|last| {
+                    last.leader == Some(append.broker)
+                        && !self.removals(batch).iter().any(|gone| gone.broker == append.broker)
+                })
         };
-        places(batch).any(|place| place.base_offset < ghost.deleted_below && was_kept(place))
+        appends(batch).any(|append| append.base_offset < tracked.deleted_below && was_kept(append))
     }
 
-    /// Nobody leads, somebody holds it, and the last leader did not go on without it.
-    fn is_undecided(&self, batch: &BatchGhost) -> bool {
+    /// Whether the partition has no leader, some disk holds the batch, and the last leader did not take over without
+    /// it.
+    fn is_undecided(&self, batch: &BatchTruth) -> bool {
         let Some(partition) = batch.partition else { return false };
         if self.acting_leader(partition).is_some() || self.deleted_at(partition).is_some() {
             return false;
         }
         let held_by = |broker| {
             let log = self.world.cluster.log(broker, partition);
-            log.is_some_and(|log| places(batch).any(|place| lies_in(log, batch.first, place)))
+            log.is_some_and(|log| appends(batch).any(|append| is_stored_in(log, batch.first, append)))
         };
         if !self.world.cluster.brokers().any(|(broker, _)| held_by(broker)) {
             return false;
         }
-        let terms = self.ghost(partition).map_or(&[][..], |ghost| &ghost.terms);
-        let last = terms.iter().rev().find(|term| term.start_offset.is_some());
-        let passed_over = last.is_some_and(|term| {
-            let later = batch.append.is_some_and(|append| append.epoch < term.epoch);
-            let without = term.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
+        let leaderships = self.partition_truth(partition).map_or(&[][..], |tracked| &tracked.leaderships);
+        let last = leaderships.iter().rev().find(|leadership| leadership.start_offset.is_some());
+        let was_superseded = last.is_some_and(|leadership| {
+            let later = batch.append.is_some_and(|append| append.epoch < leadership.epoch);
+            let without = leadership.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
                 Some(_) => !held_by(leader),
                 // A reassignment has removed its replica since.
-                None => places(batch).all(|place| term.start_offset <= Some(place.base_offset)),
+                None => appends(batch).all(|append| leadership.start_offset <= Some(append.base_offset)),
             });
-            let had_it = |removal: &Removal| Some(removal.broker) == term.leader && removal.step > term.step;
+            let had_it =
+                |removal: &Removal| Some(removal.broker) == leadership.leader && removal.step > leadership.step;
             later && without && !self.removals(batch).iter().any(had_it)
         });
-        !passed_over
+        !was_superseded
     }
 
     /// Whether the batch may be retried. A raw request is sent only once.
-    fn still_tries(&self, sender: ClientId) -> bool {
+    fn may_retry(&self, sender: ClientId) -> bool {
         let slot = self.world.cluster.slots.get(&NodeId::Client(sender));
         slot.is_some_and(|slot| slot.process.is_some() && matches!(slot.config.process, ProcessConfig::Producer(_)))
     }
 }
 
-/// Where leaders appended a batch, the first time and again.
-pub fn places(batch: &BatchGhost) -> impl DoubleEndedIterator<Item = &Append> + Clone {
+/// Every append of a batch by a leader, oldest first.
+pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
     batch.append.iter().chain(&batch.copies)
 }
 
-fn lies_in(log: &Log, first: RecordId, place: &Append) -> bool {
-    let there = log.batch_at(place.base_offset);
-    there.is_some_and(|batch| batch.records[0].id == first && batch.leader_epoch == place.epoch)
+fn is_stored_in(log: &Log, first: RecordId, append: &Append) -> bool {
+    let there = log.batch_at(append.base_offset);
+    there.is_some_and(|batch| batch.records[0].id == first && batch.leader_epoch == append.epoch)
 }
 
-fn on_the_way(world: &World) -> Set<RecordId> {
+fn in_flight(world: &World) -> Set<RecordId> {
     let mut first = Set::new();
     for link in world.cluster.network.links() {
-        for parcel in &link.lane(Direction::Request).parcels {
-            if let Content::Message(envelope) = &parcel.content
+        for packet in &link.lane(Direction::Request).packets {
+            if let Content::Message(envelope) = &packet.content
                 && let Body::Request(Request::Produce(produce)) = &envelope.body
             {
                 for (_, batch) in &produce.batches {
@@ -267,7 +274,7 @@ fn on_the_way(world: &World) -> Set<RecordId> {
 }
 
 /// The acks a record is or will be sent with.
-pub fn acks(world: &World, sender: ClientId, batch: Option<&BatchGhost>) -> Option<Acks> {
+pub fn acks(world: &World, sender: ClientId, batch: Option<&BatchTruth>) -> Option<Acks> {
     let configured = || match &world.cluster.slots.get(&NodeId::Client(sender))?.config.process {
         ProcessConfig::Producer(config) => Some(config.acks),
         _ => None,

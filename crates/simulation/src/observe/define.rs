@@ -51,7 +51,7 @@ macro_rules! events {
                 }
             }
 
-            /// The rule of Kafka that it follows; `None` if the page does not show it.
+            /// The Kafka rule that explains it; `None` if the page does not show the event.
             pub fn rule(&self, $cluster: &Cluster) -> Option<&'static rules::EventRule> {
                 match self {
                     $(Change::$event { $($field),* } => events!(@rule $page $($rule)?)),*

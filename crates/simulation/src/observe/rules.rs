@@ -1,5 +1,8 @@
-//! The rules of Kafka that events follow. A rule is written `STATIC "name" "Kafka's source" "what it says" - Switch, …;`, where the
-//! switches are the safety rules that take part in it. Most stand with their event; here are those chosen by an answer or error.
+//! The Kafka rules that explain events on the page.
+//!
+//! A rule is written `CONSTANT "name" "Kafka's source" "explanation" - Switch, …;`, where the switches are the safety
+//! rules that it depends on. Most rules are defined with their event in `observe.rs`. This file has those that are
+//! chosen by a result or an error code.
 
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
@@ -8,15 +11,15 @@ use replication::message::application::{Answer, Completion, SendError, SendOutco
 
 use crate::cluster::Cluster;
 
-/// A rule that events follow.
+/// A Kafka rule that explains an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct EventRule {
-    /// Stays the same in every language.
+    /// An id that is the same in every language.
     pub name: &'static str,
     pub says: &'static str,
-    /// `Partition.maybeIncrementLeaderHW; KIP-497`. Empty where it is no rule of Kafka.
+    /// For example `Partition.maybeIncrementLeaderHW; KIP-497`. Empty if it is not a rule of Kafka.
     pub source: &'static str,
-    /// Names of the rules that have a part in it and can be switched off.
+    /// The names of the safety rules that it depends on, which a story can switch off.
     pub switches: &'static [&'static str],
 }
 
@@ -37,29 +40,29 @@ pub(super) use event_rules;
 
 event_rules! {
     BY_HAND "by-hand" ""
-        "What a person or a story does follows no rule of Kafka. What the cluster makes of it does.";
+        "This was done by you or by the story, not by a rule of Kafka.";
     NEXT_IN_SEQUENCE "next-in-sequence" "ProducerAppendInfo.checkSequence; KIP-98"
-        "A leader takes a producer's batch only if its sequence number follows the last one, or is 0 in a new epoch. A producer of which it knows nothing may begin with any number."
+        "A leader accepts a producer's batch only if its sequence number follows the last one, or is 0 in a new epoch. A producer that the leader does not know may begin with any number."
         - SequencesHaveNoGaps;
     LATEST_PRODUCER_EPOCH "latest-producer-epoch" "ProducerAppendInfo.checkProducerEpoch; KIP-98"
-        "A leader refuses batches of an earlier epoch of a producer than the one that it knows.";
+        "A leader refuses batches from a producer epoch older than the latest one that it knows.";
     NOT_ANSWERED "not-answered" "Sender.sendProduceRequest, KafkaApis.handleProduceRequest"
-        "With acks=0 the broker sends no answer. The producer counts records as sent when they have left, and learns neither offsets nor errors.";
+        "With acks=0 the broker sends no response. The producer reports success once the records are sent, and learns neither offsets nor errors.";
     AFTER_WRITE "after-write" "ReplicaManager.appendRecords"
-        "With acks=1 the leader answers when it has written the records. No follower need have them, and no disk was forced.";
+        "With acks=1 the leader answers as soon as it has appended the records. No follower may have them yet, and they need not be flushed.";
     AFTER_COMMIT "after-commit" "DelayedProduce.tryComplete, Partition.checkEnoughReplicasReachOffset"
-        "With acks=all the leader answers when its high watermark has reached the end of the batch: every in-sync replica has it. No disk was forced."
+        "With acks=all the leader answers when its high watermark has reached the end of the batch, so every in-sync replica has it. It need not be flushed."
         - MinIsrHoldsHighWatermark;
     DELIVERY_TIMEOUT "delivery-timeout" "Sender.sendProducerData, RecordAccumulator.expiredBatches; KIP-91"
-        "A producer retries until delivery.timeout.ms after send(), or until its metadata does not come in max.block.ms, and then gives up. It cannot know whether a request without an answer was stored.";
+        "A producer gives up delivery.timeout.ms after send(), or after max.block.ms without metadata. It cannot know whether an unanswered request was stored.";
     NOT_RETRIED "not-retried" "Sender.canRetry, Sender.completeBatch"
-        "A producer gives up at once on an error that another try would not mend, or when its retries are used up.";
+        "A producer gives up at once on an error that is not retriable, or when it has no retries left.";
     TOO_FEW_IN_SYNC "too-few-in-sync" "Partition.appendRecordsToLeader"
         "With acks=all a leader writes nothing while the ISR has fewer members than min.insync.replicas.";
     ONLY_LEADER_SERVES "only-leader-serves" "Partition.localLogWithEpochOrThrow"
         "Only the leader takes writes. A broker that does not lead answers NOT_LEADER_OR_FOLLOWER, and the client asks for metadata.";
     EPOCH_FENCES "epoch-fences" "Partition.checkCurrentLeaderEpoch; KIP-320"
-        "A request that names another leader epoch than the leader's is refused: who is behind has to learn first who leads."
+        "A request with a leader epoch other than the broker's is refused. The side with the older epoch has to refresh its metadata first."
         - FetchFencedByLeaderEpoch;
     PRODUCE_GIVES_UP "produce-gives-up" "DelayedProduce.onExpiration"
         "A parked produce that the high watermark does not reach within request.timeout.ms is answered REQUEST_TIMED_OUT. Its records stay in the leader's log and may still be committed.";
@@ -68,10 +71,10 @@ event_rules! {
     ONE_AT_A_TIME "one-at-a-time" "RequestChannel, SocketServer.Processor"
         "A broker answers the requests of one connection in the order in which they came, one at a time.";
     READS_COMMITTED "reads-committed" "ReplicaManager.readFromLog, FetchIsolation.of"
-        "A consumer is given records below the high watermark only; with isolation.level=read_committed only those below the first open transaction, too, and none of an aborted one. Its position is the next offset it will read."
+        "A consumer receives only records below the high watermark. With isolation.level=read_committed it also stops at the first open transaction, and skips aborted ones. Its position is the next offset that it will read."
         - ConsumersReadCommitted;
     MUST_HOLD "must-hold" ""
-        "This holds in Kafka as long as its rules are followed and no disk lies.";
+        "Kafka guarantees this as long as its rules are followed and no disk loses flushed data.";
 }
 
 /// The rule behind an error that a broker answered.
@@ -87,7 +90,7 @@ pub(super) fn of_error(error: ErrorCode) -> &'static EventRule {
     }
 }
 
-/// The rule behind what a client told its application.
+/// The rule behind a result that a client returned to its application.
 pub(super) fn of_completion(cluster: &Cluster, client: ClientId, completion: &Completion) -> &'static EventRule {
     match completion {
         Completion::Sent { outcome: SendOutcome::Acknowledged { .. }, .. } => {

@@ -1,4 +1,4 @@
-//! The events of the quorum.
+//! Turns what the controller quorum does into events of the run.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! Operations that a quorum adds or changes: formatting disks, the shared fate of a combined node, and where a tool connects.
+//! Operations on a cluster with a controller quorum: formatting disks, faults that hit both roles of a combined node,
+//! and choosing the broker to which a tool connects.
 
 use std::sync::Arc;
 
@@ -13,22 +14,22 @@ use replication::message::application::Command;
 
 use super::{Quorum, Setup};
 use crate::act::Operation;
-use crate::cluster::{Cluster, Doing, End, Watch};
-use crate::event::{Event, Ineffective, Late};
+use crate::cluster::{Cluster, End, Observer, StepContext};
+use crate::event::{Deferred, Event, Rejected};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum DiskFault {
     PowerLoss,
     Lost,
-    /// Per append; zero ends it.
+    /// Extra latency per append. Zero removes it.
     Slow(Micros),
 }
 
 impl Cluster {
     #[inline(never)]
-    pub(crate) fn format_quorum(&mut self, setup: &Setup) -> Result<(), Ineffective> {
+    pub(crate) fn format_quorum(&mut self, setup: &Setup) -> Result<(), Rejected> {
         if let Some(node) = self.slots.keys().next() {
-            return Err(Ineffective::AlreadyThere(*node));
+            return Err(Rejected::AlreadyThere(*node));
         }
         self.last_metadata = Some(Arc::default());
         self.quorum = Some(Arc::new(Quorum {
@@ -43,7 +44,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// kafka-storage format, for every disk that is new. Also keeps each node's bootstrap servers current, as an operator would.
+    /// Formats every new disk, like `kafka-storage format`. Also updates each node's bootstrap servers, as an operator
+    /// would.
     #[inline(never)]
     pub(crate) fn format_disks(&mut self) {
         let setup = self.quorum_mut().setup.clone();
@@ -59,26 +61,27 @@ impl Cluster {
     }
 
     #[inline(never)]
-    pub(crate) fn operate_with_quorum<W: Watch>(
+    pub(crate) fn operate_with_quorum<W: Observer>(
         &mut self,
         operation: &Operation,
-        doing: &mut Doing<'_, '_, W>,
-    ) -> Result<(), Ineffective> {
-        for part in self.parts_of(operation) {
+        context: &mut StepContext<'_, '_, W>,
+    ) -> Result<(), Rejected> {
+        for part in self.expand(operation) {
             match part {
                 Operation::AliasController { name, id } => drop(self.quorum_mut().aliases.insert(name, id)),
-                Operation::ControllerDisk { id, fault: DiskFault::Lost } => self.lose_controller_disk(id, doing)?,
+                Operation::ControllerDisk { id, fault: DiskFault::Lost } => self.lose_controller_disk(id, context)?,
                 Operation::ControllerDisk { id, fault: DiskFault::Slow(by) } => {
-                    self.known(NodeId::Controller(id))?.slow_disk = by
+                    self.slot_mut(NodeId::Controller(id))?.slow_disk = by
                 }
-                _ => self.operate(&part, doing)?,
+                _ => self.operate(&part, context)?,
             }
         }
         Ok(())
     }
 
-    /// What an operation comes to in this cluster.
-    fn parts_of(&self, operation: &Operation) -> Vec<Operation> {
+    /// Expands an operation: one on a combined node applies to both of its roles, and an admin request goes through a
+    /// broker.
+    fn expand(&self, operation: &Operation) -> Vec<Operation> {
         // A combined node's controller comes first. It is the last to stop, so it tells whether the process is up.
         let halves = |node: NodeId| match self.other_half(node) {
             Some(other) => vec![node.min(other), node.max(other)],
@@ -103,7 +106,7 @@ impl Cluster {
             Operation::LoseDisk(id) => on_disks(NodeId::Broker(id), DiskFault::Lost),
             Operation::SlowDisk { broker, per_append } => on_disks(NodeId::Broker(broker), DiskFault::Slow(per_append)),
             Operation::ControllerDisk { id, fault } => on_disks(NodeId::Controller(id), fault),
-            // No network lies between the halves of a process.
+            // The two roles of a combined node do not talk over the network.
             Operation::Cut(links)
             | Operation::Hold(links)
             | Operation::HoldRequests(links)
@@ -125,7 +128,8 @@ impl Cluster {
         }
     }
 
-    /// Kafka's tools ask any live broker. Here they ask the first of those that are best placed to get an answer.
+    /// The broker that forwards a tool's request to the controller. Kafka's tools pick any live broker; this prefers
+    /// the first one that is running and can reach the quorum's leader.
     pub fn forwarding_broker(&self) -> Option<NodeId> {
         let leader = self.latest_leader().map(NodeId::Controller);
         let best = self.brokers().min_by_key(|(id, slot)| {
@@ -135,16 +139,16 @@ impl Cluster {
         best.map(|(id, _)| NodeId::Broker(id))
     }
 
-    fn lose_controller_disk<W: Watch>(
+    fn lose_controller_disk<W: Observer>(
         &mut self,
         id: ControllerId,
-        doing: &mut Doing<'_, '_, W>,
-    ) -> Result<(), Ineffective> {
+        context: &mut StepContext<'_, '_, W>,
+    ) -> Result<(), Rejected> {
         let node = NodeId::Controller(id);
-        if self.known(node)?.process.is_some() {
-            self.die(node, End::DiskLost, doing);
+        if self.slot_mut(node)?.process.is_some() {
+            self.kill(node, End::DiskLost, context);
         }
-        let slot = self.known(node)?;
+        let slot = self.slot_mut(node)?;
         slot.disk = Arc::new(slot.disk.replacement());
         self.format_disks();
         let quorum = self.quorum_mut();
@@ -155,12 +159,12 @@ impl Cluster {
     /// A combined node stops its broker first, which needs the controller for that. If the controller ends first, the process has
     /// halted. Source: KafkaRaftServer.shutdown.
     #[inline(never)]
-    pub(crate) fn end_other_half<W: Watch>(&mut self, ended: NodeId, doing: &mut Doing<'_, '_, W>) {
+    pub(crate) fn end_other_half<W: Observer>(&mut self, ended: NodeId, context: &mut StepContext<'_, '_, W>) {
         match self.other_half(ended).filter(|other| self.node(*other).is_some()) {
-            Some(broker @ NodeId::Broker(_)) => self.die(broker, End::Crashed, doing),
+            Some(broker @ NodeId::Broker(_)) => self.kill(broker, End::Crashed, context),
             Some(controller) => {
                 let seq = self.take_seq();
-                self.queue.enter((self.now, seq), Event::Late(controller, Late::Stop));
+                self.queue.enter((self.now, seq), Event::Deferred(controller, Deferred::Stop));
             }
             None => {}
         }

@@ -19,16 +19,16 @@ use replication::quorum::image::MetadataImage;
 
 pub use self::fault::DiskFault;
 pub use self::queries::ROLES;
-use crate::cluster::{Cluster, Doing, Watch};
+use crate::cluster::{Cluster, Observer, StepContext};
 
 /// How the disks of a quorum are formatted.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Setup {
     pub voters: Vec<ControllerId>,
-    /// It starts as the candidate of `first_epoch`, and so wins. In Kafka the first election goes to whoever times out first.
+    /// This controller starts as the candidate of `first_epoch`, and so wins. In Kafka, whichever times out first wins.
     pub first_leader: ControllerId,
     pub first_epoch: LeaderEpoch,
-    /// `kraft.version=1`: the voters stand in the log, and can be changed.
+    /// `kraft.version=1`: the voter set is stored in the log and can be changed.
     pub dynamic: bool,
     /// A controller and a broker of the same id are one process.
     pub combined: bool,
@@ -39,11 +39,11 @@ pub struct Quorum {
     pub setup: Setup,
     pub committed: RaftLog,
     pub committed_by: ControllerId,
-    /// Everybody who won an election, in the order of the epochs.
+    /// The winner of each election, by epoch.
     pub leaders: Vec<(LeaderEpoch, ControllerId)>,
     /// The names that the story has given to controllers.
     pub aliases: Map<Arc<str>, ControllerId>,
-    /// A static voter lost its disk. It votes as if it had promised nothing, so KRaft's guarantees are void.
+    /// A static voter has lost its disk and may vote twice in an epoch, so KRaft's guarantees no longer hold.
     pub has_amnesiac_voter: bool,
     /// A leader replaced committed records from this offset on.
     pub rewritten_from: Option<i64>,
@@ -54,9 +54,9 @@ impl Cluster {
         Arc::make_mut(self.quorum.as_mut().expect("the cluster has a quorum"))
     }
 
-    /// Takes note of an election won and of records committed by the process that has just acted.
+    /// Records any election that the process has just won, and any records that it has just committed.
     #[inline(never)]
-    pub(crate) fn note_quorum<W: Watch>(&mut self, node: NodeId, doing: &mut Doing<'_, '_, W>) {
+    pub(crate) fn note_quorum<W: Observer>(&mut self, node: NodeId, context: &mut StepContext<'_, '_, W>) {
         let Some((id, client)) = node.controller().zip(self.raft(node)) else { return };
         let high_watermark = client.high_watermark;
         let Some(epoch) = self.epoch_led_by(id) else { return };
@@ -64,22 +64,22 @@ impl Cluster {
         let (Some(quorum), Some(stored)) = (&self.quorum, self.raft_disk(node)) else { return };
         let common = stored.log.common_end(&quorum.committed);
         let extends = common == quorum.committed.end_offset();
-        // A deposed leader that does not know it yet has no say against a later one.
+        // A deposed leader that has not learnt of its successor cannot replace what that one has committed.
         if high_watermark <= common || !(extends || self.latest_leader() == Some(id)) {
             return;
         }
         let log = stored.log.clone();
         if !extends {
-            self.forget_committed_from(common, doing);
+            self.forget_committed_from(common, context);
         }
-        let moment = self.moment();
+        let when = self.step_time();
         self.quorum_mut().committed_by = id;
         for batch in log.batches_from(common).take_while(|batch| batch.end_offset() <= high_watermark) {
             self.quorum_mut().committed.append(batch.clone());
             let image = Arc::make_mut(self.last_metadata.get_or_insert_default());
             batch.records.iter().for_each(|record| image.apply(record));
-            doing.watch.committed(&moment, &batch.records, image, batch.origin.is_requested_unclean_election);
-            doing.step.explained.extend(batch.origin.reasons.iter().cloned());
+            context.observer.committed(&when, &batch.records, image, batch.origin.is_requested_unclean_election);
+            context.step.explained.extend(batch.origin.reasons.iter().cloned());
         }
     }
 
@@ -89,7 +89,8 @@ impl Cluster {
         (election.leader == Some(id)).then_some(election.epoch)
     }
 
-    /// A late vote can decide an epoch after the next one has been won. And voters that lost their disks count epochs anew.
+    /// Records the winner of an epoch. A late vote can decide an epoch after the next one has been won, and voters that
+    /// have lost their disks count epochs from the start again.
     fn note_leader(&mut self, epoch: LeaderEpoch, id: ControllerId) {
         let Some(quorum) = self.quorum.as_ref().filter(|quorum| quorum.leaders.last() != Some(&(epoch, id))) else {
             return;
@@ -101,13 +102,14 @@ impl Cluster {
         {
             self.quorum_mut().leaders = vec![(epoch, id)];
         } else if !quorum.leaders.contains(&(epoch, id)) {
-            let place = quorum.leaders.partition_point(|(earlier, _)| *earlier <= epoch);
-            self.quorum_mut().leaders.insert(place, (epoch, id));
+            let index = quorum.leaders.partition_point(|(earlier, _)| *earlier <= epoch);
+            self.quorum_mut().leaders.insert(index, (epoch, id));
         }
     }
 
-    /// Only lost disks or a rule that is switched off lead here. Topics that the shorter log lacks count as deleted.
-    fn forget_committed_from<W: Watch>(&mut self, offset: i64, doing: &mut Doing<'_, '_, W>) {
+    /// Truncates the committed log, which happens only after lost disks or with a rule switched off. Topics that the
+    /// shorter log lacks count as deleted.
+    fn forget_committed_from<W: Observer>(&mut self, offset: i64, context: &mut StepContext<'_, '_, W>) {
         let before = self.last_metadata.take().unwrap_or_default();
         let quorum = self.quorum_mut();
         quorum.rewritten_from = Some(offset);
@@ -117,8 +119,8 @@ impl Cluster {
         for (&topic, name) in before.topics.iter().chain(&before.deleted_topics) {
             if image.topic_label(topic).is_none() {
                 image.deleted_topics.insert(topic, name.clone());
-                doing.watch.committed(
-                    &self.moment(),
+                context.observer.committed(
+                    &self.step_time(),
                     &[Arc::new(MetadataRecord::RemoveTopic { topic })],
                     &image,
                     false,

@@ -43,7 +43,7 @@ impl Cluster {
         Some(self.raft(node)?.role.name(is_voter))
     }
 
-    /// Whom a process takes for the leader of the quorum.
+    /// The leader of the quorum according to this process.
     pub fn believed_leader(&self, node: NodeId) -> Option<ControllerId> {
         match self.node(node)? {
             Node::Broker(broker) => broker.quorum.as_ref()?.channel.leader,
@@ -51,7 +51,7 @@ impl Cluster {
         }
     }
 
-    /// The winner of the latest election, whatever has become of it.
+    /// The winner of the latest election, even if it is down or has resigned.
     pub fn latest_leader(&self) -> Option<ControllerId> {
         self.quorum.as_ref()?.leaders.last().map(|(_, id)| *id)
     }
@@ -62,7 +62,7 @@ impl Cluster {
         self.latest_leader().filter(|id| self.member(*id).is_some_and(|member| member.is_active))
     }
 
-    /// The voters as the latest leader has them, or else as committed.
+    /// The voter set in the latest leader's log, or the committed one if that log is behind.
     pub fn voter_keys(&self) -> &[Voter] {
         let Some(quorum) = &self.quorum else { return &[] };
         let leader = NodeId::Controller(self.latest_leader().unwrap_or(quorum.setup.first_leader));
@@ -72,22 +72,23 @@ impl Cluster {
         stored.map(RaftDisk::voters).or(committed).map_or(&[], |voters| voters)
     }
 
-    /// In the order of their ids.
+    /// The voters, sorted by id.
     pub fn voters(&self) -> Vec<ControllerId> {
         self.controllers().filter(|id| self.voter_keys().iter().any(|voter| voter.id == *id)).collect()
     }
 
-    /// On another disk, a dynamic voter's process is only an observer.
+    /// Whether a voter still has the directory that it was added with. On a new disk, a dynamic voter is only an
+    /// observer.
     pub fn has_its_disk(&self, voter: &Voter) -> bool {
         let node = NodeId::Controller(voter.id);
         self.slot(node).is_some_and(|slot| voter.is(node, slot.disk.directory))
     }
 
-    /// Both run, and messages of this purpose pass both ways.
+    /// Whether both processes are running and messages of this purpose pass in both directions.
     pub fn can_talk(&self, one: NodeId, other: NodeId, purpose: Purpose) -> bool {
         [(one, other), (other, one)].into_iter().all(|(from, to)| {
-            let way = self.network.condition_of(Path { from, to, purpose: Some(purpose) });
-            !way.cut && !way.held && self.slot(from).is_some_and(|slot| slot.process.is_some() && !slot.paused)
+            let faults = self.network.condition_of(Path { from, to, purpose: Some(purpose) });
+            !faults.cut && !faults.held && self.slot(from).is_some_and(|slot| slot.process.is_some() && !slot.paused)
         })
     }
 
@@ -131,13 +132,13 @@ impl Cluster {
                 .rev()
                 .max_by_key(|id| self.raft_disk(NodeId::Controller(*id)).map(|stored| stored.log.end_offset())),
             _ => match ROLES[1..].iter().position(|role| *role == name) {
-                Some(place) => voters.filter(|id| Some(*id) != self.latest_leader()).nth(place),
+                Some(index) => voters.filter(|id| Some(*id) != self.latest_leader()).nth(index),
                 None => self.quorum.as_ref()?.aliases.get(name).copied(),
             },
         }
     }
 
-    /// The controller of a combined node's broker, and the other way round.
+    /// The other role of a combined node: its controller for a broker, and its broker for a controller.
     #[inline(never)]
     pub fn other_half(&self, node: NodeId) -> Option<NodeId> {
         let other = match node {
@@ -148,7 +149,7 @@ impl Cluster {
         (self.quorum.as_ref()?.setup.combined && self.slots.contains_key(&other)).then_some(other)
     }
 
-    /// A controller that waits for its successor, or a combined node whose broker has stopped already.
+    /// Whether a controller is stopping, or only one role of a combined node is still up.
     #[inline(never)]
     pub fn is_leaving_quorum(&self, node: NodeId) -> bool {
         let is_half_down =

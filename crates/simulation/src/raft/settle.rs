@@ -9,13 +9,13 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
 #[inline(never)]
-pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
+pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     if cluster.quorum_state() == "electing" {
-        open.push(NotSettled::NoActiveController);
+        pending.push(NotSettled::NoActiveController);
     }
     let active = cluster.working_controller();
     for (node, _) in cluster.slots.iter().filter(|(_, slot)| !slot.paused) {
-        open.extend(pending_work(cluster, *node, active).map(|what| NotSettled::QuorumMember(*node, what)));
+        pending.extend(pending_work(cluster, *node, active).map(|reason| NotSettled::QuorumMember(*node, reason)));
     }
 }
 

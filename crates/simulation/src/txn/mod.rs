@@ -1,7 +1,8 @@
-//! Reads the state of transactions: what coordinators know, how records ended, and who holds a last stable offset.
+//! Read-only access to transactions: their state on the coordinators, the outcome of their records, and which one holds
+//! back a last stable offset.
 
 pub(crate) mod events;
-pub mod ghost;
+pub mod ground_truth;
 pub(crate) mod settle;
 
 use std::sync::Arc;
@@ -20,19 +21,19 @@ use replication::node::Node;
 
 use crate::cluster::Cluster;
 
-/// A `transactional.id` as its coordinator has it.
+/// The state of a `transactional.id` on its coordinator.
 #[derive(Clone, Copy, Debug)]
-pub struct Described<'a> {
+pub struct TxnDescription<'a> {
     pub transactional_id: &'a Arc<str>,
     pub coordinator: BrokerId,
-    /// Of `__transaction_state`.
+    /// Its partition of `__transaction_state`.
     pub state_partition: TopicPartition,
     pub metadata: &'a TxnMetadata,
     /// A leader has refused a marker for its epoch, and this coordinator sends no more.
     pub markers_cancelled: bool,
 }
 
-/// How the transaction of a batch stands in one log.
+/// The outcome of a batch's transaction according to one log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
     Open,
@@ -50,7 +51,7 @@ impl Outcome {
     }
 }
 
-/// The transaction at which a replica's last stable offset stands.
+/// The transaction that holds back a replica's last stable offset.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Holder {
     pub first_offset: Offset,
@@ -60,18 +61,18 @@ pub struct Holder {
     pub hold: Hold,
 }
 
-/// What a transaction waits for before read_committed may pass it.
+/// Why a transaction still holds back the last stable offset.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Hold {
-    /// For its producer to end it, or for the coordinator's first check after this time.
+    /// It is open. Its producer can end it; otherwise the coordinator aborts it at the first check after this time.
     Open { times_out: SimTime },
     /// It is decided, and the marker has not reached this log.
     MarkerPending(TransactionResult),
-    /// For the high watermark to pass its marker.
+    /// Its marker is not below the high watermark yet.
     MarkerUnreplicated,
-    /// For a broker to lead and load its partition of `__transaction_state`.
+    /// No broker has loaded its partition of `__transaction_state`.
     NoCoordinator,
-    /// For an operator: no coordinator will send a marker.
+    /// No coordinator will send a marker, so an operator has to abort it.
     Hanging,
 }
 
@@ -82,7 +83,7 @@ fn broker(cluster: &Cluster, id: BrokerId) -> Option<&Broker> {
     }
 }
 
-/// Of a running transactional producer.
+/// The transaction state of a running transactional producer.
 pub fn session(cluster: &Cluster, client: ClientId) -> Option<&TxnSession> {
     match cluster.node(NodeId::Client(client))? {
         Node::Producer(producer) => producer.txn(),
@@ -90,7 +91,7 @@ pub fn session(cluster: &Cluster, client: ClientId) -> Option<&TxnSession> {
     }
 }
 
-/// Of a producer, running or not.
+/// The `transactional.id` of a producer, running or not.
 pub fn transactional_id(cluster: &Cluster, client: ClientId) -> Option<&str> {
     match &cluster.slot(NodeId::Client(client))?.config.process {
         ProcessConfig::Producer(config) => config.transactional_id.as_deref(),
@@ -117,14 +118,14 @@ pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId
     coordinators.and_then(|it| it.led.get(&partition)).is_none_or(|led| led.is_loaded).then_some(leader)
 }
 
-/// Every id that a present coordinator knows, by broker.
-pub fn list(cluster: &Cluster) -> Vec<Described<'_>> {
+/// Every `transactional.id` that a current coordinator knows, ordered by broker.
+pub fn list(cluster: &Cluster) -> Vec<TxnDescription<'_>> {
     let mut all = Vec::new();
     for (coordinator, _) in cluster.brokers() {
         let txn = broker(cluster, coordinator).and_then(|broker| broker.txn.as_ref());
         for (key, entry) in txn.into_iter().flat_map(|txn| &txn.entries) {
             if cluster.acting_leader(key.partition).is_some_and(|(leader, _)| leader == coordinator) {
-                all.push(Described {
+                all.push(TxnDescription {
                     transactional_id: &key.id,
                     coordinator,
                     state_partition: key.partition,
@@ -137,17 +138,17 @@ pub fn list(cluster: &Cluster) -> Vec<Described<'_>> {
     all
 }
 
-pub fn describe<'a>(cluster: &'a Cluster, transactional_id: &str) -> Option<Described<'a>> {
+pub fn describe<'a>(cluster: &'a Cluster, transactional_id: &str) -> Option<TxnDescription<'a>> {
     list(cluster).into_iter().find(|known| &**known.transactional_id == transactional_id)
 }
 
 /// The transaction of this producer id, if a coordinator still owes the partition a marker for it.
-pub fn owing_marker(cluster: &Cluster, producer_id: i64, partition: TopicPartition) -> Option<Described<'_>> {
+pub fn owing_marker(cluster: &Cluster, producer_id: i64, partition: TopicPartition) -> Option<TxnDescription<'_>> {
     let owes = |metadata: &TxnMetadata| metadata.producer.id == producer_id && metadata.partitions.contains(&partition);
     list(cluster).into_iter().find(|known| owes(known.metadata))
 }
 
-/// `None` for markers, and for batches outside transactions.
+/// The outcome of a batch's transaction; `None` for markers and for batches outside transactions.
 #[inline(never)]
 pub fn outcome(log: &Log, batch: &RecordBatch) -> Option<Outcome> {
     let producer = batch.producer.filter(|_| batch.is_transactional && batch.control.is_none())?;
@@ -194,7 +195,8 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
     Some(Holder { first_offset, producer_id, client, transactional_id: id.map(Arc::from), hold })
 }
 
-/// Offsets in a transaction do not tell their producer; without an id, any producer's coordinator may be the one.
+/// Whether the id has no coordinator. Offsets committed in a transaction do not name their `transactional.id`; without
+/// an id, the question is asked of every producer.
 fn lacks_coordinator(cluster: &Cluster, id: Option<&str>) -> bool {
     let mut ids = cluster.slots.keys().filter_map(|node| transactional_id(cluster, node.client()?));
     ids.any(|other| id.is_none_or(|id| id == other) && coordinator(cluster, other).is_none())

@@ -1,5 +1,5 @@
-//! What transactions add to `settle`. An open transaction is at rest; a blocked call is not, nor is a marker that
-//! could be written.
+//! Whether transactions have settled. An open transaction does not count as pending work; a blocked call does, and so
+//! does a marker that could be written.
 
 use replication::base::config::{Isolation, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
@@ -9,10 +9,10 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
 #[inline(never)]
-pub(crate) fn under_way(cluster: &Cluster, open: &mut Vec<NotSettled>) {
+pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     let running = cluster.slots.iter().filter(|(_, slot)| !slot.paused).filter_map(|(node, _)| node.client());
     let busy = running.filter(|client| super::session(cluster, *client).is_some_and(|session| session.is_busy()));
-    open.extend(busy.map(NotSettled::RequestOpen));
+    pending.extend(busy.map(NotSettled::RequestOpen));
     let takes_writes = |partition: &TopicPartition| {
         let leading = cluster.acting_leader(*partition).and_then(|(leader, _)| cluster.leading(leader, *partition));
         leading.is_some_and(|leading| !leading.under_min_isr)
@@ -21,7 +21,7 @@ pub(crate) fn under_way(cluster: &Cluster, open: &mut Vec<NotSettled>) {
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
             let completion = known.metadata.partitions.is_empty().then_some(known.state_partition);
             let to_write = known.metadata.partitions.iter().copied().chain(completion);
-            open.extend(to_write.filter(takes_writes).map(NotSettled::TransactionEnds));
+            pending.extend(to_write.filter(takes_writes).map(NotSettled::TransactionEnds));
         }
     }
 }

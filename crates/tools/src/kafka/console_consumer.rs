@@ -24,10 +24,10 @@ pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-console-consumer",
     summary: "print records as they become readable",
     flags: &[
-        flag("topic", "TOPIC", "What to read"),
+        flag("topic", "TOPIC", "The topic to read"),
         switch("from-beginning", "Start at the oldest record, not after the newest"),
-        flag("max-messages", "COUNT", "End after so many records"),
-        flag("timeout-ms", "MS", "End when no record comes for so long"),
+        flag("max-messages", "COUNT", "Exit after this many records"),
+        flag("timeout-ms", "MS", "Exit when no record arrives for this long"),
         flag("partition", "NUMBER", "Read only this partition"),
         flag("offset", "OFFSET", "Where to start in that partition").choices("earliest latest"),
         flag("include", "REGEX", "Read all topics that match now"),
@@ -49,7 +49,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         deprecated("consumer-property", "NAME=VALUE", "command-property"),
         deprecated("consumer.config", "FILE", "command-config"),
         deprecated("property", "NAME=VALUE", "formatter-property"),
-        flag("group", "GROUP", "Join this group, and go on from its saved offsets"),
+        flag("group", "GROUP", "Join this group, and continue from its committed offsets"),
         unmodelled("formatter", "CLASS"),
         unmodelled("key-deserializer", "CLASS"),
         unmodelled("value-deserializer", "CLASS"),
@@ -64,7 +64,7 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 const FORMATTER_PROPERTIES: &str =
     "print.key print.offset print.partition print.timestamp print.headers print.epoch print.value key.separator";
-/// How often the tool waits for the records to cease before it gives the prompt back.
+/// How often the tool waits for records to stop arriving before it returns to the prompt.
 const MAX_WAITS: usize = 5;
 /// Longer than a first rebalance, and than two heartbeats of the consumer protocol.
 const JOIN_TIMEOUT: u64 = 12 * SECOND;
@@ -74,8 +74,8 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.stdout(&options.replace_deprecated("Option", true)?);
     let timeout = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
     let consumer = Consumer::start(options, context)?;
-    let has_ceased = consumer.read_until_quiet(timeout.map_or(SECOND, |ms| ms * 1_000), context)?;
-    let has_ended = consumer.is_done(context.host) || (has_ceased && timeout.is_some());
+    let is_quiet = consumer.read_until_quiet(timeout.map_or(SECOND, |ms| ms * 1_000), context)?;
+    let has_ended = consumer.is_done(context.host) || (is_quiet && timeout.is_some());
     if has_ended || context.must_end {
         consumer.stop(context)?;
     } else {
@@ -215,7 +215,7 @@ impl Consumer {
         Ok(consumer)
     }
 
-    /// A spare member gets no partition, and takes the whole wait.
+    /// Subscribes and waits for an assignment. A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
     fn join(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
         let mut topics = Vec::from_iter(partitions.iter().map(|name| &*name.topic));
         topics.dedup();
@@ -261,7 +261,7 @@ impl Consumer {
         context.stdout(output.strip_suffix(&last_line).filter(|_| is_done).unwrap_or(&output));
         context.stderr(&last_line);
         if self.commits && printed < received.len() {
-            self.give_back(&received[printed..], context)?;
+            self.commit_unprinted(&received[printed..], context)?;
         }
         context.act(&format!("close {}", self.name))?;
         let mut has_left = |host: &mut dyn Host| {
@@ -284,7 +284,7 @@ impl Consumer {
 
     /// With `--max-messages` the consumer may have read more than the tool printed. Kafka's tool seeks back before it closes;
     /// here it commits those offsets, and leaves without another commit. Source: ConsumerWrapper.resetUnconsumedOffsets.
-    fn give_back(&self, unprinted: &[(TopicPartition, Offset)], context: &mut Context<'_>) -> Outcome {
+    fn commit_unprinted(&self, unprinted: &[(TopicPartition, Offset)], context: &mut Context<'_>) -> Outcome {
         let (mut commits, mut partitions) = (vec![String::new()], Vec::new());
         for (partition, offset) in unprinted {
             if !partitions.contains(partition) {

@@ -20,7 +20,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-console-producer",
     summary: "send each line as a record",
     flags: &[
-        flag("topic", "TOPIC", "Where records go"),
+        flag("topic", "TOPIC", "The topic to write to"),
         BOOTSTRAP_SERVER,
         flag("command-config", "FILE", "Producer settings from a properties file"),
         HELP,
@@ -56,7 +56,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-/// Each becomes a line of the story and of every link to it.
+/// The limit on input lines in one call. Each becomes a line of the story, and so part of every link to it.
 const MAX_LINES: usize = 500;
 /// The defaults of max.block.ms and delivery.timeout.ms together: by then every record has its answer.
 const FLUSH_TIMEOUT: u64 = 180 * SECOND;
@@ -133,7 +133,7 @@ impl Producer {
         // As in Kafka, the lines before a malformed one are sent.
         context.act(&unsent)?;
         read?;
-        // In slow motion a second of lingering is a long time in which nothing moves.
+        // Skip up to a second of linger.ms, during which the slow-motion animation would show nothing.
         let linger_ms = self.setting("linger.ms", context.host).parse::<u64>().unwrap_or(0);
         context.sleep(linger_ms.min(1_000) * 1_000)
     }
@@ -150,8 +150,8 @@ impl Producer {
     fn flush(&self, context: &mut Context<'_>) -> Outcome<bool> {
         context.wait_until(FLUSH_TIMEOUT, &mut |host| {
             let id = host.cluster().client_named(&self.name);
-            let sender = host.history().zip(id).and_then(|(history, id)| history.world().ghosts.senders.get(&id));
-            sender.is_none_or(|sender| sender.told as usize >= sender.records.len())
+            let sender = host.history().zip(id).and_then(|(history, id)| history.world().truth.senders.get(&id));
+            sender.is_none_or(|sender| sender.completed as usize >= sender.records.len())
         })
     }
 

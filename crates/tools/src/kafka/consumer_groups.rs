@@ -42,7 +42,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         switch("to-latest", "Reset to the high watermark"),
         switch("to-current", "Reset to the saved offset"),
         flag("to-offset", "OFFSET", "Reset to this offset"),
-        flag("shift-by", "COUNT", "Reset so many offsets on, or back if negative"),
+        flag("shift-by", "COUNT", "Shift the offsets by this number, which may be negative"),
         flag("by-duration", "PT30S", "Reset to the first record that is at most this old"),
         switch("dry-run", "Only print the new offsets"),
         switch("execute", "Save the new offsets"),

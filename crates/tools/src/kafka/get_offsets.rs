@@ -7,7 +7,7 @@ use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
 use crate::printed::Tool;
-use crate::printed::offsets::{self, Time, Wanted};
+use crate::printed::offsets::{self, OffsetsQuery, Time};
 use crate::printed::topics::is_internal;
 use crate::text::is_digits;
 
@@ -38,7 +38,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-/// Some topics, and some ranges of their partitions.
+/// A topic filter, and the ranges of partitions to select in matching topics.
 type Rule = (TopicFilter, Vec<Range<i32>>);
 
 const ALL_PARTITIONS: Range<i32> = 0..i32::MAX;
@@ -49,7 +49,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (topic, exclude_internal) = (options.get("topic"), options.has("exclude-internal-topics"));
     let is_plain = options.among("partitions topic-partitions").is_empty()
         && topic.is_none_or(|name| context.host.partition_count(name) > 0);
-    let wanted = Wanted { topic: topic.map(String::from), partition: None, time, exclude_internal };
+    let wanted = OffsetsQuery { topic: topic.map(String::from), partition: None, time, exclude_internal };
     context.announce(Effect::Query(is_plain.then_some(Tool::GetOffsets(wanted))))?;
 
     let mut selected = Vec::new();

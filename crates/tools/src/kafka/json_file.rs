@@ -9,7 +9,7 @@ use crate::json::Json;
 use crate::printed::PartitionName;
 use crate::text::base_name;
 
-/// So many partitions go into the draft of a missing file.
+/// The number of partitions in the draft that is offered for a missing file.
 const DRAFT_PARTITIONS: usize = 3;
 
 pub const NOT_JSON: &str = "The input string is not a valid JSON";
@@ -19,7 +19,7 @@ pub struct Format {
     pub list: &'static str,
     /// The fields of a draft's entry besides topic and partition, with a leading comma.
     pub more_fields: fn(&PartitionRegistration) -> String,
-    /// What the tool says of text that is not JSON.
+    /// The tool's error message for invalid JSON.
     pub invalid: &'static str,
 }
 

@@ -4,7 +4,7 @@ use crate::failure::{Failure, Outcome};
 use crate::properties::Properties;
 use crate::text::{quoted, split_while};
 
-/// As they are completed.
+/// The reader properties, in the form in which tab completion offers them.
 pub const READER_PROPERTIES: &str = "parse.key= key.separator= parse.headers= headers.delimiter= headers.separator= \
     headers.key.separator= ignore.error= null.marker=";
 
@@ -19,7 +19,7 @@ pub struct Series<'a> {
 }
 
 impl Series<'_> {
-    /// The first line with another text wherever it has the first number.
+    /// The first line of the series, with every occurrence of its number replaced.
     fn numbered(&self, replacement: &str) -> String {
         let (first, mut rest, mut text) = (self.first.to_string(), self.line, String::new());
         while !rest.is_empty() {

@@ -8,7 +8,7 @@ use simulation::queries::is_running;
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
-use crate::host::let_last_action_spread;
+use crate::host::wait_for_last_change;
 use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
 use crate::printed::{PartitionName, topics};
 use crate::text::quoted;
@@ -93,7 +93,7 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     }
     context.require_broker()?;
     context.request(&format!("topic {}", quoted(topic)))??;
-    let_last_action_spread(context.host).map_err(Failure::refusal)?;
+    wait_for_last_change(context.host).map_err(Failure::refusal)?;
     context.note(&format!("Topic {topic} was created with the defaults, as auto.create.topics.enable does."));
     Ok(())
 }

@@ -35,7 +35,7 @@ pub static START: KafkaTool = KafkaTool {
     takes_operands: true,
     flags: &[
         flag("override", "NAME=VALUE", "node.id=N names the broker").choices("node.id=").repeatable(),
-        switch("daemon", "Always so here"),
+        switch("daemon", "Has no effect: the broker always starts in the background"),
         HELP,
     ],
     report: |exception, _| exception.message_line(),
@@ -56,7 +56,7 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.act(&line).map(drop)
 }
 
-/// The 2 of `config/server-2.properties`.
+/// The node id in a file name, such as 2 for `config/server-2.properties`.
 pub fn id_in_file_name(path: &str) -> Option<i32> {
     path.strip_suffix(".properties")?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }

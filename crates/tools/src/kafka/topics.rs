@@ -7,7 +7,7 @@ use super::metadata::{self, TopicFilter};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled};
-use crate::printed::topics::{self, Described, Only};
+use crate::printed::topics::{self, DescribeFilter, DescribeOptions};
 use crate::printed::{Tool, admin, forwarding};
 use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
 use crate::text::{join_lines, quoted};
@@ -133,11 +133,12 @@ fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) 
 }
 
 fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let filters = Vec::from_iter(Only::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
+    let filters =
+        Vec::from_iter(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
     let is_plain =
         filters.len() <= 1 && id.is_none() && topic.is_none_or(|name| context.host.partition_count(name) > 0);
-    let described = Described {
+    let described = DescribeOptions {
         topic: topic.map(String::from),
         only: filters.first().copied(),
         exclude_internal: options.has("exclude-internal"),
@@ -214,7 +215,7 @@ fn assignment(options: &Options<'_>, present: usize) -> Outcome<String> {
     for list in written.split(',') {
         lists.push(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)).collect::<Outcome<Vec<_>>>()?);
     }
-    if let Some(mistake) = admin::assignment_mistake(&Vec::from_iter(&lists)) {
+    if let Some(mistake) = admin::assignment_error(&Vec::from_iter(&lists)) {
         return Err(Failure::illegal_argument(&mistake));
     }
     if lists.len() <= present {

@@ -21,14 +21,14 @@ pub static TOOL: KafkaTool = KafkaTool {
         ("forceTerminateTransaction", "transactionalId"),
     ],
     flags: &[
-        flag("transactional-id", "TRANSACTIONAL-ID", "With describe"),
+        flag("transactional-id", "TRANSACTIONAL-ID", "With describe: the id to describe"),
         flag("topic", "TOPIC", "With describe-producers, find-hanging and abort"),
-        flag("partition", "NUMBER", "Of that topic"),
+        flag("partition", "NUMBER", "A partition of that topic"),
         flag("broker-id", "BROKER", "Ask this broker's replicas"),
         flag("start-offset", "OFFSET", "With abort: where the transaction starts"),
         flag("max-transaction-timeout", "MINUTES", "With find-hanging: how long it must have been idle; 15 without it"),
         flag("duration-filter", "MS", "With list: only transactions that began longer ago"),
-        flag("transactionalId", "TRANSACTIONAL-ID", "With forceTerminateTransaction"),
+        flag("transactionalId", "TRANSACTIONAL-ID", "With forceTerminateTransaction: the id to terminate"),
         unmodelled("transactional-id-pattern", "REGEX"),
         unmodelled("producer-id", "ID"),
         unmodelled("producer-epoch", "EPOCH"),
@@ -48,8 +48,8 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let broker = options.optional_int_argument("broker-id")?.map(BrokerId);
     let query = match subcommand {
         "list" => {
-            let least = if options.has("duration-filter") { options.long_argument("duration-filter")? } else { -1 };
-            Query::List { longer_than_ms: (least >= 0).then_some(least) }
+            let min = if options.has("duration-filter") { options.long_argument("duration-filter")? } else { -1 };
+            Query::List { longer_than_ms: (min >= 0).then_some(min) }
         }
         "describe" => Query::Describe(options.argument("transactional-id")?.into()),
         "describe-producers" => Query::DescribeProducers { partition: partition(options)?, broker },

@@ -1,6 +1,7 @@
 //! Regular expressions in Java's syntax for the tools, and in POSIX syntax for grep.
 //!
-//! `parse` compiles a pattern to a program, and `search` runs it by backtracking, as Java does. The caller's `Fuel` bounds the time.
+//! `parse` compiles a pattern to a program, and `search` runs it by backtracking, as Java does. The caller's `Fuel`
+//! bounds the time.
 
 mod parse;
 mod search;
@@ -30,7 +31,7 @@ pub enum Syntax {
 enum Op {
     /// Consumes one character of the class with this index.
     Class(usize),
-    /// Goes on at one offset and, if that fails, at the other.
+    /// Continues at one offset and, if that fails, at the other.
     Fork {
         first: isize,
         second: isize,
@@ -42,7 +43,7 @@ enum Op {
         round_start: Slot,
     },
     Assert(Assertion),
-    /// Notes the position.
+    /// Stores the current position in a slot.
     Save(Slot),
     /// A group that began at the position in its first slot ends here. Its other two slots get both positions.
     Capture(Slot),

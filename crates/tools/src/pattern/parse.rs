@@ -125,16 +125,16 @@ impl<'a> Parser<'a> {
 
     /// Applies the quantifiers that follow an atom.
     fn repeated(&mut self, mut atom: Vec<Op>) -> Compiled {
-        while let Some((least, most)) = self.quantifier()? {
-            if most.unwrap_or(least).saturating_mul(atom.len() + 1) > MAX_OPERATIONS {
+        while let Some((min, max)) = self.quantifier()? {
+            if max.unwrap_or(min).saturating_mul(atom.len() + 1) > MAX_OPERATIONS {
                 return Err(TOO_LARGE);
             }
             let is_possessive = self.syntax == Syntax::Java && self.eat("+");
             let is_reluctant = self.syntax == Syntax::Java && !is_possessive && self.eat("?");
-            let mut program = atom.repeat(least);
-            let round = if most.is_some() { atom } else { self.loop_body(atom) };
+            let mut program = atom.repeat(min);
+            let round = if max.is_some() { atom } else { self.loop_body(atom) };
             // Each optional round is preceded by a fork between it and the end of them all.
-            for rounds_left in (1..=most.map_or(1, |most| most - least)).rev() {
+            for rounds_left in (1..=max.map_or(1, |max| max - min)).rev() {
                 let end = (rounds_left * (round.len() + 1)) as isize;
                 let (first, second) = if is_reluctant { (end, 1) } else { (1, end) };
                 program.push(Op::Fork { first, second });
@@ -174,12 +174,12 @@ impl<'a> Parser<'a> {
             (0, Some(1))
         } else if self.after_operator('{').is_some_and(|at| self.rest[at..].starts_with(|c: char| c.is_ascii_digit())) {
             self.eat_operator('{');
-            let least = self.number().ok_or(TOO_LARGE)?;
-            let most = if self.eat(",") { self.number() } else { Some(least) };
-            if !self.eat_operator('}') || most.is_some_and(|most| most < least) {
+            let min = self.number().ok_or(TOO_LARGE)?;
+            let max = if self.eat(",") { self.number() } else { Some(min) };
+            if !self.eat_operator('}') || max.is_some_and(|max| max < min) {
                 return Err(PatternError::Invalid);
             }
-            (least, most)
+            (min, max)
         } else {
             return Ok(None);
         }))
@@ -213,7 +213,7 @@ impl<'a> Parser<'a> {
         }])
     }
 
-    /// After its opening parenthesis.
+    /// Parses a group whose opening parenthesis has been read.
     fn group(&mut self, depth: usize) -> Compiled {
         let ignored_case = self.ignores_case;
         let (mut kind, mut name) = (None, None);
@@ -273,7 +273,7 @@ impl<'a> Parser<'a> {
         self.groups.iter().position(|(other, _)| *other == name).map(|index| index + 1)
     }
 
-    /// After a backslash outside brackets.
+    /// Parses what follows a backslash outside brackets.
     fn escape(&mut self) -> Compiled<Op> {
         let (is_java, before) = (self.syntax == Syntax::Java, self.rest);
         Ok(match self.next()? {
@@ -295,7 +295,8 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// After its first digit. Java reads more digits as long as there is such a group, and accepts a reference to no group.
+    /// Parses a back-reference whose first digit has been read. Java reads more digits as long as there is such a group,
+    /// and accepts a reference to no group.
     fn numbered_reference(&mut self, mut number: usize) -> Compiled<Op> {
         if self.syntax != Syntax::Java && number > self.groups.len() {
             return Err(PatternError::Invalid);
@@ -357,7 +358,7 @@ impl<'a> Parser<'a> {
         Some(ranges)
     }
 
-    /// After the opening bracket.
+    /// Parses a character class whose opening bracket has been read.
     fn brackets(&mut self) -> Compiled<Op> {
         const SET_OPERATIONS: PatternError = PatternError::NotModelled("unions and intersections of character classes");
         let (is_negated, is_java) = (self.eat("^"), self.syntax == Syntax::Java);

@@ -19,7 +19,7 @@ pub enum Goal {
     EndAt(usize),
 }
 
-/// What is done after a failure, newest first.
+/// An entry of the backtracking stack.
 enum Pending {
     Try { index: usize, at: usize },
     Restore { slot: Slot, value: usize },
@@ -83,7 +83,7 @@ impl<'a> Search<'a> {
                     self.set(group + 2, at);
                     Some(at)
                 }
-                Op::BackReference { group, ignores_case } => self.after_repetition(group, ignores_case, at)?,
+                Op::BackReference { group, ignores_case } => self.after_back_reference(group, ignores_case, at)?,
                 Op::Inner { kind, length } => {
                     step += length as isize;
                     self.after_inner(kind, index + 1..index + 1 + length, at)?
@@ -146,7 +146,7 @@ impl<'a> Search<'a> {
     }
 
     /// In Java and in grep, a reference to a group that has captured nothing fails.
-    fn after_repetition(&mut self, group: Slot, ignores_case: bool, at: usize) -> Outcome<Option<usize>> {
+    fn after_back_reference(&mut self, group: Slot, ignores_case: bool, at: usize) -> Outcome<Option<usize>> {
         let Some(&[start, end]) = self.slots.get(group + 1..group + 3) else { return Ok(None) };
         let Some(captured) = self.text.get(start..end) else { return Ok(None) };
         self.fuel.spend(captured.len() / 8)?;

@@ -22,20 +22,20 @@ use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
-use super::reassignment::{any_under_way, json, placed_json, plural};
+use super::reassignment::{any_in_progress, json, json_with_log_dirs, plural};
 use super::topics::ids;
 use super::{Printout, Text};
 
 /// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
-    let asked = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
-    let tags: Vec<u32> = asked.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
+    let requests = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
+    let tags: Vec<u32> = requests.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
     let mut printed = Vec::new();
     for tag in tags {
         if let Some(Request::AlterPartitionReassignments(moved)) = request_at(history, tag) {
-            let plan = moved.partitions.iter().filter_map(|of| Some((of, of.replicas.as_deref()?)));
-            let plan = plan.map(|(of, replicas)| (&*of.partition.topic, of.partition.partition, replicas));
-            if moved.partitions.iter().any(|of| of.replicas.is_some()) {
+            let plan = moved.partitions.iter().filter_map(|entry| Some((entry, entry.replicas.as_deref()?)));
+            let plan = plan.map(|(entry, replicas)| (&*entry.partition.topic, entry.partition.partition, replicas));
+            if moved.partitions.iter().any(|entry| entry.replicas.is_some()) {
                 printed.push(Printout::of("cat plan.json".into(), Ok(json(plan) + "\n")));
             }
         }
@@ -66,13 +66,13 @@ pub fn printout(history: &mut History, tag: u32, by: Position) -> Option<Printou
 }
 
 /// The command line for a request. It depends on the topic's partitions and on whether a reassignment is in progress.
-pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -> Option<String> {
+pub fn command(request: &Request, assigned: &[Vec<BrokerId>], is_in_progress: bool) -> Option<String> {
     Some(match request {
         Request::CreateTopics(request) => create_command(request.topics.first()?),
         Request::CreatePartitions(request) => partitions_command(request, assigned),
         Request::DeleteTopics(request) => format!("kafka-topics.sh --delete --topic {}", request.topic),
         Request::ElectLeaders(request) => election_command(request),
-        Request::AlterPartitionReassignments(request) => reassign_command(request, under_way),
+        Request::AlterPartitionReassignments(request) => reassign_command(request, is_in_progress),
         Request::AlterConfigs(request) => configs_command(request),
         Request::UnregisterBroker(request) => format!("kafka-cluster.sh unregister --id {}", request.broker.0),
         _ => return None,
@@ -92,7 +92,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Request::CreatePartitions(request) => assignment(before, &request.topic),
         _ => Vec::new(),
     };
-    let command = command(request, &assigned, any_under_way(before))?;
+    let command = command(request, &assigned, any_in_progress(before))?;
     let failure = match answer {
         Some(Answer::Response(response)) => {
             let first = response.errors().into_iter().find(|(error, _)| error.is_error());
@@ -112,23 +112,23 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
     let mut failed = failure.is_some();
     let output = match request {
         // Some tools print before they send their request, or never send it.
-        Request::CreateTopics(request) if topic_mistake(request.topics.first()?).is_some() => {
+        Request::CreateTopics(request) if topic_argument_error(request.topics.first()?).is_some() => {
             failed = true;
-            topic_failure(&topic_mistake(request.topics.first()?)?)
+            topic_failure(&topic_argument_error(request.topics.first()?)?)
         }
         Request::CreateTopics(request) => {
             let name = &request.topics.first()?.name;
-            let said = match (&failure, answer) {
+            let result = match (&failure, answer) {
                 (Some((_, text)), _) => topic_failure(text),
                 (None, Some(_)) => format!("Created topic {name}.\n"),
                 (None, None) => String::new(),
             };
-            collision_warning(name).to_string() + &said
+            collision_warning(name).to_string() + &result
         }
-        Request::ElectLeaders(elects) => match (answer, response) {
+        Request::ElectLeaders(election) => match (answer, response) {
             (_, Some(Response::ElectLeaders(response))) => {
                 failed = response.partitions.iter().any(|(_, error, _)| is_failed_election(*error));
-                elected(elects, response)
+                elected(election, response)
             }
             (Some(_), _) => {
                 let failure = "Timeout waiting for election results";
@@ -143,11 +143,11 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             _ => String::new(),
         },
         Request::AlterPartitionReassignments(request) => {
-            let executes = executes(request);
-            let mut output = if executes { current_assignment(request, before) } else { String::new() };
+            let is_execute = is_execute(request);
+            let mut output = if is_execute { current_assignment(request, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
-                    let result = reassigned(executes, &response.partitions);
+                    let result = reassigned(is_execute, &response.partitions);
                     failed = result.is_err();
                     let (Ok(text) | Err(text)) = result;
                     output.push_str(&text);
@@ -167,7 +167,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Request::DeleteTopics(_) => failure.map_or(String::new(), |(_, text)| topic_failure(&text)),
         Request::CreatePartitions(request) => {
             let all: Vec<_> = assigned.iter().chain(request.assignments.iter().flatten()).collect();
-            let mistake = request.assignments.as_ref().and_then(|_| assignment_mistake(&all));
+            let mistake = request.assignments.as_ref().and_then(|_| assignment_error(&all));
             let text = mistake.or(failure.map(|(_, text)| text));
             failed = text.is_some();
             text.map_or(String::new(), |text| topic_failure(&text))
@@ -193,7 +193,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
     Some(Printout { command, output, done: answer.is_some(), failed })
 }
 
-/// What `kafka-reassign-partitions` prints when the controller does not say what is being moved.
+/// What `kafka-reassign-partitions` prints when the controller does not answer ListPartitionReassignments.
 pub(super) fn listing_timed_out() -> String {
     let exception = ErrorCode::RequestTimedOut.exception();
     let text = timed_out_call("listPartitionReassignments");
@@ -202,7 +202,7 @@ pub(super) fn listing_timed_out() -> String {
     format!("Error: {exception}: {text}\n{trace}{cause}\n")
 }
 
-/// The same of `kafka-topics --describe`. The broker's minute for forwarding and the tool's own end together, so Kafka
+/// What `kafka-topics --describe` prints in that case. The broker's minute for forwarding and the tool's own end together, so Kafka
 /// may print either time-out. Source: TopicCommand.listAllReassignments; this one observed on 4.3.1.
 pub(super) fn describe_timed_out() -> String {
     let (exception, text) = (ErrorCode::RequestTimedOut.exception(), ErrorCode::RequestTimedOut.message());
@@ -211,9 +211,9 @@ pub(super) fn describe_timed_out() -> String {
 
 /// Argument errors that the tool reports without sending a request.
 /// Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
-fn topic_mistake(topic: &CreatableTopic) -> Option<String> {
+fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
     match &topic.placement {
-        Placement::Assignment(assignment) => assignment_mistake(&assignment.iter().collect::<Vec<_>>()),
+        Placement::Assignment(assignment) => assignment_error(&assignment.iter().collect::<Vec<_>>()),
         Placement::Automatic { partitions, .. } if *partitions != -1 && *partitions < 1 => {
             Some("The partitions must be greater than 0".into())
         }
@@ -222,7 +222,7 @@ fn topic_mistake(topic: &CreatableTopic) -> Option<String> {
 }
 
 /// Source: TopicCommand.parseReplicaAssignment; observed on 4.3.1.
-pub(crate) fn assignment_mistake(assignment: &[&Vec<BrokerId>]) -> Option<String> {
+pub(crate) fn assignment_error(assignment: &[&Vec<BrokerId>]) -> Option<String> {
     for (n, replicas) in assignment.iter().enumerate() {
         let twice = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
         if let Some(at) = twice {
@@ -247,7 +247,7 @@ pub(crate) fn execution_failure(error: ErrorCode, text: &str) -> String {
     format!("java.util.concurrent.ExecutionException: {exception}: {text}\nCaused by: {exception}: {text}\n")
 }
 
-/// A call that got no answer in time. When, and how often it was tried, is left out. Source: Call.handleTimeoutFailure;
+/// The message for a call that timed out, without its timestamps and number of attempts. Source: Call.handleTimeoutFailure;
 /// observed on 4.3.1, with a controller that does not answer.
 pub(super) fn timed_out_call(name: &str) -> String {
     format!("Call(callName={name}, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)")
@@ -268,7 +268,7 @@ fn cancelled(request: &Request) -> String {
     cancelled_call(call_name(request))
 }
 
-/// As KafkaAdminClient calls what it asks.
+/// The name of the request's call in KafkaAdminClient.
 fn call_name(request: &Request) -> &'static str {
     match request {
         Request::CreateTopics(_) => "createTopics",
@@ -281,8 +281,8 @@ fn call_name(request: &Request) -> &'static str {
     }
 }
 
-fn executes(request: &AlterPartitionReassignmentsRequest) -> bool {
-    request.partitions.iter().any(|of| of.replicas.is_some())
+fn is_execute(request: &AlterPartitionReassignmentsRequest) -> bool {
+    request.partitions.iter().any(|entry| entry.replicas.is_some())
 }
 
 /// Printed before the request, whatever its result.
@@ -351,7 +351,7 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
         }
         ConfigResource::Cluster => command += " --entity-type brokers --entity-default",
     }
-    let joined = |of: &mut dyn Iterator<Item = String>| of.collect::<Vec<_>>().join(",");
+    let joined = |items: &mut dyn Iterator<Item = String>| items.collect::<Vec<_>>().join(",");
     let named = |name: &str| match request.resource {
         ConfigResource::Topic(_) => name.to_string(),
         ConfigResource::Cluster => broker_setting_name(name).to_string(),
@@ -388,21 +388,22 @@ fn election_command(request: &ElectLeadersRequest) -> String {
     command
 }
 
-/// Source: LeaderElectionCommand.electLeaders. Partitions come in their order here, in Kafka in that of a hash map.
+/// Source: LeaderElectionCommand.electLeaders. Partitions are listed in the order of the response; Kafka lists them in
+/// hash map order.
 fn elected(request: &ElectLeadersRequest, response: &ElectLeadersResponse) -> String {
     let (_, election) = election_name(request.election);
     let named = |wanted: ErrorCode| {
         let partitions = response.partitions.iter().filter(move |(_, error, _)| *error == wanted);
         partitions.map(|(name, ..)| partition_text(name)).collect::<Vec<_>>()
     };
-    let (succeeded, needless) = (named(ErrorCode::None), named(ErrorCode::ElectionNotNeeded));
+    let (succeeded, not_needed) = (named(ErrorCode::None), named(ErrorCode::ElectionNotNeeded));
     let mut out = String::new();
     if !succeeded.is_empty() {
         let names = succeeded.join(", ");
         let _ = writeln!(out, "Successfully completed leader election ({election}) for partitions {names}");
     }
-    if !needless.is_empty() {
-        let _ = writeln!(out, "Valid replica already elected for partitions {}", needless.join(", "));
+    if !not_needed.is_empty() {
+        let _ = writeln!(out, "Valid replica already elected for partitions {}", not_needed.join(", "));
     }
     let mut suppressed = Vec::new();
     for (name, error, message) in &response.partitions {
@@ -436,23 +437,23 @@ fn partition_text(name: &NamedPartition) -> String {
     format!("{}-{}", name.topic, name.partition)
 }
 
-fn reassign_command(request: &AlterPartitionReassignmentsRequest, under_way: bool) -> String {
-    let executes = executes(request);
+fn reassign_command(request: &AlterPartitionReassignmentsRequest, is_in_progress: bool) -> String {
+    let is_execute = is_execute(request);
     let mut command = String::from("kafka-reassign-partitions.sh ");
-    command += if executes { "--execute" } else { "--cancel --preserve-throttles" };
+    command += if is_execute { "--execute" } else { "--cancel --preserve-throttles" };
     command += " --reassignment-json-file plan.json";
-    if executes && under_way {
+    if is_execute && is_in_progress {
         command += " --additional";
     }
-    if executes && !request.allow_replication_factor_change {
+    if is_execute && !request.allow_replication_factor_change {
         command += " --disallow-replication-factor-change";
     }
     command
 }
 
 fn current_assignment(request: &AlterPartitionReassignmentsRequest, before: &Cluster) -> String {
-    let current = |of: &ReassignablePartition| {
-        let NamedPartition { topic, partition } = &of.partition;
+    let current = |entry: &ReassignablePartition| {
+        let NamedPartition { topic, partition } = &entry.partition;
         let id = before.partition_named(topic, *partition)?;
         Some((topic.clone(), *partition, before.registration(id)?.replicas.clone()))
     };
@@ -461,28 +462,28 @@ fn current_assignment(request: &AlterPartitionReassignmentsRequest, before: &Clu
     let current = current.iter().map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
     format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
-        placed_json(before, current)
+        json_with_log_dirs(before, current)
     )
 }
 
-/// Between log directories nothing is ever moved here. Kafka ends without a line feed. Source: observed on 4.3.1.
+/// The model never moves replicas between log directories. Kafka prints no line feed after this. Source: observed on 4.3.1.
 const NO_MOVES: &str = "None of the specified partition moves are active.";
 
 /// Source: ReassignPartitionsCommand.executeAssignment, cancelAssignment.
-fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {
-    let names = |of: &[&(NamedPartition, ErrorCode, Option<String>)]| {
-        let mut names: Vec<&NamedPartition> = of.iter().map(|(name, ..)| name).collect();
+fn reassigned(is_execute: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {
+    let names = |results: &[&(NamedPartition, ErrorCode, Option<String>)]| {
+        let mut names: Vec<&NamedPartition> = results.iter().map(|(name, ..)| name).collect();
         sort(&mut names);
         names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
     };
     // The tool lists reassignments first and does not cancel partitions that have none.
     let idle = |error: ErrorCode| {
-        !executes && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
+        !is_execute && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
     };
     let (done, refused): (Vec<_>, Vec<_>) = partitions.iter().partition(|(_, error, _)| !error.is_error());
     let refused: Vec<_> = refused.into_iter().filter(|(_, error, _)| !idle(*error)).collect();
     if !refused.is_empty() {
-        let mut out = match executes {
+        let mut out = match is_execute {
             true => "Error reassigning partition(s):\n".to_string(),
             false => format!("Error cancelling partition reassignment{} for:\n", plural(refused.len())),
         };
@@ -492,7 +493,7 @@ fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<S
         }
         return Err(out);
     }
-    Ok(match (executes, done.len()) {
+    Ok(match (is_execute, done.len()) {
         (true, count) => format!("Successfully started partition reassignment{} for {}\n", plural(count), names(&done)),
         (false, 0) => format!("None of the specified partition reassignments are active.\n{NO_MOVES}"),
         (false, count) => {

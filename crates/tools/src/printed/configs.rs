@@ -22,13 +22,13 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 const INTERNAL: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
 /// Set on internal topics only, each with its name at the broker and its default.
-const INERT: [(&str, &str, &str); 3] = [
+const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 3] = [
     ("cleanup.policy", "log.cleanup.policy", "delete"),
     ("compression.type", "compression.type", "producer"),
     ("segment.bytes", "log.segment.bytes", "1073741824"),
 ];
 
-/// Without a name, all of the kind.
+/// The entities to describe. `None` stands for all of that type.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Entities {
     Topics(Option<String>),
@@ -93,7 +93,7 @@ fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
             section.add(&[(TOPIC, setting.name, own), cluster_wide(image, setting.name), default]);
         }
     }
-    for (setting, synonym, default) in INERT {
+    for (setting, synonym, default) in INTERNAL_TOPIC_SETTINGS {
         if let Some(own) = stored(image, ConfigResource::Topic(name.into()), setting) {
             section.add(&[(TOPIC, setting, Some(own)), (DEFAULT, synonym, Some(default))]);
         }

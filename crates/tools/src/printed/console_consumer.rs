@@ -15,7 +15,7 @@ use simulation::cluster::Cluster;
 use simulation::event::Step;
 use simulation::world::World;
 
-use super::console_producer::acted;
+use super::console_producer::acting_node;
 
 /// `--formatter-property`s, and `--max-messages`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,12 +49,12 @@ impl Default for Formatter {
     }
 }
 
-/// How many records it has printed.
+/// How many records the tool has printed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Count {
+pub struct MessageCount {
     pub messages: u64,
     /// Whether it has exited after `--max-messages`.
-    pub is_over: bool,
+    pub has_exited: bool,
 }
 
 pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
@@ -85,23 +85,23 @@ pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
     if !formatter.value {
         command += " --formatter-property print.value=false";
     }
-    if let Some(most) = formatter.max_messages {
-        let _ = write!(command, " --max-messages {most}");
+    if let Some(max) = formatter.max_messages {
+        let _ = write!(command, " --max-messages {max}");
     }
     command
 }
 
-/// What one step made it print.
-pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, count: &mut Count) -> String {
+/// What the named consumer prints in one step.
+pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, count: &mut MessageCount) -> String {
     let mut out = String::new();
     for_each_record(step, world, name, &mut |partition, offset, record| {
-        if count.is_over {
+        if count.has_exited {
             return;
         }
         line(&mut out, formatter, partition.partition, offset, record);
         count.messages += 1;
         if formatter.max_messages == Some(count.messages) {
-            count.is_over = true;
+            count.has_exited = true;
             out += &total(count.messages);
         }
     });
@@ -120,7 +120,7 @@ pub(crate) fn for_each_record(
     name: &str,
     visit: &mut dyn FnMut(TopicPartition, Offset, &Record),
 ) {
-    if world.cluster.client_named(name).is_none_or(|id| acted(step) != Some(NodeId::Client(id))) {
+    if world.cluster.client_named(name).is_none_or(|id| acting_node(step) != Some(NodeId::Client(id))) {
         return;
     }
     for completion in &step.completed {

@@ -9,17 +9,17 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::why::Why;
 use replication::message::application::{Completion, FailedRecord, SendError, SendOutcome};
-use simulation::event::{Happening, Step};
+use simulation::event::{Step, StepKind};
 use simulation::world::World;
 
 use super::log_line::{Level, log_line};
 use simulation::names::partition_name;
 
-/// With the topic of the newest record that it sent; `TOPIC` before the first one.
+/// The command line. It names the topic of the producer's latest record, or `TOPIC` before the first one.
 pub fn command(world: &World, name: &str) -> String {
     let topic = || {
         let id = world.cluster.client_named(name)?;
-        let batches = &world.ghosts.senders.get(&id)?.batches;
+        let batches = &world.truth.senders.get(&id)?.batches;
         let last = batches.len().checked_sub(1).and_then(|place| batches.get(place))?;
         let image = world.cluster.metadata()?;
         image.topic_label(last.partition?.topic).map(|topic| topic.to_string())
@@ -28,12 +28,12 @@ pub fn command(world: &World, name: &str) -> String {
     format!("kafka-console-producer.sh --topic {topic}")
 }
 
-/// What one step made it print.
+/// What the named producer prints in one step.
 pub fn lines(step: &Step, world: &World, name: &str) -> String {
     let Some(id) = world.cluster.client_named(name) else {
         return String::new();
     };
-    if acted(step) != Some(NodeId::Client(id)) {
+    if acting_node(step) != Some(NodeId::Client(id)) {
         return String::new();
     }
     let Some(config) = config(world, NodeId::Client(id)) else {
@@ -54,7 +54,7 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
     out
 }
 
-/// What the sender says of a batch that it sends again, whole or in parts.
+/// The Sender's warning about a batch that it retries or splits.
 fn warning(why: &Why, world: &World, config: &ProducerConfig) -> Option<String> {
     let (Why::BatchRetried { partition, attempts, correlation, .. }
     | Why::BatchSplit { partition, attempts, correlation }) = why
@@ -77,7 +77,7 @@ fn disconnection(broker: i32, error: ErrorCode) -> String {
     format!("Disconnected from node {broker}{how}")
 }
 
-/// The exception of a client has no stack trace.
+/// ErrorLoggingCallback's message for a failed record. The exception is printed without a stack trace.
 fn log_failure(
     step: &Step,
     world: &World,
@@ -88,7 +88,7 @@ fn log_failure(
     error: SendError,
 ) -> String {
     let image = world.cluster.metadata();
-    let of_partition = partition.zip(image).and_then(|(of, image)| image.topic_label(of.topic));
+    let of_partition = partition.zip(image).and_then(|(id, image)| image.topic_label(id.topic));
     let topic = record.topic.as_ref().or(of_partition).map_or("", |topic| topic);
     let bytes = |size: Option<u32>| size.map_or("null".to_string(), |size| format!("{size} bytes"));
     let message = format!(
@@ -134,15 +134,15 @@ fn config(world: &World, id: NodeId) -> Option<&ProducerConfig> {
 }
 
 /// The process that acted in a step.
-pub(super) fn acted(step: &Step) -> Option<NodeId> {
-    match &step.happening {
-        Happening::Arrived { connection, direction, .. } => Some(match direction {
+pub(super) fn acting_node(step: &Step) -> Option<NodeId> {
+    match &step.kind {
+        StepKind::Arrived { connection, direction, .. } => Some(match direction {
             simulation::act::Direction::Request => connection.to,
             simulation::act::Direction::Response => connection.from,
         }),
-        Happening::Disconnected { told, .. } => Some(*told),
-        Happening::TimerFired { node, .. } | Happening::Late { node } => Some(*node),
-        Happening::Called { client } => Some(NodeId::Client(*client)),
+        StepKind::Disconnected { notified: told, .. } => Some(*told),
+        StepKind::TimerFired { node, .. } | StepKind::Deferred { node } => Some(*node),
+        StepKind::FeedRecord { client } => Some(NodeId::Client(*client)),
         _ => None,
     }
 }

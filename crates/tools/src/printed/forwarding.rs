@@ -10,7 +10,7 @@ use replication::message::Purpose;
 use simulation::cluster::Cluster;
 use simulation::network::Path;
 
-/// Through the named broker, or else through any.
+/// Whether a request forwarded by the broker `through` is answered. `None` stands for any broker.
 pub fn reaches_controller(cluster: &Cluster, through: Option<i32>) -> bool {
     if cluster.quorum.is_some() {
         return super::raft::answers_reads(cluster, through);

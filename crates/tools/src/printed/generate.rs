@@ -16,7 +16,7 @@ use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::Text;
-use super::reassignment::{json, placed_json};
+use super::reassignment::{json, json_with_log_dirs};
 
 /// What `--generate` prints for these topics and brokers.
 pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
@@ -52,7 +52,7 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
         proposed.extend((0..).zip(assigned).map(|(n, replicas)| (topic.as_str(), n, replicas)));
     }
     let mut out = String::new();
-    let current = placed_json(cluster, current.iter().map(|(topic, n, ids)| (&**topic, *n, &**ids)));
+    let current = json_with_log_dirs(cluster, current.iter().map(|(topic, n, ids)| (&**topic, *n, &**ids)));
     let proposed = json(proposed.iter().map(|(topic, n, ids)| (&**topic, *n, &**ids)));
     let _ = writeln!(out, "Current partition replica assignment\n{current}");
     let _ = writeln!(out, "\nProposed partition reassignment configuration\n{proposed}");

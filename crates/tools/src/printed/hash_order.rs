@@ -17,12 +17,12 @@ pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     names
 }
 
-/// As a `HashSet<String>` has them.
+/// The iteration order of a `HashSet<String>`.
 pub fn string_set<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     set(names, string_hash)
 }
 
-/// As a `HashSet<Integer>` has them: ascending while all ids are small.
+/// The iteration order of a `HashSet<Integer>`: ascending while all ids are small.
 pub fn broker_set(ids: impl IntoIterator<Item = BrokerId>) -> Vec<BrokerId> {
     set(ids, |id| id.0 as u32)
 }

@@ -56,12 +56,12 @@ pub type Text = Result<String, String>;
 /// What a line of a story asks to be printed.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Tool {
-    Describe(topics::Described),
+    Describe(topics::DescribeOptions),
     DescribeConfigs {
         entities: configs::Entities,
         all: bool,
     },
-    GetOffsets(offsets::Wanted),
+    GetOffsets(offsets::OffsetsQuery),
     Groups(groups::GroupsTool),
     ListTopics {
         exclude_internal: bool,
@@ -75,7 +75,7 @@ pub enum Tool {
         topics: Vec<String>,
         brokers: Vec<i32>,
     },
-    /// What a tool said about the answer to a request of this name.
+    /// The output of the admin tool that sent the request with this name.
     Answer(String),
     ConsoleProducer(String),
     ConsoleConsumer {
@@ -87,11 +87,11 @@ pub enum Tool {
 /// A command line and its output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Printout {
-    /// As one would type it, without where the cluster is.
+    /// The command line, without `--bootstrap-server`.
     pub command: String,
     /// Each line ends with a line feed.
     pub output: String,
-    /// It has ended: nothing more will be printed.
+    /// The tool has exited, so nothing more will be printed.
     pub done: bool,
     /// The tool exits with a status other than 0.
     pub failed: bool,
@@ -112,15 +112,15 @@ impl Printout {
 
 impl Tool {
     /// The command line of a read-only tool.
-    pub fn looking_command(&self) -> Option<String> {
+    pub fn query_command(&self) -> Option<String> {
         Some(match self {
-            Tool::Describe(wanted) => topics::command(wanted),
+            Tool::Describe(options) => topics::command(options),
             Tool::DescribeConfigs { entities, all } => {
                 format!("kafka-configs.sh {}", configs::arguments(entities, *all))
             }
             Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
             Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
-            Tool::GetOffsets(wanted) => offsets::command(wanted),
+            Tool::GetOffsets(options) => offsets::command(options),
             Tool::Groups(tool) => tool.command(),
             Tool::DescribeQuorum(report) => report.command(),
             Tool::Transactions(query) => query.command(),
@@ -141,16 +141,16 @@ impl Tool {
 }
 
 /// The output of a read-only tool.
-pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
+pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     let output = match tool {
-        Tool::Describe(wanted @ topics::Described { from: Some(broker), .. })
-            if !forwarding::reaches_controller(cluster, wanted.from) =>
+        Tool::Describe(options @ topics::DescribeOptions { from: Some(broker), .. })
+            if !forwarding::reaches_controller(cluster, options.from) =>
         {
             let remark =
                 format!("# what b{broker} believes; kafka-topics.sh --describe would time out without the controller");
-            return Some(Printout::of(remark, topics::try_describe(cluster, wanted)));
+            return Some(Printout::of(remark, topics::try_describe(cluster, options)));
         }
-        Tool::Describe(wanted) => topics::try_describe(cluster, wanted),
+        Tool::Describe(options) => topics::try_describe(cluster, options),
         Tool::DescribeQuorum(report) => raft::describe(cluster, *report),
         Tool::Transactions(query) => query.output(cluster),
         Tool::LogDirs => Ok(log_dirs::describe(cluster, &log_dirs::brokers(cluster), &[])),
@@ -161,14 +161,14 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
             configs::describe(cluster, entities, *all, &configs::arguments(entities, *all))
         }
         Tool::ListTopics { exclude_internal } => topics::list(cluster, *exclude_internal),
-        Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
+        Tool::GetOffsets(options) => offsets::get_offsets(cluster, options),
         Tool::Groups(tool) => Ok(tool.output(cluster)),
         Tool::ReassignmentList => Ok(reassignment::list(cluster)),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),
         Tool::ReassignmentGenerate { topics, brokers } => generate::generate(cluster, topics, brokers),
         Tool::Answer(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
     };
-    Some(Printout::of(tool.looking_command()?, output))
+    Some(Printout::of(tool.query_command()?, output))
 }
 
 /// A tool's output at the history's current position. `tag` resolves a request's name.
@@ -176,7 +176,7 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
     if let Tool::DescribeQuorum(report) = tool {
         return raft::describe_after_election(history.world(), *report);
     }
-    if let Some(printout) = look(&history.world().cluster, tool) {
+    if let Some(printout) = query(&history.world().cluster, tool) {
         return printout;
     }
     match tool {
@@ -213,24 +213,24 @@ impl ConsoleCache {
 #[derive(Clone, Debug)]
 struct Console {
     tool: Tool,
-    /// Steps that were looked at.
-    seen: Position,
-    /// By the position after the step that printed it.
+    /// The position up to which steps have been scanned.
+    scanned_to: Position,
+    /// Each piece of output, with the position after the step that printed it.
     printed: Vec<(Position, String)>,
-    count: console_consumer::Count,
+    count: console_consumer::MessageCount,
 }
 
 impl Console {
     fn new(tool: Tool) -> Self {
-        Console { tool, seen: 0, printed: Vec::new(), count: console_consumer::Count::default() }
+        Console { tool, scanned_to: 0, printed: Vec::new(), count: console_consumer::MessageCount::default() }
     }
 
     /// The output at the history's current position. Always pass the same history.
     fn print(&mut self, history: &mut History) -> Printout {
         let position = history.position();
-        if position > self.seen {
-            let Console { tool, seen, printed, count } = self;
-            history.each_step(*seen, position, &mut |step, world| {
+        if position > self.scanned_to {
+            let Console { tool, scanned_to, printed, count } = self;
+            history.each_step(*scanned_to, position, &mut |step, world| {
                 let lines = match tool {
                     Tool::ConsoleProducer(name) => console_producer::lines(step, world, name),
                     Tool::ConsoleConsumer { name, formatter } => {
@@ -242,7 +242,7 @@ impl Console {
                     printed.push((step.number, lines));
                 }
             });
-            self.seen = position;
+            self.scanned_to = position;
         }
         let so_far = self.printed.iter().take_while(|(at, _)| *at <= position);
         Printout {
@@ -254,7 +254,7 @@ impl Console {
                 _ => String::new(),
             },
             output: so_far.map(|(_, lines)| lines.as_str()).collect(),
-            done: self.count.is_over,
+            done: self.count.has_exited,
             failed: false,
         }
     }

@@ -1,7 +1,8 @@
 //! `kafka-get-offsets`: one line per partition, `topic:partition:offset`.
 //!
-//! Differs: of a partition without a leader, or whose leader is down, paused or not ready, the tool asks again for a minute
-//! (`default.api.timeout.ms`) before it says so; here it says so at once, and without the times and how often it tried.
+//! Differs: for a partition without a leader, or whose leader is down, paused or not ready, the tool retries for a minute
+//! (`default.api.timeout.ms`) before it reports the error. Here it reports it at once, without the timestamps and the
+//! number of attempts.
 //!
 //! Source: GetOffsetShell.
 
@@ -22,16 +23,16 @@ use super::topics::is_internal;
 
 /// Printed after a minute if no broker is reachable.
 /// Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
-const NOBODY: &str = "Error occurred: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
+const NO_BROKER: &str = "Error occurred: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                       listTopics\n\
                       java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for \
                       a node assignment. Call: listTopics\n\
                       Caused by: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                       listTopics\n\n";
 
-/// What is asked for.
+/// The arguments of the tool.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Wanted {
+pub struct OffsetsQuery {
     /// Every topic when `None`.
     pub topic: Option<String>,
     /// Every partition when `None`.
@@ -47,16 +48,16 @@ pub enum Time {
     Latest,
     Earliest,
     MaxTimestamp,
-    /// Without tiered storage the log start.
+    /// Without tiered storage this is the log start offset.
     EarliestLocal,
-    /// Without tiered storage there is none.
+    /// Without tiered storage this has no offset.
     LatestTiered,
     EarliestPendingUpload,
-    /// In ms.
+    /// A timestamp in milliseconds.
     At(i64),
 }
 
-/// As Kafka writes them, by name and by number.
+/// The special values of `--time`, by name and by number.
 const NAMED: [(&str, &str, Time); 6] = [
     ("latest", "-1", Time::Latest),
     ("earliest", "-2", Time::Earliest),
@@ -95,32 +96,32 @@ impl Time {
     }
 }
 
-pub fn command(wanted: &Wanted) -> String {
+pub fn command(query: &OffsetsQuery) -> String {
     let mut command = String::from("kafka-get-offsets.sh");
-    match (&wanted.topic, wanted.partition) {
+    match (&query.topic, query.partition) {
         (Some(topic), Some(partition)) => {
             let _ = write!(command, " --topic-partitions {topic}:{partition}");
         }
         (Some(topic), None) => command = command + " --topic " + topic,
         (None, _) => {}
     }
-    if wanted.time != Time::Latest {
-        command = command + " --time " + &wanted.time.text();
+    if query.time != Time::Latest {
+        command = command + " --time " + &query.time.text();
     }
-    if wanted.exclude_internal {
+    if query.exclude_internal {
         command += " --exclude-internal-topics";
     }
     command
 }
 
 /// Each line ends with a line feed.
-pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> Text {
+pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
     let is_wanted = |topic: &str, partition| {
-        wanted.topic.as_deref().is_none_or(|wanted| wanted == topic)
-            && wanted.partition.is_none_or(|wanted| wanted == partition)
-            && !(wanted.exclude_internal && is_internal(topic))
+        query.topic.as_deref().is_none_or(|query| query == topic)
+            && query.partition.is_none_or(|query| query == partition)
+            && !(query.exclude_internal && is_internal(topic))
     };
-    select(cluster, wanted.time, &is_wanted).map(|(skipped, offsets)| skipped + &offsets)
+    select(cluster, query.time, &is_wanted).map(|(skipped, offsets)| skipped + &offsets)
 }
 
 /// Standard error and standard output. Partitions are sorted by name as text, so that 10 comes before 2.
@@ -131,7 +132,7 @@ pub(crate) fn select(
 ) -> Result<(String, String), String> {
     let runs = |id: &NodeId| matches!(id, NodeId::Broker(_)) && cluster.node(*id).is_some();
     if !cluster.slots.keys().any(runs) {
-        return Err(NOBODY.into());
+        return Err(NO_BROKER.into());
     }
     let mut found = Vec::new();
     let image = cluster.metadata();

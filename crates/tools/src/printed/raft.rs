@@ -107,8 +107,8 @@ pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
     }
 }
 
-/// Whether a forwarded request that only reads gets an answer. A tool outlasts an election. And a controller need not be active
-/// to answer it, so the former leader does for as long as the broker still forwards there.
+/// Whether a forwarded request that only reads gets an answer. The tool's time-out is longer than an election. A
+/// controller need not be active to answer, so the former leader answers as long as the broker still forwards to it.
 /// Source: QuorumController.ControllerReadEvent; observed on 4.3.1.
 #[inline(never)]
 pub(super) fn answers_reads(cluster: &Cluster, through: Option<i32>) -> bool {
@@ -237,7 +237,7 @@ fn replication(cluster: &Cluster, description: &Description, human_readable: boo
     table
 }
 
-/// add-controller or remove-controller, by the answer it has so far.
+/// The output of add-controller or remove-controller, given the response if there is one yet.
 #[inline(never)]
 pub(super) fn voter_change(request: &Request, voter: &Voter, cluster: &Cluster, answer: Option<&Answer>) -> Printout {
     let node = NodeId::Controller(voter.id);

@@ -38,7 +38,7 @@ pub fn json<'a>(partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerI
 /// The current assignment as JSON, with each replica's log directory where known. All brokers use Kafka's default
 /// `log.dirs`.
 /// Source: ReassignPartitionsCommand.getReplicaToLogDir; observed on 4.3.1.
-pub(super) fn placed_json<'a>(
+pub(super) fn json_with_log_dirs<'a>(
     cluster: &Cluster,
     partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
 ) -> String {
@@ -58,7 +58,7 @@ pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, a
         // Its first question waits for the controller, and so will the request.
         return None;
     }
-    if !additional && any_under_way(cluster) {
+    if !additional && any_in_progress(cluster) {
         return Some(format!("{EXISTING}\n"));
     }
     let unknown = hash_order::broker_set(targets).into_iter().find(|id| !is_alive(cluster, *id))?;
@@ -84,12 +84,12 @@ fn json_with<'a>(
 }
 
 /// Some reassignment is under way.
-pub fn any_under_way(cluster: &Cluster) -> bool {
+pub fn any_in_progress(cluster: &Cluster) -> bool {
     let image = cluster.metadata();
-    image.is_some_and(|image| image.partitions.values().any(|partition| is_under_way(partition)))
+    image.is_some_and(|image| image.partitions.values().any(|partition| is_reassigning(partition)))
 }
 
-fn is_under_way(partition: &PartitionRegistration) -> bool {
+fn is_reassigning(partition: &PartitionRegistration) -> bool {
     !(partition.adding_replicas.is_empty() && partition.removing_replicas.is_empty())
 }
 
@@ -99,7 +99,7 @@ pub fn list(cluster: &Cluster) -> String {
     for (topic, id) in cluster.metadata().iter().flat_map(|image| &image.topic_ids) {
         let partitions = cluster.metadata().map(|image| image.partitions.iter());
         let of_topic = partitions.into_iter().flatten().filter(|(known, _)| known.topic == *id);
-        for (id, partition) in of_topic.filter(|(_, partition)| is_under_way(partition)) {
+        for (id, partition) in of_topic.filter(|(_, partition)| is_reassigning(partition)) {
             let _ = write!(out, "{topic}-{}: replicas: {}.", id.partition, ids(&partition.replicas));
             for (what, brokers) in [("adding", &partition.adding_replicas), ("removing", &partition.removing_replicas)]
             {
@@ -138,7 +138,7 @@ pub(crate) fn status(cluster: &Cluster, plan: &Plan) -> String {
         let target: Vec<BrokerId> = target.iter().copied().map(BrokerId).collect();
         let empty: &[BrokerId] = &[];
         let current = found.map_or(empty, |partition| &partition.replicas);
-        let _ = match found.is_some_and(is_under_way) {
+        let _ = match found.is_some_and(is_reassigning) {
             true => {
                 writeln!(out, "Reassignment of partition {name} is still in progress.")
             }
@@ -158,7 +158,7 @@ pub(crate) fn status(cluster: &Cluster, plan: &Plan) -> String {
 ///
 /// Differs: a broker that is not there keeps the tool waiting for a minute (`default.api.timeout.ms`); here it says so at once.
 pub(crate) fn clear_throttles(cluster: &Cluster, plan: &Plan) -> Text {
-    if any_under_way(cluster) {
+    if any_in_progress(cluster) {
         return Ok(String::new());
     }
     let mut brokers = Set::from_iter(plan.iter().flat_map(|(_, target)| target).copied().map(BrokerId));

@@ -1,7 +1,7 @@
 //! `kafka-topics --describe`, with its filters, byte for byte what Kafka 4.3 prints.
 //!
 //! Differs: Kafka asks a broker, which answers from its own metadata; here the controller's newest is printed, unless a broker
-//! is named. A named broker is described even where the tool would time out for want of a controller. A topic's id is random
+//! is named. A named broker is described even where the tool would time out because no controller answers. A topic's id is random
 //! in Kafka; here it is made from the number under which the controller knows the topic.
 //!
 //! Source: TopicCommand.TopicDescription.printDescription, PartitionDescription.printDescription, DescribeOptions; Uuid.toString.
@@ -20,25 +20,25 @@ use simulation::digest::Digest;
 
 use super::{Text, admin, forwarding, hash_order};
 
-/// What `--describe` is asked for.
+/// The arguments of `--describe`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Described {
+pub struct DescribeOptions {
     pub topic: Option<String>,
-    pub only: Option<Only>,
+    pub only: Option<DescribeFilter>,
     pub exclude_internal: bool,
-    /// Whose metadata; the controller's newest when `None`.
+    /// The broker whose metadata is printed. `None` prints the controller's.
     pub from: Option<i32>,
 }
 
-impl Described {
+impl DescribeOptions {
     pub fn of(topic: &str) -> Self {
-        Described { topic: Some(topic.into()), ..Described::default() }
+        DescribeOptions { topic: Some(topic.into()), ..DescribeOptions::default() }
     }
 }
 
 /// The filters of `--describe`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Only {
+pub enum DescribeFilter {
     UnderReplicated,
     Unavailable,
     UnderMinIsr,
@@ -46,22 +46,22 @@ pub enum Only {
     WithOverrides,
 }
 
-impl Only {
-    /// As Kafka's options are called, without their dashes.
-    pub const ALL: [(&str, Only); 5] = [
-        ("under-replicated-partitions", Only::UnderReplicated),
-        ("unavailable-partitions", Only::Unavailable),
-        ("under-min-isr-partitions", Only::UnderMinIsr),
-        ("at-min-isr-partitions", Only::AtMinIsr),
-        ("topics-with-overrides", Only::WithOverrides),
+impl DescribeFilter {
+    /// Each filter with the name of its flag, without the dashes.
+    pub const ALL: [(&str, DescribeFilter); 5] = [
+        ("under-replicated-partitions", DescribeFilter::UnderReplicated),
+        ("unavailable-partitions", DescribeFilter::Unavailable),
+        ("under-min-isr-partitions", DescribeFilter::UnderMinIsr),
+        ("at-min-isr-partitions", DescribeFilter::AtMinIsr),
+        ("topics-with-overrides", DescribeFilter::WithOverrides),
     ];
 
-    pub fn named(name: &str) -> Option<Only> {
-        Only::ALL.iter().find(|(known, _)| *known == name).map(|(_, only)| *only)
+    pub fn named(name: &str) -> Option<DescribeFilter> {
+        DescribeFilter::ALL.iter().find(|(known, _)| *known == name).map(|(_, only)| *only)
     }
 
     pub fn name(self) -> &'static str {
-        Only::ALL.iter().find(|(_, only)| *only == self).map_or("", |(name, _)| name)
+        DescribeFilter::ALL.iter().find(|(_, only)| *only == self).map_or("", |(name, _)| name)
     }
 }
 
@@ -71,24 +71,24 @@ pub(crate) fn is_internal(topic: &str) -> bool {
 }
 
 /// The command line, without `--bootstrap-server`.
-pub fn command(described: &Described) -> String {
+pub fn command(options: &DescribeOptions) -> String {
     let mut command = String::from("kafka-topics.sh --describe");
-    if let Some(topic) = &described.topic {
+    if let Some(topic) = &options.topic {
         command = command + " --topic " + topic;
     }
-    if let Some(only) = described.only {
+    if let Some(only) = options.only {
         command = command + " --" + only.name();
     }
-    if described.exclude_internal {
+    if options.exclude_internal {
         command += " --exclude-internal";
     }
-    if let Some(from) = described.from {
+    if let Some(from) = options.from {
         let _ = write!(command, " --bootstrap-server b{from}");
     }
     command
 }
 
-/// The metadata of one broker, if it is up; without one the newest that there is.
+/// The metadata of the broker `from`, if it is up. Without `from`, the controller's metadata.
 fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     let broker = |id: NodeId| match cluster.node(id) {
         Some(Node::Broker(broker)) => Some(&*broker.metadata.image),
@@ -117,25 +117,30 @@ pub fn list(cluster: &Cluster, exclude_internal: bool) -> Text {
 }
 
 /// Each line ends with a line feed.
-pub fn describe(cluster: &Cluster, wanted: &Described) -> String {
-    let (Ok(text) | Err(text)) = try_describe(cluster, wanted);
+pub fn describe(cluster: &Cluster, options: &DescribeOptions) -> String {
+    let (Ok(text) | Err(text)) = try_describe(cluster, options);
     text
 }
 
-pub(super) fn try_describe(cluster: &Cluster, wanted: &Described) -> Text {
-    let image = metadata(cluster, wanted.from)?;
-    if let Some(topic) = wanted.topic.as_deref().filter(|topic| !image.topic_ids.contains_key(*topic)) {
+pub(super) fn try_describe(cluster: &Cluster, options: &DescribeOptions) -> Text {
+    let image = metadata(cluster, options.from)?;
+    if let Some(topic) = options.topic.as_deref().filter(|topic| !image.topic_ids.contains_key(*topic)) {
         return Err(admin::topic_failure(&format!("Topic '{topic}' does not exist as expected")));
     }
     let is_wanted = |name: &&str| {
-        wanted.topic.as_deref().is_none_or(|topic| topic == *name) && !(wanted.exclude_internal && is_internal(name))
+        options.topic.as_deref().is_none_or(|topic| topic == *name) && !(options.exclude_internal && is_internal(name))
     };
     let names = image.topic_ids.keys().map(|name| &**name).filter(is_wanted).collect();
-    describe_named(cluster, wanted.from, names, wanted.only.as_slice())
+    describe_named(cluster, options.from, names, options.only.as_slice())
 }
 
 /// Describes topics that are given in alphabetical order. A row is printed if it passes any of the filters.
-pub(crate) fn describe_named(cluster: &Cluster, from: Option<i32>, names: Vec<&str>, filters: &[Only]) -> Text {
+pub(crate) fn describe_named(
+    cluster: &Cluster,
+    from: Option<i32>,
+    names: Vec<&str>,
+    filters: &[DescribeFilter],
+) -> Text {
     let image = metadata(cluster, from)?;
     if from.is_none() && !forwarding::reaches_controller(cluster, None) {
         return Err(admin::describe_timed_out());
@@ -149,7 +154,7 @@ pub(crate) fn describe_named(cluster: &Cluster, from: Option<i32>, names: Vec<&s
     Ok(out)
 }
 
-fn describe_topic(image: &MetadataImage, name: &str, id: TopicId, filters: &[Only], out: &mut String) {
+fn describe_topic(image: &MetadataImage, name: &str, id: TopicId, filters: &[DescribeFilter], out: &mut String) {
     let partitions: Vec<(i32, &PartitionRegistration)> = image
         .partitions
         .iter()
@@ -157,7 +162,7 @@ fn describe_topic(image: &MetadataImage, name: &str, id: TopicId, filters: &[Onl
         .map(|(partition, registration)| (partition.partition, &**registration))
         .collect();
     let configs = configs(image, name);
-    if filters.is_empty() || (filters.contains(&Only::WithOverrides) && !configs.is_empty()) {
+    if filters.is_empty() || (filters.contains(&DescribeFilter::WithOverrides) && !configs.is_empty()) {
         let factor = partitions.first().map_or(0, |(_, first)| replication_factor(first));
         let _ = writeln!(
             out,
@@ -168,13 +173,13 @@ fn describe_topic(image: &MetadataImage, name: &str, id: TopicId, filters: &[Onl
     }
     let min_isr = image.topic_config(id).min_insync_replicas;
     for (partition, registration) in partitions {
-        if filters.is_empty() || filters.iter().any(|only| is_among(image, registration, min_isr, *only)) {
+        if filters.is_empty() || filters.iter().any(|only| passes_filter(image, registration, min_isr, *only)) {
             describe_partition(image, name, partition, registration, out);
         }
     }
 }
 
-/// What is being added does not count. Source: TopicCommand.getReplicationFactor.
+/// Replicas that are being added do not count. Source: TopicCommand.getReplicationFactor.
 fn replication_factor(partition: &PartitionRegistration) -> usize {
     partition.replicas.len() - partition.adding_replicas.len()
 }
@@ -187,14 +192,14 @@ pub(crate) fn leader(image: &MetadataImage, partition: &PartitionRegistration) -
 }
 
 /// Source: TopicCommand.PartitionDescription.isUnderReplicated, hasUnavailablePartitions, isUnderMinIsr, isAtMinIsrPartitions.
-fn is_among(image: &MetadataImage, partition: &PartitionRegistration, min_isr: i32, only: Only) -> bool {
+fn passes_filter(image: &MetadataImage, partition: &PartitionRegistration, min_isr: i32, only: DescribeFilter) -> bool {
     let isr = partition.isr.len();
     match only {
-        Only::WithOverrides => false,
-        Only::UnderReplicated => isr < replication_factor(partition),
-        Only::Unavailable => leader(image, partition).is_none(),
-        Only::UnderMinIsr => leader(image, partition).is_none() || (isr as i32) < min_isr,
-        Only::AtMinIsr => isr as i32 == min_isr,
+        DescribeFilter::WithOverrides => false,
+        DescribeFilter::UnderReplicated => isr < replication_factor(partition),
+        DescribeFilter::Unavailable => leader(image, partition).is_none(),
+        DescribeFilter::UnderMinIsr => leader(image, partition).is_none() || (isr as i32) < min_isr,
+        DescribeFilter::AtMinIsr => isr as i32 == min_isr,
     }
 }
 
@@ -232,11 +237,11 @@ static ORDER: [&str; 7] = [
 
 /// What is not Kafka's built-in default: the topic's own settings, and what the whole cluster has.
 fn configs(image: &MetadataImage, name: &str) -> String {
-    let of = |resource: ConfigResource| {
-        image.configs.iter().filter(move |((of, _), _)| *of == resource).map(|((_, name), value)| (name, value))
+    let settings_of = |resource: ConfigResource| {
+        image.configs.iter().filter(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (name, value))
     };
-    let mut configs: Map<_, _> = of(ConfigResource::Cluster).collect();
-    configs.extend(of(ConfigResource::Topic(name.into())));
+    let mut configs: Map<_, _> = settings_of(ConfigResource::Cluster).collect();
+    configs.extend(settings_of(ConfigResource::Topic(name.into())));
     let mut configs: Vec<_> = configs.into_iter().collect();
     sort_by_key(&mut configs, |(name, _)| ORDER.iter().position(|known| **known == ***name));
     let printed: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();

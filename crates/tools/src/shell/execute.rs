@@ -7,14 +7,14 @@ use super::paste::{Unwrapped, program_name, unwrap};
 use super::{Deferred, MAX_BYTES};
 use crate::context::{Context, Draft, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
-use crate::host::{ConsoleHost, let_last_action_spread};
+use crate::host::{ConsoleHost, wait_for_last_change};
 use crate::kafka::{self, Job, TOOLS};
 use crate::options::help_row;
 use crate::properties::is_listed;
 use crate::text::{base_name, is_name_char, is_word_char, nearest, quoted, split_while};
 
 const MAX_NESTING: usize = 8;
-/// Of files, and of variables.
+/// The limit on the number of files, and on the number of variables.
 const MAX_NAMES: usize = 1_000;
 const NULL_DEVICE: &str = "/dev/null";
 
@@ -29,15 +29,15 @@ Keys:         Tab completes, Up and Down recall, Ctrl+C stops
 /// Where a stream of a command goes.
 #[derive(Clone, Debug)]
 pub enum Sink {
-    /// On to the terminal, or to the shell around this one.
+    /// To the terminal, or to the enclosing shell.
     Inherit(Stream),
     Pipe,
     File(String),
 }
 
-/// What a command inherits from its place in the line.
+/// What a command inherits from its position in the command line.
 #[derive(Clone, Default)]
-pub struct Surroundings {
+pub struct Environment {
     pub stdin: Option<String>,
     /// Standard output goes to a pipe or a file.
     pub is_piped: bool,
@@ -58,19 +58,19 @@ pub struct Execution<'a> {
 
 impl Execution<'_> {
     /// The status is that of the last command that ran.
-    pub fn run(&mut self, commands: &[SimpleCommand<'_>], outer: &Surroundings) -> Output {
+    pub fn run(&mut self, commands: &[SimpleCommand<'_>], outer: &Environment) -> Output {
         let (mut output, mut pipe, mut is_skipped, mut size) = (Output::default(), String::new(), false, 0);
         for (index, command) in commands.iter().enumerate() {
-            let is_piped_into = command.joint == "|";
+            let is_piped_into = command.connector == "|";
             if !is_piped_into {
-                is_skipped = command.joint == if output.status == 0 { "||" } else { "&&" };
+                is_skipped = command.connector == if output.status == 0 { "||" } else { "&&" };
             }
             if is_skipped || (command.words.is_empty() && command.redirections.is_empty()) {
                 continue;
             }
             let (piped, next) = (std::mem::take(&mut pipe), commands.get(index + 1));
-            let feeds_pipe = next.is_some_and(|next| next.joint == "|");
-            let mut own = Surroundings {
+            let feeds_pipe = next.is_some_and(|next| next.connector == "|");
+            let mut environment = Environment {
                 stdin: if is_piped_into { Some(piped) } else { outer.stdin.clone() },
                 is_piped: outer.is_piped || feeds_pipe,
                 is_last: outer.is_last && next.is_none(),
@@ -79,11 +79,11 @@ impl Execution<'_> {
             let mut sinks =
                 [if feeds_pipe { Sink::Pipe } else { Sink::Inherit(Stream::Stdout) }, Sink::Inherit(Stream::Stderr)];
             let (mut printed, earlier_jobs) = (Output::default(), self.jobs.len());
-            let spread = if index > 0 && !is_piped_into { let_last_action_spread(self.host) } else { Ok(()) };
-            let outcome = spread
+            let waited = if index > 0 && !is_piped_into { wait_for_last_change(self.host) } else { Ok(()) };
+            let outcome = waited
                 .map_err(Failure::refusal)
-                .and_then(|()| self.redirect(command, &mut own, &mut sinks))
-                .and_then(|()| self.run_command(&command.words, own, &mut printed));
+                .and_then(|()| self.redirect(command, &mut environment, &mut sinks))
+                .and_then(|()| self.run_command(&command.words, environment, &mut printed));
             printed.end(outcome);
             self.jobs[earlier_jobs..].iter_mut().for_each(|(_, stderr)| stderr.clone_from(&sinks[1]));
             size += printed.chunks.iter().map(|chunk| chunk.text.len()).sum::<usize>();
@@ -101,17 +101,20 @@ impl Execution<'_> {
     fn redirect(
         &mut self,
         command: &SimpleCommand<'_>,
-        own: &mut Surroundings,
+        environment: &mut Environment,
         [stdout, stderr]: &mut [Sink; 2],
     ) -> Outcome {
         for &(operator, target) in &command.redirections {
             let word = expand::word(target, self.variables)?.join(" ");
             match operator {
-                "<" => own.stdin = Some(Context::new(self.host, self.files, Mode::Console).read_file(&word)?.into()),
-                "<<<" => own.stdin = Some(word + "\n"),
+                "<" => {
+                    environment.stdin =
+                        Some(Context::new(self.host, self.files, Mode::Console).read_file(&word)?.into())
+                }
+                "<<<" => environment.stdin = Some(word + "\n"),
                 // Quotes around the marker keep variables from being expanded.
-                "<<" | "<<-" if word != target => own.stdin = Some(command.document.clone()),
-                "<<" | "<<-" => own.stdin = Some(expand::substitute(&command.document, self.variables, "$")?),
+                "<<" | "<<-" if word != target => environment.stdin = Some(command.document.clone()),
+                "<<" | "<<-" => environment.stdin = Some(expand::substitute(&command.document, self.variables, "$")?),
                 "2>&1" => stderr.clone_from(stdout),
                 _ => {
                     if !operator.ends_with(">>") && word != NULL_DEVICE {
@@ -122,7 +125,7 @@ impl Execution<'_> {
                         *stderr = Sink::File(word.clone());
                     }
                     if !operator.starts_with('2') {
-                        (*stdout, own.is_piped) = (Sink::File(word), true);
+                        (*stdout, environment.is_piped) = (Sink::File(word), true);
                     }
                 }
             }
@@ -130,7 +133,7 @@ impl Execution<'_> {
         Ok(())
     }
 
-    fn run_command(&mut self, written: &[&str], own: Surroundings, output: &mut Output) -> Outcome {
+    fn run_command(&mut self, written: &[&str], environment: Environment, output: &mut Output) -> Outcome {
         let mut written = written.strip_prefix(&["export"]).unwrap_or(written);
         while let Some((name, value)) = written.first().and_then(|word| assignment(word)) {
             let value = expand::word(value, self.variables)?.join(" ");
@@ -148,7 +151,7 @@ impl Execution<'_> {
         let (mut words, mut size) = (Vec::new(), 0);
         for word in written {
             let arguments = match word.strip_prefix("<(").and_then(|rest| rest.strip_suffix(')')) {
-                Some(script) => vec![self.capture(script, &own, output)?],
+                Some(script) => vec![self.capture(script, &environment, output)?],
                 None => expand::word(word, self.variables)?,
             };
             size += arguments.iter().map(|argument| argument.len() + 1).sum::<usize>();
@@ -157,8 +160,8 @@ impl Execution<'_> {
         }
         match unwrap(&words) {
             Unwrapped::Words([]) => Ok(()),
-            Unwrapped::Words([program, args @ ..]) => self.run_program(program, args, own, output),
-            Unwrapped::Script(script) => self.run_script(script, own).map(|inner| {
+            Unwrapped::Words([program, args @ ..]) => self.run_program(program, args, environment, output),
+            Unwrapped::Script(script) => self.run_script(script, environment).map(|inner| {
                 output.chunks.extend(inner.chunks);
                 output.status = inner.status;
             }),
@@ -166,15 +169,15 @@ impl Execution<'_> {
     }
 
     /// Tools take JSON in place of a file's name, so `<(command)` can stand for the command's output.
-    fn capture(&mut self, script: &str, own: &Surroundings, output: &mut Output) -> Outcome<String> {
-        let inner = self.run_script(script, Surroundings { is_piped: true, ..own.clone() })?;
+    fn capture(&mut self, script: &str, environment: &Environment, output: &mut Output) -> Outcome<String> {
+        let inner = self.run_script(script, Environment { is_piped: true, ..environment.clone() })?;
         let (captured, status) = (inner.stdout(), inner.status);
         output.chunks.extend(inner.chunks.into_iter().filter(|chunk| chunk.stream != Stream::Stdout));
         if status == 0 { Ok(captured) } else { Err(Failure::default()) }
     }
 
-    fn run_script(&mut self, script: &str, own: Surroundings) -> Outcome<Output> {
-        if own.nesting >= MAX_NESTING {
+    fn run_script(&mut self, script: &str, environment: Environment) -> Outcome<Output> {
+        if environment.nesting >= MAX_NESTING {
             return Err(Failure::too_large("nested shells", MAX_NESTING));
         }
         let (mut commands, mut rest) = (Vec::new(), script);
@@ -183,23 +186,31 @@ impl Execution<'_> {
             commands.extend(line.commands);
             rest = line.rest;
         }
-        Ok(self.run(&commands, &Surroundings { is_last: false, nesting: own.nesting + 1, ..own }))
+        Ok(self.run(&commands, &Environment { is_last: false, nesting: environment.nesting + 1, ..environment }))
     }
 
-    fn run_program(&mut self, program: &str, args: &[String], own: Surroundings, output: &mut Output) -> Outcome {
+    fn run_program(
+        &mut self,
+        program: &str,
+        args: &[String],
+        environment: Environment,
+        output: &mut Output,
+    ) -> Outcome {
         let name = program_name(program);
         // `cut` is a story command too: `cut b3-b1` cuts a connection.
-        let is_story_cut = name == "cut" && own.stdin.is_none() && !args.iter().any(|arg| arg.starts_with('-'));
+        let is_story_cut = name == "cut" && environment.stdin.is_none() && !args.iter().any(|arg| arg.starts_with('-'));
         let builtin = builtins::find(&name).filter(|_| !is_story_cut);
-        if name == "sleep" && own.is_last {
+        if name == "sleep" && environment.is_last {
             self.deferred = Some(Deferred::Sleep(sleep_duration(args)?));
             return Ok(());
         }
         if builtin.is_none() && !kafka::is_kafka_program(&name) {
-            return self.run_other(program, &name, args, own.is_last).map(|text| output.push(Stream::Stdout, &text));
+            return self
+                .run_other(program, &name, args, environment.is_last)
+                .map(|text| output.push(Stream::Stdout, &text));
         }
         let mut context = Context::new(self.host, self.files, Mode::Console);
-        (context.stdin, context.must_end) = (own.stdin, own.is_piped);
+        (context.stdin, context.must_end) = (environment.stdin, environment.is_piped);
         let outcome = match builtin {
             Some(builtin) => builtin(args, &mut context).map(|text| context.stdout(&text)),
             None => kafka::execute(&name, args, &mut context),

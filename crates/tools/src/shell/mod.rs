@@ -11,18 +11,18 @@ pub(crate) mod paste;
 
 use simulation::history::Position;
 
-use self::execute::{Execution, Sink, Surroundings, route};
+use self::execute::{Environment, Execution, Sink, route};
 use self::expand::Variables;
 use self::parse::Parsed;
 use crate::context::{Context, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
-use crate::host::{Action, ConsoleHost, let_last_action_spread};
+use crate::host::{Action, ConsoleHost, wait_for_last_change};
 use crate::kafka::Job;
 use crate::text::lines;
 
-/// Of one paste.
+/// The size limit of one paste.
 const MAX_CHARACTERS: usize = 1_000_000;
-/// Of all files together, and of the arguments of one command.
+/// The size limit of all files together, and of the arguments of one command.
 const MAX_BYTES: usize = 8_000_000;
 
 #[derive(Clone, Debug, Default)]
@@ -137,7 +137,7 @@ impl Shell {
         states.collect()
     }
 
-    /// Runs what was typed or pasted. Somebody who has paused wants to see exactly that moment; while the run plays, the
+    /// Runs what was typed or pasted. While playback is paused, the command runs at exactly that moment. Otherwise the
     /// brokers first get a second to learn of the last change.
     pub fn enter(&mut self, host: &mut dyn ConsoleHost, text: &str, is_playing: bool) -> Reply {
         let mut reply = Reply::default();
@@ -147,7 +147,7 @@ impl Shell {
             reply.entries.push(entry);
         } else if let Some(producer) = self.foreground(host) {
             let text = text.replace("\r\n", "\n");
-            self.feed(host, producer, &if text.is_empty() { vec![""] } else { lines(&text) }, &mut reply);
+            self.send_input(host, producer, &if text.is_empty() { vec![""] } else { lines(&text) }, &mut reply);
         } else {
             while let Some(done) = self.jobs_in_effect(host).into_iter().find(|index| self.is_done(host, *index)) {
                 self.stop_job(host, done, &mut reply);
@@ -157,7 +157,7 @@ impl Shell {
         reply
     }
 
-    /// Goes on with the `rest` of a reply.
+    /// Continues with the `rest` of a reply.
     pub fn resume(&mut self, host: &mut dyn ConsoleHost, rest: &str) -> Reply {
         let mut reply = Reply::default();
         self.run_paste(host, rest, true, &mut reply);
@@ -198,7 +198,7 @@ impl Shell {
                 rest = line.split_once('\n').map_or("", |(_, rest)| rest);
             } else {
                 // At the limit of a run no time passes, and commands that only read still work.
-                let _ = std::mem::replace(&mut waits_first, true).then(|| let_last_action_spread(host));
+                let _ = std::mem::replace(&mut waits_first, true).then(|| wait_for_last_change(host));
                 rest = self.run_line(host, line, reply);
             }
             if has_prompts || self.foreground(host).is_some() {
@@ -226,7 +226,7 @@ impl Shell {
         let mut filled = Vec::from_iter(lines(between).into_iter().map(|line| line.strip_prefix('>').unwrap_or(line)));
         filled.retain(|line| !line.trim().is_empty());
         if let Some(producer) = self.foreground(host) {
-            if self.feed(host, producer, &filled, reply) && !rest.is_empty() {
+            if self.send_input(host, producer, &filled, reply) && !rest.is_empty() {
                 self.stop_job(host, producer, reply);
             }
         } else if let Some(entry) = reply.entries.last_mut().filter(|_| !filled.is_empty()) {
@@ -250,8 +250,7 @@ impl Shell {
                 let before = host.last_action();
                 let (files, variables) = (&mut self.files, &mut self.variables);
                 let mut execution = Execution { host, files, variables, jobs: Vec::new(), draft: None, deferred: None };
-                entry.output =
-                    execution.run(&line.commands, &Surroundings { is_last: true, ..Surroundings::default() });
+                entry.output = execution.run(&line.commands, &Environment { is_last: true, ..Environment::default() });
                 let Execution { jobs, draft, deferred, .. } = execution;
                 let action = host.last_action().filter(|action| Some(action) != before.as_ref());
                 (entry.action, entry.has_job) = (action.as_ref().map(|action| action.position), !jobs.is_empty());
@@ -270,7 +269,7 @@ impl Shell {
                 if let Some(draft) = draft {
                     // Running `a; b` again for the sake of b would repeat a.
                     let pipelines =
-                        line.commands.iter().filter(|command| command.joint != "|" && !command.words.is_empty());
+                        line.commands.iter().filter(|command| command.connector != "|" && !command.words.is_empty());
                     let again = if draft.is_awaited && pipelines.count() == 1 { command } else { "" };
                     let pending = Some(format!("{again}\n{rest}")).filter(|pending| !pending.trim().is_empty());
                     reply.editor = Some(Editor { name: draft.name, text: draft.text, pending });
@@ -295,7 +294,7 @@ impl Shell {
     }
 
     /// Returns whether the producer is still running: a malformed line ends it.
-    fn feed(&mut self, host: &mut dyn ConsoleHost, job: usize, input: &[&str], reply: &mut Reply) -> bool {
+    fn send_input(&mut self, host: &mut dyn ConsoleHost, job: usize, input: &[&str], reply: &mut Reply) -> bool {
         let entry = self.call_job(host, job, EntryKind::Input, &|job, context| {
             context.output.push(Stream::Input, &String::from_iter(input.iter().map(|line| format!(">{line}\n"))));
             if let Job::Producer(producer) = job { producer.send(input, context) } else { Ok(()) }

@@ -9,16 +9,17 @@ use crate::properties::is_listed;
 use crate::text::{is_digits, is_name_char, is_word_char, split_while};
 
 const REDIRECTIONS: [&str; 13] = ["<<<", "<<-", "<<", "<", "2>&1", "1>>", "2>>", "&>>", "1>", "2>", "&>", ">>", ">"];
-const JOINTS: [&str; 5] = ["&&", "||", "|", ";", "&"];
+const CONNECTORS: [&str; 5] = ["&&", "||", "|", ";", "&"];
 
 /// Words are kept as written until the command runs, because an earlier command may set a variable.
 #[derive(Debug)]
 pub struct SimpleCommand<'a> {
-    /// How it is joined to the command before.
-    pub joint: &'static str,
+    /// The operator that connects it to the previous command: one of `CONNECTORS`.
+    pub connector: &'static str,
     pub words: Vec<&'a str>,
     /// Each operator with its word.
     pub redirections: Vec<(&'static str, &'a str)>,
+    /// The text of its here-document.
     pub document: String,
 }
 
@@ -49,7 +50,8 @@ impl<'a> Parsed<'a> {
 
 /// Reads the first command line of a text.
 pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
-    let begin = |joint| SimpleCommand { joint, words: Vec::new(), redirections: Vec::new(), document: String::new() };
+    let begin =
+        |connector| SimpleCommand { connector, words: Vec::new(), redirections: Vec::new(), document: String::new() };
     let (mut commands, mut command) = (Vec::new(), begin(";"));
     let (mut rest, mut end_of_words) = (text, 0);
     loop {
@@ -65,15 +67,15 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
         } else if let Some(operator) = REDIRECTIONS.into_iter().find(|operator| rest.starts_with(operator)) {
             command.redirections.push((operator, if operator == "2>&1" { "1" } else { "" }));
             rest = &rest[operator.len()..];
-        } else if let Some(joint) = JOINTS.into_iter().find(|joint| rest.starts_with(joint)) {
-            commands.push(std::mem::replace(&mut command, begin(joint)));
-            rest = &rest[joint.len()..];
-            rest = if needs_command(joint) { rest.trim_start() } else { rest };
+        } else if let Some(connector) = CONNECTORS.into_iter().find(|connector| rest.starts_with(connector)) {
+            commands.push(std::mem::replace(&mut command, begin(connector)));
+            rest = &rest[connector.len()..];
+            rest = if needs_command(connector) { rest.trim_start() } else { rest };
         } else {
             break;
         }
     }
-    let missing = (command.words.is_empty() && needs_command(command.joint)).then_some(command.joint);
+    let missing = (command.words.is_empty() && needs_command(command.connector)).then_some(command.connector);
     commands.push(command);
     let unread = String::from_iter(rest.chars().take_while(|c| *c != '\n').take(40));
     if unread.starts_with(['\'', '"']) {
@@ -85,14 +87,14 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
         let note = format!("This console has no loops, subshells or command substitution: {syntax}");
         return Err(Failure::refusal(note).marked_not_modelled());
     }
-    if let Some(joint) = missing {
-        return Ok(Parsed::Incomplete(missing_word(joint)));
+    if let Some(connector) = missing {
+        return Ok(Parsed::Incomplete(missing_word(connector)));
     }
     read_documents(Line { commands, end_of_words, rest: rest.get(1..).unwrap_or_default() })
 }
 
-fn needs_command(joint: &str) -> bool {
-    matches!(joint, "&&" | "||" | "|")
+fn needs_command(connector: &str) -> bool {
+    matches!(connector, "&&" | "||" | "|")
 }
 
 fn missing_word(operator: &str) -> String {
@@ -142,7 +144,8 @@ fn skip_blank(text: &str) -> Option<&str> {
     skip_continuation(text).or(text.strip_prefix(">&2")).or(text.strip_prefix("1>&2"))
 }
 
-/// The marks of sh, cmd and PowerShell; a mark whose line break got lost; a break whose mark got lost.
+/// A line continuation in sh, cmd or PowerShell. Pasting can lose the line break or the mark, so a lone mark or line
+/// break also counts if a flag follows.
 fn skip_continuation(text: &str) -> Option<&str> {
     let after_mark = text.strip_prefix(['\\', '^', '`', '\n'])?;
     let rest = after_mark.trim_start_matches([' ', '\t']);

@@ -9,7 +9,7 @@ pub struct GroupView {
     pub name: String,
     /// `classic` or `consumer`.
     pub protocol: &'static str,
-    /// Kafka's name of it; none while no coordinator knows the group.
+    /// Kafka's name of the group's state. None while no coordinator knows the group.
     pub state: Option<&'static str>,
     /// The generation, or the group epoch.
     pub epoch: i32,
@@ -24,13 +24,13 @@ pub struct GroupView {
     pub lag: Option<i64>,
 }
 
-/// A consumer with the group's id. What it really reads is in its `ConsumerView`.
+/// A consumer that is configured with the group's id. Its positions are in its `ConsumerView`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MemberView {
     pub node: String,
-    /// The coordinator counts it as a member, which outlasts a crash by the session time-out.
+    /// The coordinator lists it as a member. After a crash this stays true until its session expires.
     pub listed: bool,
     /// Its partitions according to the coordinator.
     pub owns: Vec<String>,
@@ -45,7 +45,7 @@ pub struct GroupOffsetView {
     pub partition: String,
     /// The committed offset.
     pub saved: Option<i64>,
-    /// Sent within a transaction that has not ended.
+    /// An offset that was sent in a transaction that has not ended yet.
     pub pending: Option<i64>,
     /// The leader's high watermark minus the committed offset, as kafka-consumer-groups prints it.
     pub lag: Option<i64>,

@@ -17,7 +17,7 @@ pub struct QuorumView {
     pub members: Vec<QuorumMemberView>,
 }
 
-/// What one controller believes, and what is on its disk.
+/// One controller's Raft state and metadata log.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -50,7 +50,7 @@ pub struct QuorumMemberView {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MetadataBatchView {
-    /// Its number among the batches of this log that change something.
+    /// Its index among the batches of this log, not counting no-op batches.
     pub index: u32,
     pub offset: i64,
     pub records: u32,
@@ -64,7 +64,7 @@ pub struct MetadataBatchView {
     pub diverges: bool,
 }
 
-/// What a batch is mainly about. Of several, the one that stands first here counts.
+/// The main change in a batch. If a batch has several, the variant that is declared first wins.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]

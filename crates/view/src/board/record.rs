@@ -1,7 +1,8 @@
-//! What became of records, as the stage shows it at producers, consumers and logs.
+//! The outcome of records, as the stage shows it at producers, consumers and logs.
 
 use serde::Serialize;
 
+/// Something that went wrong with a record.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -17,44 +18,46 @@ pub enum RecordMark {
     Missed,
 }
 
-/// What a producer has told its application.
+/// The result that a producer has reported to its application.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum SendResult {
     Waiting,
-    /// Nothing yet, and an attempt has failed.
+    /// No result yet, and at least one attempt has failed.
     Retrying,
     Written,
-    /// With acks=0.
+    /// Sent with acks=0, so there is no acknowledgement.
     Sent,
     Failed,
-    /// The producer ended before it had an answer.
+    /// The producer's process ended before a response came.
     Unknown,
 }
 
+/// A record that a producer has sent, with its result.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ToldView {
+pub struct SentRecordView {
     pub name: String,
-    /// Which of the producer's records it is.
+    /// The record's number among those of its producer, from 0.
     pub n: u32,
     pub sent_at: i64,
     /// The position of the act that sent it.
     pub act: u64,
-    /// Of the leader that appended it last.
+    /// The epoch of the leader that appended it last.
     pub epoch: Option<i32>,
     pub result: SendResult,
     /// How many times it was sent.
     pub attempts: u32,
-    /// Of a written record: the offset that the producer was told.
+    /// The offset in the acknowledgement.
     pub offset: Option<i64>,
-    /// Of a failed one: Kafka's name of the error.
+    /// Kafka's name of the error, if the send failed.
     pub error: Option<String>,
     pub mark: Option<RecordMark>,
 }
 
+/// A record that a consumer has read, or missed.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReadView {
@@ -69,13 +72,14 @@ pub struct ReadView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LostRecordView {
     pub name: String,
-    /// Where it was. Another record may have that offset now.
+    /// Its former offset, which another record may have by now.
     pub offset: i64,
 }
 
+/// A client that sends single Produce requests, without a producer's batching and retries.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RawClientView {
     pub node: String,
-    pub told: Vec<ToldView>,
+    pub told: Vec<SentRecordView>,
 }

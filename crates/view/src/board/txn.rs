@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-/// Of a producer with a `transactional.id`.
+/// The transaction state of a producer that has a `transactional.id`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TransactionView {
     pub id: String,
-    /// As the producer has it; none while it is down.
+    /// The producer's own state. None while it is down.
     #[cfg_attr(
         test,
         ts(
@@ -19,14 +19,14 @@ pub struct TransactionView {
     /// What its last transactional call threw.
     pub exception: Option<String>,
     /// None while no coordinator knows the id.
-    pub coordinated: Option<CoordinatedView>,
+    pub coordinated: Option<CoordinatorTxnView>,
 }
 
-/// A transaction as its coordinator has it.
+/// The coordinator's state of a transaction.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct CoordinatedView {
+pub struct CoordinatorTxnView {
     pub broker: i32,
     /// A partition of `__transaction_state`.
     pub stored_in: String,
@@ -36,7 +36,7 @@ pub struct CoordinatedView {
     pub partitions: Vec<String>,
 }
 
-/// The oldest transaction of a log that is not settled. The last stable offset waits at its first record.
+/// The oldest undecided transaction in a log. The last stable offset stays at its first record.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -1,4 +1,4 @@
-//! A client that crashed stays on the board, to be started again. One that was closed leaves it.
+//! Removes closed clients from the board. A client that crashed stays, so that the user can start it again.
 
 use simulation::act::{Act, Operation};
 use simulation::history::History;

@@ -1,4 +1,4 @@
-//! Groups, read off their coordinators and their members.
+//! Builds the board's consumer groups from their coordinators and members.
 
 use replication::base::id::{ClientId, NodeId};
 use replication::base::set::Set;
@@ -12,7 +12,7 @@ use simulation::group::GroupSummary;
 use crate::board::{Board, GroupOffsetView, GroupView, MemberView};
 use crate::name;
 
-/// Adds the groups, and gives each member its group's offsets as its saved ones.
+/// Adds the groups, and shows each group's committed offsets as the saved offsets of its members.
 #[inline(never)]
 pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
     let groups: Vec<_> = cluster.groups().iter().map(|summary| group(cluster, summary)).collect();

@@ -1,4 +1,4 @@
-//! The quorum, read off its members' processes and disks.
+//! Builds the board's controller quorum from its members' processes and disks.
 
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicId};
 use replication::base::raft::majority;
@@ -11,7 +11,7 @@ use simulation::raft::Quorum;
 use crate::board::{MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView};
 use crate::name;
 
-/// No stage shows more.
+/// The stage has room for this many batches per controller.
 const NEWEST_BATCHES: usize = 6;
 
 #[inline(never)]
@@ -66,7 +66,8 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
     })
 }
 
-/// A fencing comes with the elections that follow from it, a topic with its partitions: the cause names the batch.
+/// The change that describes a batch best. A batch holds a cause and its effects, such as a fencing and the resulting
+/// elections; the cause is chosen.
 fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String) {
     let changes = batch.records.iter().filter_map(|record| change(cluster, record));
     changes.min_by_key(|(change, _)| *change as u8).unwrap_or((MetadataChange::Config, String::new()))

@@ -1,4 +1,4 @@
-//! Transactions, read off producers, coordinators and logs.
+//! Builds the board's transactions from producers, coordinators and logs.
 
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::txn::TxnState;
@@ -7,7 +7,7 @@ use replication::log::record_batch::{RecordBatch, TransactionResult};
 use simulation::cluster::Cluster;
 use simulation::txn::{self, Hold, Outcome};
 
-use crate::board::{CoordinatedView, HolderView, RecordNature, TransactionView};
+use crate::board::{CoordinatorTxnView, HolderView, RecordNature, TransactionView};
 use crate::name;
 
 #[inline(never)]
@@ -18,7 +18,7 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
         id: id.into(),
         state: session.map(|session| session.state.name()),
         exception: session.and_then(|session| Some(session.last_thrown?.class().to_string())),
-        coordinated: txn::describe(cluster, id).map(|known| CoordinatedView {
+        coordinated: txn::describe(cluster, id).map(|known| CoordinatorTxnView {
             broker: known.coordinator.0,
             stored_in: named(&known.state_partition),
             state: known.metadata.state.name(),
@@ -32,8 +32,8 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
 #[inline(never)]
 pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
     let holder = txn::holder(cluster, broker, partition)?;
-    // A story that sends raw requests also writes the markers itself: it has no producer to name, and needs no coordinator.
-    // Offsets in a transaction have no sender, only its id.
+    // Finds the producer by its transactional id, because offsets that were committed in a transaction record no
+    // client. A story that sends raw requests has no such producer, and writes the markers itself.
     let has_its_id = |client: &ClientId| {
         holder.transactional_id.as_deref().is_some_and(|id| txn::transactional_id(cluster, *client) == Some(id))
     };

@@ -4,7 +4,8 @@ use replication::message::{Body, Envelope, Request, Response};
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
-/// A heartbeat matters if it joins or leaves; its answer, if it is an error or changes what the member reads.
+/// A heartbeat is routine unless it joins or leaves the group. A response is routine unless it is an error or changes
+/// the member's assignment.
 #[inline(never)]
 pub(super) fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
     match (&envelope.body, cluster.node(envelope.receiver())) {

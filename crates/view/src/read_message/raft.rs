@@ -1,4 +1,4 @@
-//! The messages of the quorum.
+//! Decodes the Raft messages of the controller quorum.
 
 use replication::message::raft::RaftStatus;
 use replication::message::{Body, Envelope, Request, Response};
@@ -6,7 +6,8 @@ use simulation::cluster::Cluster;
 
 use super::Fields;
 
-/// A fetch matters if it reports a change that is not committed yet; an answer, if it brings one or cuts the log.
+/// A fetch is routine unless it confirms a change that is not committed yet. A response is routine unless it carries a
+/// change or truncates the log.
 #[inline(never)]
 pub(super) fn is_idle_fetch(cluster: &Cluster, envelope: &Envelope) -> bool {
     match &envelope.body {

@@ -1,4 +1,4 @@
-//! Why a broker is fenced or not, and why its metadata is behind or not.
+//! Explains why a broker is or is not fenced, and why its metadata is or is not behind.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::SimTime;
@@ -8,19 +8,19 @@ use replication::message::{Connection, Purpose};
 use replication::quorum::image::BrokerRegistration;
 use simulation::network::Path;
 
-use super::{Asking, Chain, one};
+use super::{Chain, WhyContext, one};
 use crate::name::numbers;
 use crate::why::Because;
 
-impl Asking<'_> {
-    /// What the controller makes of a broker, and what will change it.
+impl WhyContext<'_> {
+    /// A broker's registration and session at the controller, and what will change them.
     pub(super) fn session(self, id: BrokerId) -> Chain {
         let Some(registration) = self.image.brokers.get(&id) else {
             let mut chain = one(Because::BrokerNotRegistered { broker: id.0 });
             chain.extend(self.next_heartbeat(id));
             return chain;
         };
-        let last_contact_ago = self.last_contact(id, registration).map(|at| self.ago(at));
+        let last_contact_ago = self.last_contact(id, registration).map(|at| self.time_since(at));
         if registration.fenced {
             let mut chain =
                 one(Because::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
@@ -39,7 +39,8 @@ impl Asking<'_> {
         let mut chain = Chain::new();
         if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_ends(id)) {
             chain.push(
-                Because::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.ahead(ends) }.into(),
+                Because::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.time_until(ends) }
+                    .into(),
             );
         }
         chain.extend(self.next_heartbeat(id));
@@ -70,9 +71,9 @@ impl Asking<'_> {
         let mut chain = Chain::new();
         let former = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
         if former {
-            // The process that is registered is not the one that runs.
+            // The registration belongs to the broker's previous process.
             if let Some(ends) = self.session_ends(id).filter(|ends| *ends >= self.now()) {
-                let ends_in = self.ahead(ends);
+                let ends_in = self.time_until(ends);
                 chain.push(Because::OldSession { broker: id.0, ends_in }.into());
             }
         } else if let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
@@ -86,7 +87,7 @@ impl Asking<'_> {
         chain
     }
 
-    /// What the controller would say to the broker's next heartbeat.
+    /// Why the controller would not grant what the broker's next heartbeat asks for.
     fn heartbeat_waits(self, id: BrokerId) -> Option<Why> {
         let heartbeat = self.broker(id)?.0.heartbeat()?;
         self.controller()?.0.why_heartbeat_waits(&heartbeat)
@@ -98,7 +99,7 @@ impl Asking<'_> {
         if let Some(obstacle) = self.process_obstacle(node) {
             return one(obstacle);
         }
-        if let Some(lacks) = self.with_quorum().and_then(|asking| asking.lacks_controller(id)) {
+        if let Some(lacks) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
             return lacks;
         }
         let Some(connection) = self.to_controller(id, Purpose::Heartbeat) else {
@@ -107,16 +108,17 @@ impl Asking<'_> {
         if let Some(correlation) = self.unanswered(connection) {
             return self.request(connection, correlation);
         }
-        let mut chain: Chain = self.blocked(connection).map(Into::into).into_iter().collect();
+        let mut chain: Chain = self.connection_fault(connection).map(Into::into).into_iter().collect();
         chain.extend(self.process_obstacle(connection.to).map(Into::into));
-        let due = self.timer(node, Timer::BrokerHeartbeat);
+        let due = self.time_until_timer(node, Timer::BrokerHeartbeat);
         chain.extend(due.map(|ends_in| Because::NextHeartbeat { broker: id.0, ends_in }.into()));
         chain
     }
 
     fn is_cut_off(self, id: BrokerId) -> bool {
-        let blocked =
-            self.to_controller(id, Purpose::Heartbeat).is_none_or(|connection| self.blocked(connection).is_some());
+        let blocked = self
+            .to_controller(id, Purpose::Heartbeat)
+            .is_none_or(|connection| self.connection_fault(connection).is_some());
         blocked || self.process_obstacle(NodeId::Broker(id)).is_some()
     }
 
@@ -124,11 +126,11 @@ impl Asking<'_> {
         Some(Connection { from: NodeId::Broker(id), to: self.controller_node()?, purpose })
     }
 
-    /// What keeps messages of a connection from arriving, one way or the other.
-    pub(super) fn blocked(self, Connection { from, to, purpose }: Connection) -> Option<Because> {
+    /// The fault that blocks a connection in either direction, if any.
+    pub(super) fn connection_fault(self, Connection { from, to, purpose }: Connection) -> Option<Because> {
         let purpose = Some(purpose);
-        let there = self.link_is(Path { from, to, purpose });
-        there.or_else(|| self.link_is(Path { from: to, to: from, purpose }))
+        let there = self.link_fault(Path { from, to, purpose });
+        there.or_else(|| self.link_fault(Path { from: to, to: from, purpose }))
     }
 
     fn last_contact(self, id: BrokerId, registration: &BrokerRegistration) -> Option<SimTime> {
@@ -141,7 +143,8 @@ impl Asking<'_> {
         Some(self.last_contact(id, registration)? + slot.config.controller().session_timeout)
     }
 
-    /// When the controller fences an unfenced broker from which no heartbeat can come; `None` when one can.
+    /// When the controller will fence a broker whose heartbeats cannot arrive. `None` if they can, or if it is already
+    /// fenced.
     pub(super) fn session_end(self, id: BrokerId) -> Option<Because> {
         let unfenced = self.image.brokers.get(&id).is_some_and(|registration| !registration.fenced);
         if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
@@ -153,12 +156,12 @@ impl Asking<'_> {
         }
         Some(Because::SessionEnds {
             broker: id.0,
-            ends_in: self.ahead(self.session_ends(id)?),
+            ends_in: self.time_until(self.session_ends(id)?),
             every: slot.config.controller().session_check_interval().0 as i64,
         })
     }
 
-    /// How far a broker is with the metadata, and what keeps it.
+    /// How much of the metadata log a broker has applied, and what delays the rest.
     pub(super) fn metadata(self, id: BrokerId) -> Chain {
         let node = NodeId::Broker(id);
         let Some((broker, _)) = self.broker(id) else {
@@ -178,20 +181,21 @@ impl Asking<'_> {
             chain.push(obstacle.into());
             return chain;
         }
-        if let Some(lacks) = self.with_quorum().and_then(|asking| asking.lacks_controller(id)) {
+        if let Some(lacks) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
             return [chain, lacks].concat();
         }
         let Some(connection) = self.to_controller(id, Purpose::Metadata) else {
             return chain;
         };
         if metadata_offset >= self.image.end_offset {
-            // It has read all of it and waits to be told so.
+            // The broker has the whole log, but publishes it only after a heartbeat response says that it has caught
+            // up.
             chain.extend(self.next_heartbeat(id));
         } else if let Some(correlation) = self.unanswered(connection) {
             chain.extend(self.request(connection, correlation));
-        } else if let Some(ends_in) = self.timer(node, Timer::MetadataFetchRetry) {
+        } else if let Some(ends_in) = self.time_until_timer(node, Timer::MetadataFetchRetry) {
             chain.extend(self.process_obstacle(connection.to).map(Into::into));
-            chain.push(Because::TriesAgain { node: self.node(node), setting: String::new(), ends_in }.into());
+            chain.push(Because::TriesAgain { node: self.node_name(node), setting: String::new(), ends_in }.into());
         }
         chain
     }

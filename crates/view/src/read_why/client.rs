@@ -1,18 +1,18 @@
-//! What a client's connections wait for: metadata, a connection, an answer.
+//! Explains what a client waits for on its connections: metadata, a connection or a response.
 
 use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
 use replication::base::timer::Timer;
 use replication::base::why::NodeNotReady;
 pub(super) use replication::client::network::connection_to as client_connection;
-use replication::client::network::{Asked, ConnectionState, NetworkClient};
+use replication::client::network::{ConnectionState, NetworkClient, RequestKind};
 
-use super::{Asking, Chain, one};
+use super::{Chain, WhyContext, one};
 use crate::why::Because;
 
-/// The state of a client's connections, apart from its application's requests.
-pub(super) struct Lines {
+/// The unanswered requests on a client's connections.
+pub(super) struct PendingRequests {
     client: ClientId,
-    /// The Metadata request without an answer.
+    /// The unanswered Metadata request.
     metadata: Option<(BrokerId, CorrelationId)>,
     /// Connections that are being opened, by their ApiVersions request.
     connecting: Vec<(BrokerId, CorrelationId)>,
@@ -20,56 +20,63 @@ pub(super) struct Lines {
     oldest: Vec<(BrokerId, CorrelationId)>,
 }
 
-impl Lines {
+impl PendingRequests {
     pub fn of<A>(id: ClientId, client: &NetworkClient<A>) -> Self {
-        let mut lines = Lines { client: id, metadata: None, connecting: Vec::new(), oldest: Vec::new() };
+        let mut pending_requests =
+            PendingRequests { client: id, metadata: None, connecting: Vec::new(), oldest: Vec::new() };
         for (broker, connection) in client.connections() {
             let Some(first) = connection.in_flight.front() else {
                 continue;
             };
             let oldest = (*broker, first.correlation);
-            lines.oldest.push(oldest);
+            pending_requests.oldest.push(oldest);
             if matches!(connection.state, ConnectionState::Connecting | ConnectionState::CheckingApiVersions) {
-                lines.connecting.push(oldest);
+                pending_requests.connecting.push(oldest);
             }
-            let metadata = |asked: &&_| matches!(asked, &&Asked::Metadata);
-            if let Some(request) = connection.in_flight.iter().find(|request| metadata(&&request.asked)) {
-                lines.metadata = Some((*broker, request.correlation));
+            let metadata = |asked: &&_| matches!(asked, &&RequestKind::Metadata);
+            if let Some(request) = connection.in_flight.iter().find(|request| metadata(&&request.kind)) {
+                pending_requests.metadata = Some((*broker, request.correlation));
             }
         }
-        lines
+        pending_requests
     }
 }
 
-impl Asking<'_> {
+impl WhyContext<'_> {
     /// Why a client does not send to a broker.
-    pub(super) fn not_ready(self, lines: &Lines, broker: BrokerId, because: NodeNotReady, limit: i32) -> Chain {
-        let node = self.node(NodeId::Client(lines.client));
+    pub(super) fn not_ready(
+        self,
+        pending_requests: &PendingRequests,
+        broker: BrokerId,
+        because: NodeNotReady,
+        limit: i32,
+    ) -> Chain {
+        let node = self.node_name(NodeId::Client(pending_requests.client));
         let to = |known: &[(BrokerId, CorrelationId)]| {
             let found = known.iter().find(|(to, _)| *to == broker);
-            found.map_or(Chain::new(), |(_, correlation)| self.to_broker(lines.client, broker, *correlation))
+            found.map_or(Chain::new(), |(_, correlation)| self.to_broker(pending_requests.client, broker, *correlation))
         };
         match because {
             NodeNotReady::MetadataFirst => {
                 let mut chain = one(Because::MetadataFirst { node });
-                chain.extend(self.metadata_request(lines));
+                chain.extend(self.metadata_request(pending_requests));
                 chain
             }
-            NodeNotReady::Connecting => to(&lines.connecting),
+            NodeNotReady::Connecting => to(&pending_requests.connecting),
             NodeNotReady::InFlightLimit => {
                 let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit });
-                chain.extend(to(&lines.oldest));
+                chain.extend(to(&pending_requests.oldest));
                 chain
             }
-            NodeNotReady::ReconnectBackoff | NodeNotReady::NotConnected => self.reconnects(lines, broker),
+            NodeNotReady::ReconnectBackoff | NodeNotReady::NotConnected => self.reconnects(pending_requests, broker),
         }
     }
 
-    fn reconnects(self, lines: &Lines, broker: BrokerId) -> Chain {
-        let client = NodeId::Client(lines.client);
-        let obstacle = self.process_obstacle(client_connection(lines.client, broker).to);
-        let again = self.timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
-            node: self.node(client),
+    fn reconnects(self, pending_requests: &PendingRequests, broker: BrokerId) -> Chain {
+        let client = NodeId::Client(pending_requests.client);
+        let obstacle = self.process_obstacle(client_connection(pending_requests.client, broker).to);
+        let again = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
+            node: self.node_name(client),
             setting: "reconnect.backoff.ms".to_string(),
             ends_in,
         });
@@ -77,27 +84,27 @@ impl Asking<'_> {
     }
 
     /// What a client's metadata update waits for.
-    pub(super) fn metadata_request(self, lines: &Lines) -> Chain {
-        let client = NodeId::Client(lines.client);
-        if let Some((broker, correlation)) = lines.metadata {
-            return self.to_broker(lines.client, broker, correlation);
+    pub(super) fn metadata_request(self, pending_requests: &PendingRequests) -> Chain {
+        let client = NodeId::Client(pending_requests.client);
+        if let Some((broker, correlation)) = pending_requests.metadata {
+            return self.to_broker(pending_requests.client, broker, correlation);
         }
-        if let Some(ends_in) = self.timer(client, Timer::MetadataRefresh) {
+        if let Some(ends_in) = self.time_until_timer(client, Timer::MetadataRefresh) {
             return one(Because::TriesAgain {
-                node: self.node(client),
+                node: self.node_name(client),
                 setting: "retry.backoff.ms".to_string(),
                 ends_in,
             });
         }
-        if let Some((broker, correlation)) = lines.connecting.first() {
-            return self.to_broker(lines.client, *broker, *correlation);
+        if let Some((broker, correlation)) = pending_requests.connecting.first() {
+            return self.to_broker(pending_requests.client, *broker, *correlation);
         }
         let timers = self.cluster.slot(client).map(|slot| &slot.timers);
         let soonest = timers.into_iter().flatten().filter_map(|(timer, alarm)| match timer {
             Timer::Reconnect(broker) => Some((alarm.at, *broker)),
             _ => None,
         });
-        soonest.min().map_or(Chain::new(), |(_, broker)| self.reconnects(lines, broker))
+        soonest.min().map_or(Chain::new(), |(_, broker)| self.reconnects(pending_requests, broker))
     }
 
     fn to_broker(self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {

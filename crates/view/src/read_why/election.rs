@@ -1,38 +1,38 @@
-//! Why this broker leads, why not the preferred one, and why nobody does.
+//! Explains why a broker leads a partition, why the others do not, or why there is no leader.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
 use replication::base::why::{ElectionGround, NotElected, Why};
 use replication::controller::why_leader;
-use simulation::ghost::{Election, Ghosts, Term};
+use simulation::ground_truth::{Election, GroundTruth, Leadership};
 use simulation::history::History;
 use simulation::queries::Role;
 
-use super::{Asking, Chain, Past, branch, one};
+use super::{Chain, LookupCache, WhyContext, branch, one};
 use crate::name::{self, numbers};
-use crate::read_board::held;
-use crate::why::{Because, Ground, Unelected};
+use crate::read_board::hosted_partition;
+use crate::why::{Because, ElectionReason, NotElectedReason};
 
-/// Who leads, and why. How the leader was elected is asked of the step in which it was.
-pub(super) fn leadership(history: &mut History, past: &mut Past, partition: &str) -> Option<Chain> {
+/// The leader, and why. The reason for its election is looked up in the step in which it was elected.
+pub(super) fn leadership(history: &mut History, cache: &mut LookupCache, partition: &str) -> Option<Chain> {
     let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
-    let began = began(&history.world().ghosts, id);
-    let ground = began.and_then(|(term, _)| {
-        let known = past.elections.get(&(id, term.step)).copied();
+    let first_term = first_term_of_leader(&history.world().truth, id);
+    let ground = first_term.and_then(|(term, _)| {
+        let known = cache.elections.get(&(id, term.step)).copied();
         known.unwrap_or_else(|| {
-            let ground = elected_on(history, id, &term);
-            past.elections.insert((id, term.step), ground);
+            let ground = election_reason(history, id, &term);
+            cache.elections.insert((id, term.step), ground);
             ground
         })
     });
     let world = history.world();
     let image = world.cluster.metadata()?;
-    Some(Asking::of(world, image).leadership(id, began.zip(ground)))
+    Some(WhyContext::of(world, image).leadership(id, first_term.zip(ground)))
 }
 
-/// The term in which the present leader came to lead, and who led before it.
-fn began(ghosts: &Ghosts, id: TopicPartition) -> Option<(Term, Option<BrokerId>)> {
-    let terms = &ghosts.partitions.get(&id)?.terms;
+/// The term in which the current leader was first elected, and the previous leader.
+fn first_term_of_leader(truth: &GroundTruth, id: TopicPartition) -> Option<(Leadership, Option<BrokerId>)> {
+    let terms = &truth.partitions.get(&id)?.leaderships;
     let leader = terms.last()?.leader?;
     let same = terms.iter().rev().take_while(|term| term.leader == Some(leader)).count();
     let first = terms.len() - same;
@@ -40,43 +40,47 @@ fn began(ghosts: &Ghosts, id: TopicPartition) -> Option<(Term, Option<BrokerId>)
     Some((terms[first], before))
 }
 
-/// On what ground the leader of a term was chosen, as the controller said then.
-fn elected_on(history: &mut History, id: TopicPartition, term: &Term) -> Option<Ground> {
+/// The reason that the controller gave for an election.
+fn election_reason(history: &mut History, id: TopicPartition, term: &Leadership) -> Option<ElectionReason> {
     let unclean = match term.election {
-        Election::LastKnownLeader => Some(Ground::LastKnownLeader),
-        Election::Unclean => Some(Ground::Unclean),
-        Election::WithoutConsent => Some(Ground::WithoutConsent),
+        Election::LastKnownLeader => Some(ElectionReason::LastKnownLeader),
+        Election::Unclean => Some(ElectionReason::Unclean),
+        Election::WithoutConsent => Some(ElectionReason::WithoutConsent),
         Election::Clean => None,
     };
     if unclean.is_some() {
         return unclean;
     }
     let (observed, _) = history.step_at(term.step)?;
-    let said = observed.step.explained.iter().find_map(|why| match why {
+    let recorded = observed.step.explained.iter().find_map(|why| match why {
         Why::Leadership { partition, ground, .. } if *partition == id => Some(*ground),
         _ => None,
     });
-    Some(match said {
-        // A topic that is created gives no reasons: the first of the assignment that is active leads.
-        None | Some(ElectionGround::Preferred) => Ground::Preferred,
-        Some(ElectionGround::LeadsAlready) => Ground::LedAlready,
-        Some(ElectionGround::FirstInIsr) => Ground::FirstInIsr,
-        Some(ElectionGround::FirstInElr) => Ground::FirstInElr,
-        Some(ElectionGround::LastKnownLeader) => Ground::LastKnownLeader,
-        Some(ElectionGround::Unclean) => Ground::Unclean,
+    Some(match recorded {
+        // Creating a topic records no reason: the first active replica of the assignment leads.
+        None | Some(ElectionGround::Preferred) => ElectionReason::Preferred,
+        Some(ElectionGround::LeadsAlready) => ElectionReason::LedAlready,
+        Some(ElectionGround::FirstInIsr) => ElectionReason::FirstInIsr,
+        Some(ElectionGround::FirstInElr) => ElectionReason::FirstInElr,
+        Some(ElectionGround::LastKnownLeader) => ElectionReason::LastKnownLeader,
+        Some(ElectionGround::Unclean) => ElectionReason::Unclean,
         Some(ElectionGround::Nobody) => return None,
     })
 }
 
-impl Asking<'_> {
-    fn leadership(self, id: TopicPartition, began: Option<((Term, Option<BrokerId>), Ground)>) -> Chain {
+impl WhyContext<'_> {
+    fn leadership(
+        self,
+        id: TopicPartition,
+        first_term: Option<((Leadership, Option<BrokerId>), ElectionReason)>,
+    ) -> Chain {
         let Some(record) = self.image.partitions.get(&id) else {
             return Chain::new();
         };
         let Some(leader) = record.leader else {
             return self.no_leader(id);
         };
-        let partition = self.name(id);
+        let partition = self.partition_name(id);
         let epoch = record.leader_epoch.0;
         let mut chain = one(Because::Leads {
             broker: leader.0,
@@ -84,33 +88,33 @@ impl Asking<'_> {
             epoch,
             preferred: record.preferred_leader() == Some(leader),
         });
-        if let Some(((term, before), ground)) = began {
+        if let Some(((term, before), ground)) = first_term {
             chain.push(
                 Because::Elected {
                     broker: leader.0,
                     epoch: term.epoch.0,
                     ground,
-                    ago: self.ago(term.at),
+                    ago: self.time_since(term.at),
                     before: before.map(|before| before.0),
                 }
                 .into(),
             );
         }
         let mut branches = Vec::new();
-        let acting = held(self.cluster, leader, id);
+        let acting = hosted_partition(self.cluster, leader, id);
         if !acting.is_some_and(|held| held.as_leader().is_some() && held.leader_epoch == record.leader_epoch) {
             let mut behind = one(Because::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
             behind.extend(self.metadata(leader));
             branches.push(behind);
         }
-        branches.extend(self.others_that_act(id, leader));
-        branches.extend(self.why_not(id, leader));
+        branches.extend(self.deposed_leaders(id, leader));
+        branches.extend(self.why_not_elected(id, leader));
         branches.push(self.leads_until(leader));
         branch(chain, branches)
     }
 
-    /// Brokers that believe they lead, and have not heard that they do not.
-    fn others_that_act(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
+    /// Deposed leaders that still act as leader, because their metadata is behind.
+    fn deposed_leaders(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
         let acts = |(broker, replica): &(BrokerId, simulation::queries::Replica)| {
             *broker != leader && replica.role == Role::Leader
         };
@@ -119,7 +123,7 @@ impl Asking<'_> {
             .map(|(broker, replica)| {
                 let mut chain = one(Because::StillActs {
                     broker: broker.0,
-                    partition: self.name(id),
+                    partition: self.partition_name(id),
                     epoch: replica.leader_epoch.0,
                 });
                 chain.extend(self.metadata(broker));
@@ -128,9 +132,9 @@ impl Asking<'_> {
             .collect()
     }
 
-    /// Why each of the others does not lead, as an election of this moment would see it; the preferred one goes on to what
-    /// would bring leadership back to it.
-    fn why_not(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
+    /// Why an election now would not choose each of the other replicas. For the preferred leader, the chain goes on to
+    /// the check that would give leadership back to it.
+    fn why_not_elected(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
         let record = self.image.partitions.get(&id);
         let preferred = record.and_then(|record| record.preferred_leader());
         let Some(Why::Leadership { others, .. }) = why_leader(self.image, &self.cluster.rules, id) else {
@@ -154,18 +158,18 @@ impl Asking<'_> {
     fn not_elected(self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Because {
         Because::NotElected {
             broker: broker.0,
-            partition: self.name(id),
+            partition: self.partition_name(id),
             because: match because {
-                NotElected::NotRegistered => Unelected::NotRegistered,
-                NotElected::Fenced => Unelected::Fenced,
-                NotElected::ShuttingDown => Unelected::ShuttingDown,
-                NotElected::Leaving => Unelected::Leaving,
-                NotElected::UncleanShutdown => Unelected::UncleanShutdown,
-                NotElected::DirectoryLost => Unelected::DirectoryLost,
-                NotElected::NotInIsr => Unelected::NotInIsr,
-                NotElected::InElrButIsrNotEmpty => Unelected::InElrButIsrNotEmpty,
-                NotElected::LastKnownButElrNotEmpty => Unelected::LastKnownButElrNotEmpty,
-                NotElected::Eligible => Unelected::Eligible,
+                NotElected::NotRegistered => NotElectedReason::NotRegistered,
+                NotElected::Fenced => NotElectedReason::Fenced,
+                NotElected::ShuttingDown => NotElectedReason::ShuttingDown,
+                NotElected::Leaving => NotElectedReason::Leaving,
+                NotElected::UncleanShutdown => NotElectedReason::UncleanShutdown,
+                NotElected::DirectoryLost => NotElectedReason::DirectoryLost,
+                NotElected::NotInIsr => NotElectedReason::NotInIsr,
+                NotElected::InElrButIsrNotEmpty => NotElectedReason::InElrButIsrNotEmpty,
+                NotElected::LastKnownButElrNotEmpty => NotElectedReason::LastKnownButElrNotEmpty,
+                NotElected::Eligible => NotElectedReason::Eligible,
             },
         }
     }
@@ -177,13 +181,16 @@ impl Asking<'_> {
         if let Some(obstacle) = self.controller_obstacle() {
             return one(obstacle);
         }
-        one(Because::PreferredCheck { broker: broker.0, ends_in: self.timer(controller, Timer::PreferredLeaderCheck) })
+        one(Because::PreferredCheck {
+            broker: broker.0,
+            ends_in: self.time_until_timer(controller, Timer::PreferredLeaderCheck),
+        })
     }
 
-    /// What would end a leadership: its broker's session.
+    /// How long the leader stays in office, which depends on its broker's session.
     fn leads_until(self, leader: BrokerId) -> Chain {
         let mut chain = self.session(leader);
-        // As long as heartbeats come it leads on, and the end of its session moves with each.
+        // While heartbeats arrive normally, one fact replaces the details of the session.
         if let [.., last] = &chain[..]
             && matches!(last.because, Because::NextHeartbeat { .. } | Because::OnItsWay { .. })
             && let Because::BrokerIsUnfenced { session_ends_in, .. } = chain[0].because
@@ -193,12 +200,12 @@ impl Asking<'_> {
         chain
     }
 
-    /// Nobody is on record as leader, or nobody acts as one: who may lead, and what keeps each of them.
+    /// Explains a partition without an elected or acting leader: which replicas could lead, and what prevents each.
     pub(super) fn no_leader(self, id: TopicPartition) -> Chain {
         let Some(record) = self.image.partitions.get(&id) else {
             return Chain::new();
         };
-        let partition = self.name(id);
+        let partition = self.partition_name(id);
         if let Some(leader) = record.leader {
             let mut chain = one(Because::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
             chain.extend(match self.process_obstacle(NodeId::Broker(leader)) {
@@ -222,7 +229,7 @@ impl Asking<'_> {
         else {
             return chain;
         };
-        // An unclean election is worth a word only if there is an active replica for it to choose.
+        // An unclean election is mentioned only if there is an active replica that it could choose.
         let is_active = |(_, because): &(BrokerId, NotElected)| {
             matches!(
                 because,
@@ -247,15 +254,17 @@ impl Asking<'_> {
     }
 
     fn awaits_election(self, broker: BrokerId) -> Chain {
-        let ends_in = self.controller_node().and_then(|controller| self.timer(controller, Timer::PreferredLeaderCheck));
+        let ends_in = self
+            .controller_node()
+            .and_then(|controller| self.time_until_timer(controller, Timer::PreferredLeaderCheck));
         one(Because::AwaitsElection { broker: broker.0, ends_in })
     }
 
-    /// Whether somebody else may lead, and when the controller looks again.
+    /// Whether the topic allows an unclean election, and when the controller next checks for one.
     fn unclean(self, id: TopicPartition) -> Chain {
         let allowed = self.image.topic_config(id.topic).unclean_leader_election;
         let controller = self.controller_node();
-        let ends_in = controller.and_then(|controller| self.timer(controller, Timer::UncleanElectionCheck));
+        let ends_in = controller.and_then(|controller| self.time_until_timer(controller, Timer::UncleanElectionCheck));
         one(Because::UncleanElection { allowed, ends_in: ends_in.filter(|_| allowed) })
     }
 }

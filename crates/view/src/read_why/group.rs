@@ -3,15 +3,15 @@
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::{ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::broker::group::context::Deadline;
 use replication::broker::group::store::{Group, Membership};
-use replication::broker::group::turn::Deadline;
 use replication::client::consumer::group::Phase;
 use replication::client::network::{connection_to, coordinator_node};
 use replication::message::Api;
 use simulation::group::{GroupSummary, members_of};
 use simulation::names::Label;
 
-use super::{Asking, Chain, branch, one};
+use super::{Chain, WhyContext, branch, one};
 use crate::group_fact::GroupFact;
 use crate::why::Because;
 
@@ -23,7 +23,7 @@ fn then(first: GroupFact, rest: Option<Chain>) -> Chain {
     [fact(first), rest.unwrap_or_default()].concat()
 }
 
-impl Asking<'_> {
+impl WhyContext<'_> {
     #[inline(never)]
     pub(super) fn group_lag(self, group: &str, id: TopicPartition) -> Option<Chain> {
         let summary = self.cluster.group(group)?;
@@ -57,7 +57,7 @@ impl Asking<'_> {
         Some(then(head, rest))
     }
 
-    /// The partition is not read, or what was read is not committed.
+    /// Why the lag remains: nobody reads the partition, or its reader has not committed.
     fn lag_stays(self, group: &GroupSummary, name: &NamedPartition) -> Option<Chain> {
         if let Some(pending) = group.pending.get(name) {
             return Some(fact(GroupFact::PendingInTransaction { offset: pending.offset.0 }));
@@ -98,11 +98,11 @@ impl Asking<'_> {
         let (process, config) = self.consumer(client)?;
         let (own, consumer) = (process.group()?, client.label(self.cluster));
         if own.is_committing() || (config.enable_auto_commit && own.coordinator.is_none()) {
-            return Some(then(GroupFact::Committing { consumer }, self.way_to_coordinator(client)));
+            return Some(then(GroupFact::Committing { consumer }, self.coordinator_connection(client)));
         }
         Some(fact(GroupFact::NextCommit {
             consumer,
-            due_in: config.enable_auto_commit.then(|| self.ahead(own.next_auto_commit)),
+            due_in: config.enable_auto_commit.then(|| self.time_until(own.next_auto_commit)),
         }))
     }
 
@@ -120,7 +120,7 @@ impl Asking<'_> {
             )),
             Some(Err(failure)) => {
                 let rest = if failure.error.is_retriable() {
-                    self.way_to_coordinator(client)
+                    self.coordinator_connection(client)
                 } else {
                     self.rebalance(&own.name)
                 };
@@ -150,7 +150,7 @@ impl Asking<'_> {
             fact(GroupFact::LastChange {
                 cause: last.cause.name().into(),
                 member: last.member.map(|id| id.label(self.cluster)),
-                ago: self.ago(last.at),
+                ago: self.time_since(last.at),
             })
         });
         let head = then(
@@ -168,7 +168,7 @@ impl Asking<'_> {
             }
             (_, Some(obstacle)) => vec![obstacle],
             (Membership::Classic(classic), None) if classic.initial_delay.is_some() => {
-                vec![fact(GroupFact::InitialDelay { ends_in: self.ahead(*group.deadlines.get(&Deadline::Join)?) })]
+                vec![fact(GroupFact::InitialDelay { ends_in: self.time_until(*group.deadlines.get(&Deadline::Join)?) })]
             }
             _ => members.iter().filter_map(|member| self.awaited_member(name, group, member.id)).collect(),
         };
@@ -189,13 +189,13 @@ impl Asking<'_> {
         };
         let (client, consumer) = (id.client, id.client.label(self.cluster));
         let heartbeat = || {
-            let due_in = self.ahead(self.cluster.consumer(client)?.group()?.next_heartbeat);
+            let due_in = self.time_until(self.cluster.consumer(client)?.group()?.next_heartbeat);
             Some(fact(GroupFact::NextHeartbeat { consumer: consumer.clone(), due_in }))
         };
         let rest = self
             .absent_member(name, id)
             .or_else(|| self.application_obstacle(client))
-            .or_else(|| self.way_to_coordinator(client))
+            .or_else(|| self.coordinator_connection(client))
             .or_else(heartbeat);
         Some(then(GroupFact::WaitsFor { consumer, api: api.name().into(), to_give_up }, rest))
     }
@@ -208,7 +208,7 @@ impl Asking<'_> {
         let head = self.process_obstacle(NodeId::Client(id.client)).map(one).or(abandoned)?;
         let rest =
             match self.cluster.coordinated_group(group).and_then(|group| group.deadlines.get(&Deadline::Session(id))) {
-                Some(end) => fact(GroupFact::SessionEnds { consumer, ends_in: self.ahead(*end) }),
+                Some(end) => fact(GroupFact::SessionEnds { consumer, ends_in: self.time_until(*end) }),
                 None => self.offsets_log_obstacle(group).unwrap_or_default(),
             };
         Some([head, rest].concat())
@@ -224,7 +224,7 @@ impl Asking<'_> {
             return Some(fact(GroupFact::Throws { consumer, exception: exception.to_string() }));
         }
         let leaves_in =
-            own.last_poll.filter(|_| own.is_member()).map(|last| self.ahead(last + config.max_poll_interval));
+            own.last_poll.filter(|_| own.is_member()).map(|last| self.time_until(last + config.max_poll_interval));
         (!own.polling).then(|| fact(GroupFact::NotPolling { consumer, leaves_in }))
     }
 
@@ -254,12 +254,12 @@ impl Asking<'_> {
             };
             Some(then(
                 GroupFact::NotFetching { consumer, phase: own.phase_name().into() },
-                rest.or_else(|| self.way_to_coordinator(client)),
+                rest.or_else(|| self.coordinator_connection(client)),
             ))
         })
     }
 
-    fn way_to_coordinator(self, client: ClientId) -> Option<Chain> {
+    fn coordinator_connection(self, client: ClientId) -> Option<Chain> {
         let own = self.cluster.consumer(client)?.group()?;
         self.offsets_log_obstacle(&own.name).or_else(|| {
             let Some(coordinator) = own.coordinator else {
@@ -270,7 +270,8 @@ impl Asking<'_> {
         })
     }
 
-    /// What keeps the group's partition of `__consumer_offsets` from answering, if something does.
+    /// What prevents the group's coordinator from answering, if anything: a problem with its partition of
+    /// `__consumer_offsets`.
     fn offsets_log_obstacle(self, group: &str) -> Option<Chain> {
         let Some(id) = self.cluster.group_partition(group) else {
             let partitions = self.cluster.brokers().next()?.1.config.broker().offsets_topic_partitions;
@@ -287,6 +288,6 @@ impl Asking<'_> {
                 (replica.high_watermark < replica.log_end_offset).then(|| self.high_watermark_of(id, broker, None))
             })?,
         };
-        Some(then(GroupFact::LivesIn { group: group.into(), partition: self.name(id) }, Some(rest)))
+        Some(then(GroupFact::LivesIn { group: group.into(), partition: self.partition_name(id) }, Some(rest)))
     }
 }

@@ -6,13 +6,13 @@
 
 mod broker;
 mod client;
+mod consumer;
 mod election;
-mod following;
+mod follower;
 mod group;
 mod isr;
-mod producing;
+mod producer;
 mod raft;
-mod reading;
 mod record;
 mod refusal;
 mod request;
@@ -33,85 +33,89 @@ use replication::controller::Controller;
 use replication::node::Node;
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::{Cluster, Slot};
-use simulation::ghost::Ghosts;
+use simulation::ground_truth::GroundTruth;
 use simulation::history::{History, Position};
 use simulation::world::World;
 
 use crate::board::ProcessState;
 use crate::name;
-use crate::read_board::{as_broker, held, process_state};
-use crate::why::{Because, Branch, Cause, Ground, Question};
+use crate::read_board::{as_broker, hosted_partition, process_state};
+use crate::why::{Because, Branch, Cause, ElectionReason, Question};
 
 type Chain = Vec<Cause>;
 
-/// The chain from the question to its root, at the position that a history stands at. Empty when the question names nothing
-/// that is there.
-pub fn why(history: &mut History, past: &mut Past, question: &Question) -> Vec<Cause> {
-    answer(history, past, question).unwrap_or_default()
+/// The chain of causes at the history's current position. Empty if the question's subject does not exist.
+pub fn why(history: &mut History, cache: &mut LookupCache, question: &Question) -> Vec<Cause> {
+    answer(history, cache, question).unwrap_or_default()
 }
 
 /// A cache of lookups in past steps, valid until the past changes.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Past {
+pub struct LookupCache {
     /// How leaders were elected, by partition and step.
-    elections: Map<(TopicPartition, Position), Option<Ground>>,
-    /// The refusal asked about last, what it was asked of, and the newest refusal there was then.
+    elections: Map<(TopicPartition, Position), Option<ElectionReason>>,
+    /// The last question about a refusal, the position of the newest refusal at that time, and the answer.
     refusal: Option<(Question, Position, Chain)>,
 }
 
-fn answer(history: &mut History, past: &mut Past, question: &Question) -> Option<Chain> {
+fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
     match question {
-        Question::Refusal { .. } | Question::LastRefusal { .. } => refusal::refusal(history, past, question),
+        Question::Refusal { .. } | Question::LastRefusal { .. } => refusal::refusal(history, cache, question),
         Question::Acknowledgement { producer, n } => record::acknowledgement(history, producer, *n),
         Question::Loss { producer, n } => record::loss(history, producer, *n),
-        Question::Leadership { partition } => election::leadership(history, past, partition),
+        Question::Leadership { partition } => election::leadership(history, cache, partition),
         _ => {
             let world = history.world();
             let image = world.cluster.metadata()?;
-            Asking::of(world, image).answer(question)
+            WhyContext::of(world, image).answer(question)
         }
     }
 }
 
+/// The state from which questions are answered. Each submodule adds the methods for one subject.
 #[derive(Clone, Copy)]
-struct Asking<'a> {
+struct WhyContext<'a> {
     cluster: &'a Cluster,
-    ghosts: &'a Ghosts,
+    truth: &'a GroundTruth,
     image: &'a MetadataImage,
 }
 
-impl<'a> Asking<'a> {
+impl<'a> WhyContext<'a> {
     fn of(world: &'a World, image: &'a MetadataImage) -> Self {
-        Asking { cluster: &world.cluster, ghosts: &world.ghosts, image }
+        WhyContext { cluster: &world.cluster, truth: &world.truth, image }
     }
 
     fn answer(self, question: &Question) -> Option<Chain> {
         Some(match question {
-            Question::Record { partition, offset } => self.record(self.find(partition)?, *offset),
+            Question::Record { partition, offset } => self.record(self.partition_named(partition)?, *offset),
             Question::Readable { consumer, partition, offset } => {
-                self.readable(consumer, self.find(partition)?, *offset)?
+                self.readable(consumer, self.partition_named(partition)?, *offset)?
             }
-            Question::HighWatermark { partition, broker: None } => self.high_watermark(self.find(partition)?, None),
+            Question::HighWatermark { partition, broker: None } => {
+                self.high_watermark(self.partition_named(partition)?, None)
+            }
             Question::HighWatermark { partition, broker: Some(broker) } => {
-                self.replica_high_watermark(self.find(partition)?, BrokerId(*broker))
+                self.replica_high_watermark(self.partition_named(partition)?, BrokerId(*broker))
             }
-            Question::Membership { partition, broker } => self.membership(self.find(partition)?, BrokerId(*broker)),
+            Question::Membership { partition, broker } => {
+                self.membership(self.partition_named(partition)?, BrokerId(*broker))
+            }
             Question::Parked { key } => self.parked(key)?,
             Question::Message { key } => self.message(key)?,
             Question::Producer { node } => self.producer_waits(self.client(node)?)?,
             Question::Consumer { node } => self.consumer_waits(self.client(node)?)?,
-            Question::LastStableOffset { partition } => self.last_stable_offset(self.find(partition)?)?,
+            Question::LastStableOffset { partition } => self.last_stable_offset(self.partition_named(partition)?)?,
             Question::Transaction { producer } => self.transaction(self.client(producer)?)?,
             Question::Quorum => self.with_quorum()?.quorum(),
             Question::Controller { node } => {
                 self.with_quorum()?.quorum_member(self.cluster.controllers().find(|id| id.to_string() == *node)?)?
             }
-            Question::Lag { group, partition } => self.group_lag(group, self.find(partition)?)?,
+            Question::Lag { group, partition } => self.group_lag(group, self.partition_named(partition)?)?,
             Question::Rebalance { group } => self.rebalance(group)?,
             Question::Commit { consumer } => self.last_commit(self.client(consumer)?)?,
-            Question::Session { broker } => self.session(self.known(*broker)?),
-            Question::Metadata { broker } => self.metadata(self.known(*broker)?),
-            // Answered with the history.
+            Question::Session { broker } => self.session(self.existing_broker(*broker)?),
+            Question::Metadata { broker } => self.metadata(self.existing_broker(*broker)?),
+            // The free function `answer` handles these, because they need the history.
             Question::Acknowledgement { .. }
             | Question::Loss { .. }
             | Question::Leadership { .. }
@@ -120,12 +124,12 @@ impl<'a> Asking<'a> {
         })
     }
 
-    fn find(self, partition: &str) -> Option<TopicPartition> {
+    fn partition_named(self, partition: &str) -> Option<TopicPartition> {
         name::find_partition(self.image, partition)
     }
 
-    /// A broker that is there.
-    fn known(self, broker: i32) -> Option<BrokerId> {
+    /// The broker's id, if the cluster has such a broker.
+    fn existing_broker(self, broker: i32) -> Option<BrokerId> {
         let broker = BrokerId(broker);
         self.slot(broker).map(|_| broker)
     }
@@ -134,11 +138,11 @@ impl<'a> Asking<'a> {
         self.cluster.client_named(name)
     }
 
-    fn name(self, id: TopicPartition) -> String {
+    fn partition_name(self, id: TopicPartition) -> String {
         name::partition(Some(self.image), id)
     }
 
-    fn node(self, id: NodeId) -> String {
+    fn node_name(self, id: NodeId) -> String {
         name::node(self.cluster, id)
     }
 
@@ -146,12 +150,12 @@ impl<'a> Asking<'a> {
         self.cluster.now
     }
 
-    /// Time until then; nothing left when it has passed.
-    fn ahead(self, at: SimTime) -> i64 {
+    /// The µs until a time, or 0 if it has passed.
+    fn time_until(self, at: SimTime) -> i64 {
         at.since(self.now()).0 as i64
     }
 
-    fn ago(self, at: SimTime) -> i64 {
+    fn time_since(self, at: SimTime) -> i64 {
         self.now().since(at).0 as i64
     }
 
@@ -179,7 +183,7 @@ impl<'a> Asking<'a> {
         self.cluster.quorum.is_some().then_some(self)
     }
 
-    /// What keeps the controller from deciding anything, if something does.
+    /// What prevents the controller from making decisions, if anything.
     fn controller_obstacle(self) -> Option<Because> {
         if self.cluster.quorum.is_some() {
             self.quorum_obstacle()
@@ -188,21 +192,21 @@ impl<'a> Asking<'a> {
         }
     }
 
-    /// Until a timer of a process runs out.
-    fn timer(self, node: NodeId, timer: Timer) -> Option<i64> {
+    /// The µs until a timer of a process fires.
+    fn time_until_timer(self, node: NodeId, timer: Timer) -> Option<i64> {
         let alarm = self.cluster.slot(node)?.timers.get(&timer)?;
-        Some(self.ahead(alarm.at))
+        Some(self.time_until(alarm.at))
     }
 
-    /// What keeps a process from doing anything, if something does.
+    /// The fact that a process is down or paused, if it is.
     fn process_obstacle(self, node: NodeId) -> Option<Because> {
         let slot = self.cluster.slot(node)?;
         let state = process_state(slot, ProcessState::Running);
         matches!(state, ProcessState::Down | ProcessState::Paused)
-            .then(|| Because::ProcessIs { node: self.node(node), state })
+            .then(|| Because::ProcessIs { node: self.node_name(node), state })
     }
 
-    /// Who acts as leader: the one on record, or before the metadata has spread whoever believes it still is.
+    /// See `acting_leader`.
     fn leader(self, id: TopicPartition) -> Option<BrokerId> {
         acting_leader(self.cluster, self.image, id)
     }
@@ -213,7 +217,7 @@ impl<'a> Asking<'a> {
     }
 }
 
-/// Goes on with one chain, or branches into several.
+/// Appends a single non-empty branch to the chain, or attaches several to its last fact.
 fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
     let mut branches: Vec<Chain> = branches.into_iter().filter(|branch| !branch.is_empty()).collect();
     if branches.len() == 1 {
@@ -231,6 +235,6 @@ fn one(because: Because) -> Chain {
 /// The controller's leader if it acts as one, and otherwise any broker that still does.
 pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicPartition) -> Option<BrokerId> {
     let record = image.partitions.get(&id)?;
-    let acts = |broker: &BrokerId| held(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
+    let acts = |broker: &BrokerId| hosted_partition(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
     record.leader.filter(acts).or_else(|| record.replicas.iter().copied().find(acts))
 }

@@ -6,7 +6,7 @@ use replication::base::timer::Timer;
 use replication::message::{Connection, Purpose};
 use replication::quorum::raft::Role;
 
-use super::{Asking, Chain, branch, one};
+use super::{Chain, WhyContext, branch, one};
 use crate::raft_fact::QuorumFact;
 use crate::why::Because;
 
@@ -14,7 +14,7 @@ fn fact(fact: QuorumFact) -> Chain {
     one(Because::Quorum { fact })
 }
 
-impl Asking<'_> {
+impl WhyContext<'_> {
     fn quorum_fact(self) -> QuorumFact {
         let cluster = self.cluster;
         let (voters, needed) = (cluster.voter_keys().len() as u32, majority(cluster.voter_keys().len()) as u32);
@@ -87,11 +87,11 @@ impl Asking<'_> {
         let peers =
             if matches!(client.role, Role::Follower { .. }) { Vec::from_iter(leader) } else { cluster.voters() };
         for to in peers.into_iter().map(NodeId::Controller) {
-            let blocked = self.blocked(Connection { from: member, to, purpose: Purpose::Metadata });
+            let blocked = self.connection_fault(Connection { from: member, to, purpose: Purpose::Metadata });
             chain.extend(self.process_obstacle(to).or(blocked).map(Into::into));
         }
         if let Some(ends_in) =
-            self.timer(member, Timer::Raft(RaftTimer::Role)).filter(|_| is_voter && !client.is_stopping)
+            self.time_until_timer(member, Timer::Raft(RaftTimer::Role)).filter(|_| is_voter && !client.is_stopping)
         {
             chain.extend(fact(QuorumFact::TimesOut { node: id.to_string(), role: role.into(), ends_in }));
         }
@@ -100,7 +100,7 @@ impl Asking<'_> {
 
     /// Why a broker's requests do not go to a controller that can answer them, if they do not.
     #[inline(never)]
-    pub(super) fn lacks_controller(self, broker: BrokerId) -> Option<Chain> {
+    pub(super) fn missing_controller(self, broker: BrokerId) -> Option<Chain> {
         let Some(active) = self.cluster.working_controller() else { return self.quorum_obstacle().map(one) };
         let (from, node) = (NodeId::Broker(broker), broker.to_string());
         let mut chain = fact(match self.cluster.believed_leader(from) {
@@ -109,7 +109,7 @@ impl Asking<'_> {
             None => QuorumFact::KnowsNoLeader { node },
         });
         chain.extend(
-            self.blocked(Connection { from, to: NodeId::Controller(active), purpose: Purpose::Metadata })
+            self.connection_fault(Connection { from, to: NodeId::Controller(active), purpose: Purpose::Metadata })
                 .map(Into::into),
         );
         Some(chain)
@@ -123,7 +123,7 @@ impl Asking<'_> {
             .deferred
             .iter()
             .find(|answer| answer.request.connection == connection && answer.request.correlation == correlation)?;
-        let (node, api) = (self.node(connection.to), answer.request.body.api().name().into());
+        let (node, api) = (self.node_name(connection.to), answer.request.body.api().name().into());
         let mut chain = fact(QuorumFact::AnswerWaits {
             node,
             api,

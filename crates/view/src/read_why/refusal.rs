@@ -1,4 +1,5 @@
-//! Why a request was refused: what the process that refused it said in that step, and what stood behind it then.
+//! Explains why a request was refused. The step of the refusal is replayed, so the answer describes the state at that
+//! time.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -9,43 +10,42 @@ use replication::message::{Body, Connection, Envelope, Request};
 use replication::node::Node;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
-use simulation::history::{History, Observed, Position};
+use simulation::history::{History, ObservedStep, Position};
 use simulation::ledger::Ledger;
 use simulation::network::Content;
 use simulation::observe::Change;
 use simulation::track::MomentKind;
 
-use super::{Asking, Chain, Past, branch, one};
+use super::{Chain, LookupCache, WhyContext, branch, one};
 use crate::name::{self, numbers};
-use crate::read_board::held;
+use crate::read_board::hosted_partition;
 use crate::why::{Because, ProducerFaultView, Question};
 
-/// Refusals looked at, newest first, to find the last one of a process.
-const LOOKED_AT: usize = 32;
+/// How many of the newest refusals are searched for the last one of a process.
+const SEARCHED_REFUSALS: usize = 32;
 
-/// Of one step, or of the last request of a process that was refused up to the position looked at. Everything is told as it
-/// was then.
-pub(super) fn refusal(history: &mut History, past: &mut Past, question: &Question) -> Option<Chain> {
+/// Explains the refusal in one step, or a process's last refusal up to the current position.
+pub(super) fn refusal(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
     let newest = match question {
         Question::Refusal { position } => *position,
         _ => refusals(history).next().unwrap_or(0),
     };
-    if let Some((asked, then, chain)) = &past.refusal
+    if let Some((asked, then, chain)) = &cache.refusal
         && asked == question
         && *then == newest
     {
         return Some(chain.clone());
     }
     let chain = match question {
-        Question::Refusal { position } => told(history, *position, None),
+        Question::Refusal { position } => refusal_at(history, *position, None),
         Question::LastRefusal { node } => last_refusal(history, node),
         _ => None,
     }?;
-    past.refusal = Some((question.clone(), newest, chain.clone()));
+    cache.refusal = Some((question.clone(), newest, chain.clone()));
     Some(chain)
 }
 
-/// Positions of refusals up to the one looked at, newest first.
+/// The positions of refusals up to the current position, newest first.
 fn refusals(history: &History) -> impl Iterator<Item = Position> {
     let here = history.position();
     let is_refusal = |kind| {
@@ -60,32 +60,32 @@ fn refusals(history: &History) -> impl Iterator<Item = Position> {
 }
 
 fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
-    let positions: Vec<Position> = refusals(history).take(LOOKED_AT).collect();
+    let positions: Vec<Position> = refusals(history).take(SEARCHED_REFUSALS).collect();
     for position in positions {
-        let chain = told(history, position, Some(node));
+        let chain = refusal_at(history, position, Some(node));
         if chain.is_some() {
             return chain;
         }
     }
-    let among_last = refusals(history).nth(LOOKED_AT).map(|_| LOOKED_AT as u32);
+    let among_last = refusals(history).nth(SEARCHED_REFUSALS).map(|_| SEARCHED_REFUSALS as u32);
     let cluster = &history.world().cluster;
     let there = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
     there.then(|| one(Because::NoneRefused { node: node.to_string(), among_last }))
 }
 
-/// The refusal in the step that led to a position: of anybody's request, or of this process's.
-fn told(history: &mut History, position: Position, node: Option<&str>) -> Option<Chain> {
+/// Explains the refusal in the step that led to a position. With `node`, only a request of that process counts.
+fn refusal_at(history: &mut History, position: Position, node: Option<&str>) -> Option<Chain> {
     let (observed, world) = history.step_at(position)?;
     let image = world.cluster.metadata()?;
-    let asking = Asking::of(&world, image);
+    let context = WhyContext::of(&world, image);
     let of_node = |change: &&Change| {
-        let asked = asking.refuses(change);
-        asked.is_some_and(|asked| node.is_none_or(|node| asking.node(asked) == node))
+        let asked = context.refused_sender(change);
+        asked.is_some_and(|asked| node.is_none_or(|node| context.node_name(asked) == node))
     };
     let change = observed.changes.iter().find(of_node)?;
     let sent_epoch = epoch_in_fetch(&history.world_at(position - 1).cluster, change);
     let ledger = Ledger::new(&world, history.track());
-    asking.refused(&ledger, &observed, change, sent_epoch)
+    context.refused(&ledger, &observed, change, sent_epoch)
 }
 
 /// The leader epoch in the Fetch that `change` refuses, read from the state before the refusal. The sender's own epoch may
@@ -98,12 +98,12 @@ fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
     let Node::Broker(process) = before.node(to)? else { return None };
     let mut parked = process.fetches.iter().filter(|(_, fetch)| is_theirs(fetch.requester.connection));
     let links = before.network.links().filter(|link| is_theirs(link.connection));
-    let arriving = links.flat_map(|link| &link.lane(Direction::Request).parcels).find_map(|parcel| {
-        let Content::Message(Envelope { connection, body: Body::Request(Request::Fetch(fetch)), .. }) = &parcel.content
+    let arriving = links.flat_map(|link| &link.lane(Direction::Request).packets).find_map(|packet| {
+        let Content::Message(Envelope { connection, body: Body::Request(Request::Fetch(fetch)), .. }) = &packet.content
         else {
             return None;
         };
-        epoch(&before.asked_by(*connection, fetch))
+        epoch(&before.fetched_partitions(*connection, fetch))
     });
     parked.find_map(|(_, fetch)| epoch(&process.awaited_by(fetch))).or(arriving).map(|epoch| epoch.0)
 }
@@ -120,14 +120,14 @@ fn fault_view(fault: ProducerFault) -> ProducerFaultView {
     }
 }
 
-impl Asking<'_> {
-    /// Whose request it is, if a change is a refusal.
-    fn refuses(self, change: &Change) -> Option<NodeId> {
+impl WhyContext<'_> {
+    /// The sender of the refused request, if the change is a refusal.
+    fn refused_sender(self, change: &Change) -> Option<NodeId> {
         match change {
             Change::ProduceAnswered { client, error, .. } if error.is_error() => Some(NodeId::Client(*client)),
             Change::FetchAnswered { reader, error, .. } if error.is_error() => Some(*reader),
             Change::ProposalRefused { broker, .. } => Some(NodeId::Broker(*broker)),
-            Change::Told { client, completion } => {
+            Change::Completed { client, completion } => {
                 matches!(completion, Completion::Sent { outcome: SendOutcome::Failed { .. }, .. })
                     .then_some(NodeId::Client(*client))
             }
@@ -138,11 +138,11 @@ impl Asking<'_> {
     fn refused(
         self,
         ledger: &Ledger<'_>,
-        observed: &Observed,
+        observed: &ObservedStep,
         change: &Change,
         sent_epoch: Option<i32>,
     ) -> Option<Chain> {
-        let from = self.refuses(change)?;
+        let from = self.refused_sender(change)?;
         match change {
             Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
                 let mut chain = one(self.refusal_of("Produce", from, *broker, *partition, *error));
@@ -155,31 +155,31 @@ impl Asking<'_> {
                 }
                 chain.extend(match error {
                     ErrorCode::NotEnoughReplicas => self.not_enough(observed, *partition),
-                    ErrorCode::RequestTimedOut => self.too_late(*broker, *partition, base_offset.0),
+                    ErrorCode::RequestTimedOut => self.produce_timed_out(*broker, *partition, base_offset.0),
                     ErrorCode::OutOfOrderSequenceNumber
                     | ErrorCode::InvalidProducerEpoch
                     | ErrorCode::InvalidTxnState => self.producer_fault(observed, *partition),
-                    _ => self.because_of(*error, from, *broker, *partition, None),
+                    _ => self.cause_of_error(*error, from, *broker, *partition, None),
                 });
                 Some(chain)
             }
             Change::FetchAnswered { broker, partition, error, .. } => {
                 let mut chain = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
-                chain.extend(self.because_of(*error, from, *broker, *partition, sent_epoch));
+                chain.extend(self.cause_of_error(*error, from, *broker, *partition, sent_epoch));
                 Some(chain)
             }
             Change::ProposalRefused { broker, partition, error } => {
                 let mut chain = one(Because::ProposalRefused {
                     leader: broker.0,
-                    partition: self.name(*partition),
+                    partition: self.partition_name(*partition),
                     error: error.name().into(),
                 });
                 chain.extend(self.metadata(*broker));
                 Some(chain)
             }
-            Change::Told { completion: Completion::Sent { records, .. }, .. } => {
+            Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
                 let record = records.first()?;
-                self.acknowledgement(ledger, &self.node(from), record.n)
+                self.acknowledgement(ledger, &self.node_name(from), record.n)
             }
             _ => None,
         }
@@ -189,38 +189,42 @@ impl Asking<'_> {
         Because::Refused {
             broker: broker.0,
             api: api.to_string(),
-            from: self.node(from),
-            partition: Some(self.name(id)),
+            from: self.node_name(from),
+            partition: Some(self.partition_name(id)),
             error: error.name().to_string(),
         }
     }
 
-    fn not_enough(self, observed: &Observed, id: TopicPartition) -> Chain {
-        let said = observed.step.explained.iter().find_map(|why| match why {
+    fn not_enough(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
+        let recorded = observed.step.explained.iter().find_map(|why| match why {
             Why::NotEnoughReplicas { partition, isr, min_insync_replicas } if *partition == id => {
                 Some((isr, *min_insync_replicas))
             }
             _ => None,
         });
-        let Some((isr, min_insync_replicas)) = said else {
+        let Some((isr, min_insync_replicas)) = recorded else {
             return Chain::new();
         };
-        let head = one(Because::NotEnoughReplicas { partition: self.name(id), isr: numbers(isr), min_insync_replicas });
+        let head = one(Because::NotEnoughReplicas {
+            partition: self.partition_name(id),
+            isr: numbers(isr),
+            min_insync_replicas,
+        });
         let replicas = self.image.partitions.get(&id).into_iter().flat_map(|record| &record.replicas);
         let missing = replicas.filter(|replica| !isr.contains(replica));
         branch(head, missing.map(|replica| self.membership(id, *replica)).collect())
     }
 
-    fn producer_fault(self, observed: &Observed, id: TopicPartition) -> Chain {
-        let said = observed.step.explained.iter().find_map(|why| match why {
+    fn producer_fault(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
+        let recorded = observed.step.explained.iter().find_map(|why| match why {
             Why::ProducerRefused { partition, producer, base_sequence, because } if *partition == id => {
                 Some((producer, *base_sequence, *because))
             }
             _ => None,
         });
-        said.map_or_else(Chain::new, |(producer, sequence, fault)| {
+        recorded.map_or_else(Chain::new, |(producer, sequence, fault)| {
             one(Because::ProducerFault {
-                partition: self.name(id),
+                partition: self.partition_name(id),
                 producer_id: producer.id,
                 epoch: i32::from(producer.epoch),
                 sequence,
@@ -229,15 +233,16 @@ impl Asking<'_> {
         })
     }
 
-    /// The high watermark, as the broker that gave up had it.
-    fn too_late(self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
-        let high_watermark = held(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0);
-        let mut chain = one(Because::HighWatermarkTooLate { partition: self.name(id), offset, high_watermark });
+    /// Explains a produce that timed out, by the high watermark of the broker that gave up on it.
+    fn produce_timed_out(self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
+        let high_watermark = hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0);
+        let mut chain =
+            one(Because::HighWatermarkTooLate { partition: self.partition_name(id), offset, high_watermark });
         chain.extend(self.high_watermark_of(id, broker, Some(offset)));
         chain
     }
 
-    fn because_of(
+    fn cause_of_error(
         self,
         error: ErrorCode,
         from: NodeId,
@@ -253,21 +258,21 @@ impl Asking<'_> {
     }
 
     fn does_not_lead(self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
-        let own = held(self.cluster, broker, id);
+        let own = hosted_partition(self.cluster, broker, id);
         let mut chain = one(Because::DoesNotLead {
             broker: broker.0,
-            partition: self.name(id),
+            partition: self.partition_name(id),
             leader: own.and_then(|held| held.leader()).map(|leader| leader.0),
             epoch: own.map_or(-1, |held| held.leader_epoch.0),
             leads: own.is_some_and(|held| held.as_leader().is_some()),
         });
         chain.extend(match from.broker() {
-            // A follower goes by its metadata; whichever of the two is behind hears of it there.
+            // Either the follower's or the other broker's metadata is behind.
             Some(follower) => self.behind(follower, broker, id),
             None => {
                 let record = self.image.partitions.get(&id);
                 one(Because::AsksForMetadata {
-                    node: self.node(from),
+                    node: self.node_name(from),
                     leader: record.and_then(|record| record.leader).map(|leader| leader.0),
                 })
             }
@@ -277,11 +282,11 @@ impl Asking<'_> {
 
     /// `sent` is the leader epoch in the request.
     fn epochs_differ(self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
-        let epoch_of = |broker| held(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
+        let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
         let brokers = epoch_of(broker);
         let caught_up = from.broker().is_some_and(|follower| epoch_of(follower) == brokers);
         let mut chain = sent.map_or_else(Chain::new, |epoch| {
-            let (node, partition) = (self.node(from), self.name(id));
+            let (node, partition) = (self.node_name(from), self.partition_name(id));
             one(Because::SpokeOfEpoch { node, partition, epoch, broker: broker.0, brokers, caught_up })
         });
         match from.broker() {
@@ -289,15 +294,15 @@ impl Asking<'_> {
             Some(follower) => chain.extend(self.behind(follower, broker, id)),
             None => {
                 let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
-                chain.extend(one(Because::AsksForMetadata { node: self.node(from), leader }));
+                chain.extend(one(Because::AsksForMetadata { node: self.node_name(from), leader }));
             }
         }
         chain
     }
 
-    /// The metadata of that one of two brokers which is further behind.
+    /// Explains the metadata of whichever broker has the older leader epoch.
     fn behind(self, follower: BrokerId, leader: BrokerId, id: TopicPartition) -> Chain {
-        let epoch_of = |broker| held(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
+        let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
         self.metadata(if epoch_of(follower) > epoch_of(leader) { leader } else { follower })
     }
 }

@@ -1,4 +1,5 @@
-//! Where a request is: on its way, at a process that does not read it, parked, or its answer on the way back.
+//! Explains where an unanswered request is: in flight, unread at its receiver, parked in a purgatory, or answered with
+//! the response in flight.
 
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
@@ -12,24 +13,24 @@ use replication::node::Node;
 use simulation::act::Direction;
 use simulation::network::{Condition, Content, Link, Path};
 
-use super::{Asking, Chain, branch, one};
+use super::{Chain, WhyContext, branch, one};
 use crate::board::LinkState;
 use crate::read_message;
 use crate::why::Because;
 
-impl Asking<'_> {
-    /// A message by the name the board gives it: `b2>b1:fetch:17`.
+impl WhyContext<'_> {
+    /// Explains a message by its key on the board, such as `b2>b1:fetch:17`.
     pub(super) fn message(self, key: &str) -> Option<Chain> {
         let (link, direction, correlation) = read_message::find(self.cluster, key)?;
-        self.on_lane(link, direction, correlation)
+        self.message_in_flight(link, direction, correlation)
     }
 
-    /// A request that has no answer yet, and what keeps the answer.
+    /// Explains what delays the response to a request.
     pub(super) fn request(self, connection: Connection, correlation: CorrelationId) -> Chain {
         let link = self.cluster.network.find(connection).map(|id| self.cluster.network.link(id));
         let travels = link.and_then(|link| {
-            let answer = self.on_lane(link, Direction::Response, correlation);
-            answer.or_else(|| self.on_lane(link, Direction::Request, correlation))
+            let answer = self.message_in_flight(link, Direction::Response, correlation);
+            answer.or_else(|| self.message_in_flight(link, Direction::Request, correlation))
         });
         travels.unwrap_or_else(|| self.at_server(connection, correlation))
     }
@@ -37,21 +38,21 @@ impl Asking<'_> {
     /// The oldest request of a connection whose answer has not arrived.
     pub(super) fn unanswered(self, connection: Connection) -> Option<CorrelationId> {
         let link = self.cluster.network.link(self.cluster.network.find(connection)?);
-        let answer = link.responses.parcels.iter().find_map(|parcel| match &parcel.content {
+        let answer = link.responses.packets.iter().find_map(|packet| match &packet.content {
             Content::Message(envelope) => Some(envelope.correlation),
             Content::Closed => None,
         });
         answer.or_else(|| link.unanswered.first().map(|asked| asked.correlation))
     }
 
-    /// What keeps a message that is on a lane; nothing when it is not.
-    fn on_lane(self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
+    /// Explains a message that is in flight in this direction. `None` if it is not.
+    fn message_in_flight(self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
         let lane = link.lane(direction);
-        let parcels = || lane.parcels.iter();
+        let packets = || lane.packets.iter();
         let sought =
             |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
-        let place = parcels().position(|parcel| sought(&parcel.content))?;
-        let Content::Message(envelope) = &lane.parcels[place].content else {
+        let place = packets().position(|packet| sought(&packet.content))?;
+        let Content::Message(envelope) = &lane.packets[place].content else {
             return None;
         };
         let api = envelope.body.api().name().to_string();
@@ -66,21 +67,21 @@ impl Asking<'_> {
                 Because::NotArrived {
                     api,
                     answer: direction == Direction::Response,
-                    from: self.node(path.from),
-                    to: self.node(path.to),
-                    ago: self.ago(lane.parcels[place].sent_at),
+                    from: self.node_name(path.from),
+                    to: self.node_name(path.to),
+                    ago: self.time_since(lane.packets[place].sent_at),
                 }
                 .into(),
             );
-            chain.push(self.link_is(path)?.into());
-            chain.extend(self.gives_up(link.connection, correlation).map(Into::into));
+            chain.push(self.link_fault(path)?.into());
+            chain.extend(self.request_timeout(link.connection, correlation).map(Into::into));
         } else if lane.in_socket {
-            chain.push(Because::WaitsInSocket { api, node: self.node(receiver) }.into());
+            chain.push(Because::WaitsInSocket { api, node: self.node_name(receiver) }.into());
             chain.extend(self.process_obstacle(receiver).map(Into::into));
         } else if let Some(busy_with) = busy(link, direction) {
             chain.push(
                 Because::AnswersOneAtATime {
-                    node: self.node(receiver),
+                    node: self.node_name(receiver),
                     api,
                     answers_first: self.api_at(link.connection, busy_with),
                 }
@@ -90,16 +91,17 @@ impl Asking<'_> {
         } else {
             if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
                 chain.push(
-                    Because::LinkSlow { from: self.node(path.from), to: self.node(path.to), by: by.0 as i64 }.into(),
+                    Because::LinkSlow { from: self.node_name(path.from), to: self.node_name(path.to), by: by.0 as i64 }
+                        .into(),
                 );
             }
-            // Where the receiver is down the message still travels; its connection is refused when it arrives.
+            // A message to a process that is down still travels. Its connection is refused when it arrives.
             chain.push(
                 Because::OnItsWay {
                     api,
-                    from: self.node(path.from),
-                    to: self.node(path.to),
-                    arrives_in: self.ahead(lane.parcels[place].arrives_at),
+                    from: self.node_name(path.from),
+                    to: self.node_name(path.to),
+                    arrives_in: self.time_until(lane.packets[place].arrives_at),
                 }
                 .into(),
             );
@@ -111,10 +113,10 @@ impl Asking<'_> {
     /// The receiver has read the request and not answered it.
     fn at_server(self, connection: Connection, correlation: CorrelationId) -> Chain {
         if let Some(obstacle) = self.process_obstacle(connection.to) {
-            let gives_up = self.gives_up(connection, correlation);
+            let gives_up = self.request_timeout(connection, correlation);
             return std::iter::once(obstacle).chain(gives_up).map(Into::into).collect();
         }
-        if let Some(waits) = self.with_quorum().and_then(|asking| asking.deferred_answer(connection, correlation)) {
+        if let Some(waits) = self.with_quorum().and_then(|context| context.deferred_answer(connection, correlation)) {
             return waits;
         }
         let is_it = |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
@@ -132,13 +134,13 @@ impl Asking<'_> {
                 return self.parked_fetch(broker.id, key);
             }
         }
-        self.gives_up(connection, correlation).map(one).unwrap_or_default()
+        self.request_timeout(connection, correlation).map(one).unwrap_or_default()
     }
 
-    /// A parked request by the name the board gives it: `b1:produce:7`.
+    /// Explains a parked request by its key on the board, such as `b1:produce:7`.
     pub(super) fn parked(self, key: &str) -> Option<Chain> {
         let mut parts = key.split(':');
-        let broker = self.known(parts.next()?.strip_prefix('b')?.parse().ok()?)?;
+        let broker = self.existing_broker(parts.next()?.strip_prefix('b')?.parse().ok()?)?;
         let kind = parts.next()?;
         let number: u64 = parts.next()?.parse().ok()?;
         Some(match kind {
@@ -155,10 +157,10 @@ impl Asking<'_> {
         let waits = process.why_produce_waits(key).into_iter().filter_map(|why| match why {
             Why::ProduceWaits { partition, required_offset, high_watermark, until, .. } => {
                 let mut chain = one(Because::ProduceWaits {
-                    partition: self.name(partition),
+                    partition: self.partition_name(partition),
                     required_offset: required_offset.0,
                     high_watermark: high_watermark.0,
-                    ends_in: self.ahead(until),
+                    ends_in: self.time_until(until),
                 });
                 chain.extend(self.high_watermark_of(partition, broker, Some(required_offset.0 - 1)));
                 Some(chain)
@@ -199,17 +201,17 @@ impl Asking<'_> {
             return one(Because::FetchParked {
                 broker: follower.0,
                 leader: broker.0,
-                partition: self.name(asked.partition),
+                partition: self.partition_name(asked.partition),
                 fetch_offset: asked.fetch_offset.0,
-                ends_in: self.ahead(parked.until),
+                ends_in: self.time_until(parked.until),
             });
         }
         let waits = process.why_fetch_waits(key).into_iter().filter_map(|why| match why {
             Why::FetchWaits { partition, fetch_offset, until } => {
                 let waits = Because::FetchWaits {
-                    partition: self.name(partition),
+                    partition: self.partition_name(partition),
                     fetch_offset: fetch_offset.0,
-                    ends_in: self.ahead(until),
+                    ends_in: self.time_until(until),
                 };
                 let log_end_offset = slot.disk.log(partition).map_or(fetch_offset, |log| log.log_end_offset());
                 let from = parked.requester.connection.from;
@@ -220,12 +222,12 @@ impl Asking<'_> {
                     };
                     self.not_stable(from.client()?, *isolation, partition, broker, fetch_offset.0)
                 };
-                // There are records: a consumer may not have them yet, or there are too few.
+                // If there are records, they are either not readable yet or fewer than the fetch's minimum.
                 Some(if log_end_offset <= fetch_offset {
                     one(waits)
                 } else if fetch_offset >= high_watermark {
                     let mut chain = one(Because::RecordNotReadable {
-                        consumer: self.node(from),
+                        consumer: self.node_name(from),
                         offset: fetch_offset.0,
                         high_watermark: high_watermark.0,
                     });
@@ -242,44 +244,44 @@ impl Asking<'_> {
 
     fn too_few_bytes(self, parked: &ParkedFetch, setting: &str) -> Because {
         Because::FetchWaitsForBytes {
-            node: self.node(parked.requester.connection.from),
+            node: self.node_name(parked.requester.connection.from),
             setting: setting.to_string(),
             min_bytes: parked.request.effective_min_bytes(),
-            ends_in: self.ahead(parked.until),
+            ends_in: self.time_until(parked.until),
         }
     }
 
     fn asked(self, api: &str, requester: Requester, since: SimTime, waits: Vec<Chain>) -> Chain {
         let head = one(Because::Asked {
             api: api.to_string(),
-            from: self.node(requester.connection.from),
-            to: self.node(requester.connection.to),
-            ago: self.ago(since),
+            from: self.node_name(requester.connection.from),
+            to: self.node_name(requester.connection.to),
+            ago: self.time_since(since),
         });
         branch(head, waits)
     }
 
     /// The fault that blocks a link, if any.
-    pub(super) fn link_is(self, path: Path) -> Option<Because> {
+    pub(super) fn link_fault(self, path: Path) -> Option<Because> {
         let state = match self.cluster.network.condition_of(path) {
             Condition { cut: true, .. } => LinkState::Cut,
             Condition { held: true, .. } => LinkState::Held,
             _ => return None,
         };
-        Some(Because::LinkIs { from: self.node(path.from), to: self.node(path.to), state })
+        Some(Because::LinkIs { from: self.node_name(path.from), to: self.node_name(path.to), state })
     }
 
-    /// When the side that asked gives the request up; not before it can.
-    fn gives_up(self, connection: Connection, correlation: CorrelationId) -> Option<Because> {
+    /// When the sender's request times out. If the sender is down or paused, that fact instead.
+    fn request_timeout(self, connection: Connection, correlation: CorrelationId) -> Option<Because> {
         if let Some(obstacle) = self.process_obstacle(connection.from) {
             return Some(obstacle);
         }
         let (setting, ends_in) = match (connection.from, connection.purpose) {
             (NodeId::Broker(follower), Purpose::Fetch) => {
                 let (broker, slot) = self.broker(follower)?;
-                let awaited = broker.fetchers.get(&connection.to.broker()?)?.awaited?;
+                let awaited = broker.fetchers.get(&connection.to.broker()?)?.in_flight?;
                 let limit = slot.config.broker().request_timeout;
-                ("request.timeout.ms", self.ahead(awaited.since + limit))
+                ("request.timeout.ms", self.time_until(awaited.since + limit))
             }
             (_, Purpose::TxnMarkers | Purpose::TxnVerification) => {
                 ("request.timeout.ms", self.txn_request_ends_in(connection, correlation)?)
@@ -292,13 +294,13 @@ impl Asking<'_> {
                     Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
                     _ => "request.timeout.ms",
                 };
-                (setting, self.timer(from, Timer::RequestTimeout(correlation))?)
+                (setting, self.time_until_timer(from, Timer::RequestTimeout(correlation))?)
             }
         };
-        Some(Because::GivesUp { node: self.node(connection.from), setting: setting.to_string(), ends_in })
+        Some(Because::GivesUp { node: self.node_name(connection.from), setting: setting.to_string(), ends_in })
     }
 
-    /// A client's connection that the broker's machine has not accepted yet.
+    /// Whether a client's TCP connection is still being set up.
     fn is_connecting(self, Connection { from, to, .. }: Connection) -> bool {
         let state = to.broker().and_then(|broker| match self.cluster.node(from)? {
             Node::Producer(producer) => Some(producer.client().connections().get(&broker)?.state),
@@ -308,7 +310,7 @@ impl Asking<'_> {
         state == Some(ConnectionState::Connecting)
     }
 
-    /// The API of a request that its receiver works on.
+    /// The API of the request that the receiver is processing.
     fn api_at(self, connection: Connection, correlation: CorrelationId) -> String {
         let broker = connection.to.broker().and_then(|id| self.broker(id));
         if let Some(api) = broker.and_then(|(broker, _)| broker.txn.as_ref()?.held_api(connection)) {
@@ -323,7 +325,7 @@ impl Asking<'_> {
     }
 }
 
-/// The request that the receiver of a lane works on before it reads another.
+/// The request that the receiver must answer before it reads the next one on this connection.
 fn busy(link: &Link, direction: Direction) -> Option<CorrelationId> {
     let mut read = link.unanswered.iter().filter(|asked| asked.delivered);
     let busy = direction == Direction::Request && link.is_muted();

@@ -1,5 +1,5 @@
-//! In random states, every question has an answer that ends in a root cause, and the answers agree with an independent,
-//! slow reading of the state.
+//! Checks that every question in a random state has an answer that ends in a root cause. `truth` uses the same random
+//! runs to check that the answers are true.
 
 use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
@@ -8,15 +8,15 @@ use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::history::History;
-use simulation::workload::{Shape, TOPIC, Workload};
+use simulation::workload::{TOPIC, Workload, WorkloadConfig};
 
-use super::{Past, why};
+use super::{LookupCache, why};
 use crate::read_board::board;
-use crate::seen::Seen;
 use crate::time::Clock;
-use crate::why::{Because, Cause, Question, Unelected};
+use crate::viewport::Viewport;
+use crate::why::{Because, Cause, NotElectedReason, Question};
 
-/// Nothing lies behind these, or they say what will change what was asked about.
+/// Whether a fact may end a chain: it has no further cause, or it says what will change the situation.
 fn is_root(because: &Because) -> bool {
     use Because::*;
     match because {
@@ -66,9 +66,10 @@ fn is_root(because: &Because) -> bool {
         | ProducerFault { .. }
         | Refused { .. } => true,
         // Decided by the rule alone.
-        NotElected { because, .. } => {
-            !matches!(because, Unelected::NotRegistered | Unelected::Fenced | Unelected::ShuttingDown)
-        }
+        NotElected { because, .. } => !matches!(
+            because,
+            NotElectedReason::NotRegistered | NotElectedReason::Fenced | NotElectedReason::ShuttingDown
+        ),
         _ => false,
     }
 }
@@ -87,7 +88,7 @@ fn ends_in_roots(chain: &[Cause]) -> bool {
     }
 }
 
-/// A number for every question put to it, the same ones for the same seed.
+/// A seeded xorshift generator.
 #[derive(Clone)]
 struct Dice(u64);
 
@@ -114,7 +115,13 @@ pub(super) struct Run {
 
 impl Run {
     pub(super) fn start(seed: u64) -> Self {
-        let shape = Shape { seed, brokers: BROKERS, partitions: PARTITIONS, consumer: true, ..Shape::default() };
+        let shape = WorkloadConfig {
+            seed,
+            brokers: BROKERS,
+            partitions: PARTITIONS,
+            consumer: true,
+            ..WorkloadConfig::default()
+        };
         let mut workload = Workload::start(shape);
         for (name, acks, enable_idempotence) in [
             ("order-service-1", Acks::Leader, false),
@@ -156,12 +163,12 @@ impl Run {
         }
     }
 
-    fn harm(&mut self) {
+    fn inject_fault(&mut self) {
         let node = self.node();
         let links = Links::both(node, self.node());
         let one_way = Links::one_way(node, self.node());
         let broker = BrokerId(1 + self.dice.roll(BROKERS as u64) as i32);
-        let harm = match self.dice.roll(18) {
+        let fault = match self.dice.roll(18) {
             0 | 1 => Operation::Crash(node),
             2..=4 => Operation::Start(node),
             5 => Operation::Stop(node),
@@ -175,15 +182,15 @@ impl Run {
             16 => Operation::Release(one_way),
             _ => Operation::Slow { links, latency: Micros(20_000) },
         };
-        self.operate(harm);
+        self.operate(fault);
     }
 
-    /// Records, harm and time, so many times each.
-    pub(super) fn go(&mut self, turns: u32) {
+    /// In each turn, sends records, sometimes injects a fault, and lets time pass.
+    pub(super) fn run_turns(&mut self, turns: u32) {
         for _ in 0..turns {
             self.send();
             if self.dice.roll(3) == 0 {
-                self.harm();
+                self.inject_fault();
             }
             let length = match self.dice.roll(6) {
                 0 => 4_000_000,
@@ -197,14 +204,14 @@ impl Run {
         }
     }
 
-    /// All that can be asked in the present state.
+    /// Every question that can be asked in the current state.
     pub(super) fn questions(&self) -> Vec<Question> {
         let world = self.history.world();
         let board = board(
             &world.cluster,
-            &world.ghosts,
+            &world.truth,
             Clock { begin: SimTime(0) },
-            &Seen { records: 1_000, ..Seen::default() },
+            &Viewport { records: 1_000, ..Viewport::default() },
         );
         let mut questions = Vec::new();
         for partition in &board.partitions {
@@ -224,7 +231,7 @@ impl Run {
                 questions.push(Question::Readable { consumer: "consumer".into(), partition: name(), offset });
             }
         }
-        for (producer, sender) in &world.ghosts.senders {
+        for (producer, sender) in &world.truth.senders {
             let producer = world.cluster.clients[producer.0 as usize].to_string();
             for n in 0..sender.records.len() as u32 {
                 questions.push(Question::Acknowledgement { producer: producer.clone(), n });
@@ -250,11 +257,11 @@ impl Run {
     }
 }
 
-/// Twenty states, each of another run.
+/// The final states of twenty runs.
 fn states() -> impl Iterator<Item = Run> {
     (1..=20).map(|seed| {
         let mut run = Run::start(seed);
-        run.go(20 + (seed as u32 * 7) % 60);
+        run.run_turns(20 + (seed as u32 * 7) % 60);
         run
     })
 }
@@ -265,10 +272,10 @@ fn everything_that_can_be_asked_in_a_random_state_has_an_answer_that_ends_in_a_r
     let mut unanswered = Vec::new();
     for (seed, mut run) in (1..).zip(states()) {
         for question in run.questions() {
-            let chain = why(&mut run.history, &mut Past::default(), &question);
+            let chain = why(&mut run.history, &mut LookupCache::default(), &question);
             asked += 1;
             if !ends_in_roots(&chain) {
-                unanswered.push(format!("{seed} {question:?}: {}", told(&chain)));
+                unanswered.push(format!("{seed} {question:?}: {}", chain_text(&chain)));
             }
         }
     }
@@ -281,9 +288,9 @@ fn everything_that_can_be_asked_in_a_random_state_has_an_answer_that_ends_in_a_r
     );
 }
 
-pub(super) fn told(chain: &[Cause]) -> String {
+pub(super) fn chain_text(chain: &[Cause]) -> String {
     let one = |cause: &Cause| {
-        let branches: Vec<String> = cause.branches.iter().map(|branch| told(&branch.chain)).collect();
+        let branches: Vec<String> = cause.branches.iter().map(|branch| chain_text(&branch.chain)).collect();
         let text = format!("{:?}", cause.because);
         if branches.is_empty() { text } else { format!("{text} [{}]", branches.join(" | ")) }
     };

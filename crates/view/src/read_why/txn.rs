@@ -7,16 +7,16 @@ use replication::base::timer::Timer;
 use replication::base::txn::{TxnError, TxnEvent, TxnTimer};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
-use replication::client::network::Asked;
+use replication::client::network::RequestKind;
 use replication::client::producer::txn::{SessionState, TxnSession};
-use replication::client::producer::{Asked as ProducerAsked, Producer};
+use replication::client::producer::{Producer, SentRequest as ProducerRequest};
 use replication::log::record_batch::TransactionResult;
 use replication::message::{Connection, Purpose};
 use simulation::names::Label;
-use simulation::txn::{self, Described, Hold};
+use simulation::txn::{self, Hold, TxnDescription};
 
-use super::client::{Lines, client_connection};
-use super::{Asking, Chain, branch, one};
+use super::client::{PendingRequests, client_connection};
+use super::{Chain, WhyContext, branch, one};
 use crate::name::numbers;
 use crate::txn_fact::TxnFact;
 use crate::why::Because;
@@ -40,7 +40,7 @@ pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain
     }
 }
 
-impl Asking<'_> {
+impl WhyContext<'_> {
     #[inline(never)]
     pub(super) fn last_stable_offset(self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
@@ -52,7 +52,7 @@ impl Asking<'_> {
         ))
     }
 
-    /// What the coordinator has on record, then whichever of the two has the next move.
+    /// The coordinator's state of a transaction, followed by what the coordinator or the producer does next.
     #[inline(never)]
     pub(super) fn transaction(self, client: ClientId) -> Option<Chain> {
         let id = txn::transactional_id(self.cluster, client)?;
@@ -61,7 +61,7 @@ impl Asking<'_> {
         };
         let is_stuck = txn::session(self.cluster, client).is_some_and(|it| it.is_busy() || it.state.error().is_some());
         let rest = match (known.metadata.deadline(), known.metadata.partitions.iter().next()) {
-            (Some(deadline), _) if !is_stuck => fact(TxnFact::Ongoing { times_out_in: self.ahead(deadline) }),
+            (Some(deadline), _) if !is_stuck => fact(TxnFact::Ongoing { times_out_in: self.time_until(deadline) }),
             (None, Some(lacking)) => self.marker_waits(known, *lacking),
             _ => self.producer_waits(client)?,
         };
@@ -72,7 +72,7 @@ impl Asking<'_> {
         ))
     }
 
-    /// From the transaction at a replica's last stable offset to what will end it.
+    /// The transaction that holds back a replica's last stable offset, and what will end it.
     #[inline(never)]
     pub(super) fn stable_offset_held(self, id: TopicPartition, broker: BrokerId) -> Chain {
         let Some(holder) = txn::holder(self.cluster, broker, id) else { return Chain::new() };
@@ -84,7 +84,7 @@ impl Asking<'_> {
                 Some(
                     [
                         obstacle.map(one).unwrap_or_default(),
-                        fact(TxnFact::Ongoing { times_out_in: self.ahead(times_out) }),
+                        fact(TxnFact::Ongoing { times_out_in: self.time_until(times_out) }),
                     ]
                     .concat(),
                 )
@@ -108,7 +108,7 @@ impl Asking<'_> {
         )
     }
 
-    fn marker_waits(self, known: Described<'_>, id: TopicPartition) -> Chain {
+    fn marker_waits(self, known: TxnDescription<'_>, id: TopicPartition) -> Chain {
         let under_way = || {
             let (broker, _) = self.broker(known.coordinator)?;
             let leader = self.leader(id)?;
@@ -116,7 +116,8 @@ impl Asking<'_> {
             Some(self.request(broker.to_broker(leader, Purpose::TxnMarkers), sent.correlation))
         };
         let commits = known.metadata.prepared() == Some(TransactionResult::Commit);
-        let pending = TxnFact::MarkerPending { coordinator: known.coordinator.0, partition: self.name(id), commits };
+        let pending =
+            TxnFact::MarkerPending { coordinator: known.coordinator.0, partition: self.partition_name(id), commits };
         then(pending, self.write_obstacle(id).or_else(under_way).unwrap_or_default())
     }
 
@@ -125,8 +126,11 @@ impl Asking<'_> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
         let min_insync_replicas = self.image.effective_min_insync_replicas(id);
-        let head =
-            one(Because::NotEnoughReplicas { partition: self.name(id), isr: numbers(&isr), min_insync_replicas });
+        let head = one(Because::NotEnoughReplicas {
+            partition: self.partition_name(id),
+            isr: numbers(&isr),
+            min_insync_replicas,
+        });
         let missing = self.image.partitions.get(&id)?.replicas.iter().filter(|replica| !isr.contains(replica));
         Some(branch(head, missing.map(|replica| self.membership(id, *replica)).collect()))
     }
@@ -142,7 +146,10 @@ impl Asking<'_> {
             let brokers = self.image.brokers.len() as u32;
             return Some(fact(TxnFact::NoInternalTopic { topic: kind.topic().into(), replication_factor, brokers }));
         };
-        Some(then(TxnFact::CoordinatedIn { key: key.into(), partition: self.name(id) }, self.write_obstacle(id)?))
+        Some(then(
+            TxnFact::CoordinatedIn { key: key.into(), partition: self.partition_name(id) },
+            self.write_obstacle(id)?,
+        ))
     }
 
     /// `records` is what the producer's records wait for, if it has any.
@@ -154,14 +161,14 @@ impl Asking<'_> {
         records: Option<Chain>,
     ) -> Option<Chain> {
         let (session, node) = (process.txn()?, NodeId::Client(client));
-        let producer = self.node(node);
+        let producer = self.node_name(node);
         let rest = if session.awaits_coordinator() || records.is_none() {
             self.coordinator_request(client, process, session)
         } else {
             records.clone()?
         };
         if let Some(call) = session.blocked_in() {
-            let ends_in = self.timer(node, Timer::Txn(TxnTimer::MaxBlock))?;
+            let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::MaxBlock))?;
             return Some(then(TxnFact::CallBlocks { producer, method: call.method().into(), ends_in }, rest));
         }
         if let Some(code) = session.state.error().and_then(TxnError::cause) {
@@ -175,7 +182,7 @@ impl Asking<'_> {
     }
 
     fn coordinator_request(self, client: ClientId, process: &Producer, session: &TxnSession) -> Chain {
-        let (node, (kind, key)) = (NodeId::Client(client), session.addressee());
+        let (node, (kind, key)) = (NodeId::Client(client), session.next_coordinator_key());
         let earlier_markers = || {
             let known = txn::describe(self.cluster, &session.transactional_id)
                 .filter(|known| known.metadata.prepared().is_some())?;
@@ -183,17 +190,19 @@ impl Asking<'_> {
         };
         let in_flight = || {
             process.client().connections().iter().find_map(|(broker, connection)| {
-                let request =
-                    connection.in_flight.iter().find(|sent| sent.asked == Asked::Application(ProducerAsked::Txn))?;
+                let request = connection
+                    .in_flight
+                    .iter()
+                    .find(|sent| sent.kind == RequestKind::Application(ProducerRequest::Txn))?;
                 Some(self.request(client_connection(client, *broker), request.correlation))
             })
         };
         let backs_off = || {
-            let ends_in = self.timer(node, Timer::Txn(TxnTimer::RequestRetry))?;
-            Some(one(Because::TriesAgain { node: self.node(node), setting: "retry.backoff.ms".into(), ends_in }))
+            let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::RequestRetry))?;
+            Some(one(Because::TriesAgain { node: self.node_name(node), setting: "retry.backoff.ms".into(), ends_in }))
         };
         let found = self.coordinator_obstacle(kind, key).or_else(in_flight).or_else(earlier_markers).or_else(backs_off);
-        found.unwrap_or_else(|| self.metadata_request(&Lines::of(client, process.client())))
+        found.unwrap_or_else(|| self.metadata_request(&PendingRequests::of(client, process.client())))
     }
 
     /// A request that a broker holds for a verification, or for a write to `__transaction_state`.
@@ -212,26 +221,26 @@ impl Asking<'_> {
         }
         let write = state.writes.values().find(|write| write.asked.as_ref().is_some_and(|(by, _)| is_it(by)))?;
         let (id, state) = (write.key.partition, write.metadata.state.name().into());
-        let waits = TxnFact::StateNotReplicated { coordinator: broker.id.0, state, partition: self.name(id) };
+        let waits = TxnFact::StateNotReplicated { coordinator: broker.id.0, state, partition: self.partition_name(id) };
         Some(then(waits, self.high_watermark_of(id, broker.id, None)))
     }
 
-    /// Until a broker gives up a request for markers or for a verification.
+    /// The µs until a broker's request for markers or for a verification times out.
     #[inline(never)]
     pub(super) fn txn_request_ends_in(self, connection: Connection, correlation: CorrelationId) -> Option<i64> {
         let (to, (broker, _)) = (connection.to.broker()?, self.broker(connection.from.broker()?)?);
         let verification =
             broker.txn.as_ref()?.unverified.iter().find(|(_, held)| held.sent == Some((to, correlation)));
         let timer = verification.map_or(TxnTimer::MarkerTimeout(to), |(key, _)| TxnTimer::Verification(*key));
-        self.timer(connection.from, Timer::Txn(timer))
+        self.time_until_timer(connection.from, Timer::Txn(timer))
     }
 
     /// An offset that a consumer went past without giving it to its application.
     #[inline(never)]
     pub(super) fn left_out(self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
         let batch = self.cluster.log(self.leader(id)?, id)?.batch_at(Offset(offset))?;
-        let (consumer, is_marker) = (self.node(NodeId::Client(client)), batch.control.is_some());
-        (is_marker || self.ghosts.has_skipped(client, id, batch.base_offset))
+        let (consumer, is_marker) = (self.node_name(NodeId::Client(client)), batch.control.is_some());
+        (is_marker || self.truth.has_skipped(client, id, batch.base_offset))
             .then(|| fact(TxnFact::LeftOut { consumer, offset, is_marker }))
     }
 }

@@ -1,4 +1,5 @@
-//! Why the high watermark is where it is: the leader's by those it counts, a follower's by what it was told.
+//! Explains a high watermark: the leader's by the followers that it waits for, and a follower's by its last fetch
+//! response.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -7,37 +8,37 @@ use replication::broker::Broker;
 use replication::partition::isr::IsrState;
 use simulation::cluster::Slot;
 
-use super::{Asking, Chain, branch, one};
+use super::{Chain, WhyContext, branch, one};
 use crate::name::numbers;
-use crate::read_board::held;
-use crate::why::{Because, CountedAs, Position};
+use crate::read_board::hosted_partition;
+use crate::why::{Because, CountedAs, ReplicaPosition};
 
-/// Replicas that the high watermark waits for, and how far each is as the leader knows.
+/// The replicas that the high watermark waits for, with their log end offsets as the leader knows them.
 type Counted = Vec<(BrokerId, Offset)>;
 
-impl Asking<'_> {
-    /// The high watermark of whoever acts as leader. `past` is an offset that it shall pass, when one is asked about: then
-    /// everybody counts who has not got beyond it, else those alone who hold it where it is.
-    pub(super) fn high_watermark(self, id: TopicPartition, past: Option<i64>) -> Chain {
+impl WhyContext<'_> {
+    /// Explains the acting leader's high watermark. With `offset`, it names every follower that lacks the record at that
+    /// offset; without it, only the followers with the lowest log end offset.
+    pub(super) fn high_watermark(self, id: TopicPartition, offset: Option<i64>) -> Chain {
         match self.leader(id) {
-            Some(leader) => self.high_watermark_of(id, leader, past),
+            Some(leader) => self.high_watermark_of(id, leader, offset),
             None => self.no_leader(id),
         }
     }
 
-    /// As one broker that acts as leader sees it, whether or not it is the leader on record.
-    pub(super) fn high_watermark_of(self, id: TopicPartition, leader: BrokerId, past: Option<i64>) -> Chain {
+    /// The same for one broker that acts as leader, even if it has been deposed.
+    pub(super) fn high_watermark_of(self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Chain {
         let Some((broker, slot)) = self.broker(leader) else {
             return Chain::new();
         };
-        let partition = self.name(id);
+        let partition = self.partition_name(id);
         match broker.why_high_watermark(&slot.disk, id, self.now(), &slot.config) {
             Some(Why::HighWatermarkAtLogEnd { high_watermark, .. }) => {
                 let at_end = Because::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 };
-                // Nothing is written while it stands still.
-                let stands = self.process_obstacle(NodeId::Broker(leader));
-                let ends = stands.as_ref().and_then(|_| self.session_end(leader));
-                let all = std::iter::once(at_end).chain(stands).chain(ends);
+                // A paused leader appends nothing, which is worth adding.
+                let obstacle = self.process_obstacle(NodeId::Broker(leader));
+                let ends = obstacle.as_ref().and_then(|_| self.session_end(leader));
+                let all = std::iter::once(at_end).chain(obstacle).chain(ends);
                 all.map(Into::into).collect()
             }
             Some(Why::HighWatermarkFrozen { high_watermark, isr, min_insync_replicas, .. }) => {
@@ -54,8 +55,8 @@ impl Asking<'_> {
             }
             Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
                 let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
-                let by = match past {
-                    Some(past) => counted.iter().copied().filter(|(_, at)| at.0 <= past).collect(),
+                let by = match offset {
+                    Some(offset) => counted.iter().copied().filter(|(_, at)| at.0 <= offset).collect(),
                     None => by,
                 };
                 self.held_back(id, (broker, slot), high_watermark, (counted, by), end)
@@ -73,8 +74,8 @@ impl Asking<'_> {
         (counted, by): (Counted, Counted),
         end: Offset,
     ) -> Chain {
-        let partition = self.name(id);
-        let position = |(broker, at): &(BrokerId, Offset)| Position { broker: broker.0, log_end_offset: at.0 };
+        let partition = self.partition_name(id);
+        let position = |(broker, at): &(BrokerId, Offset)| ReplicaPosition { broker: broker.0, log_end_offset: at.0 };
         let own = (leader.id, end);
         let positions = std::iter::once(&own).chain(&counted).map(position).collect();
         let least = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
@@ -91,18 +92,18 @@ impl Asking<'_> {
         branch(one(head), holders.collect())
     }
 
-    /// A follower that the high watermark waits for: what the leader knows of it, and what keeps it.
+    /// Explains a follower that holds back the high watermark: its offset as the leader knows it, and what delays it.
     fn held_back_by(self, id: TopicPartition, (leader, slot): (&Broker, &Slot), follower: BrokerId) -> Chain {
         let leading = leader.partitions.get(&id).and_then(|held| held.as_leader());
         let Some((leading, known)) = leading.and_then(|leading| Some((leading, leading.replica(follower)?))) else {
             return Chain::new();
         };
-        let partition = self.name(id);
+        let partition = self.partition_name(id);
         let mut chain = one(Because::HeldBackBy {
             broker: follower.0,
             partition: partition.clone(),
             log_end_offset: known.log_end_offset.0,
-            last_fetch_ago: known.last_fetch_time.map(|at| self.ago(at)),
+            last_fetch_ago: known.last_fetch_time.map(|at| self.time_since(at)),
         });
         let counted_as = match &leading.isr_state {
             state if state.is_joining(follower) => Some(CountedAs::Joining),
@@ -131,16 +132,16 @@ impl Asking<'_> {
             );
         }
         chain.extend(self.fetching(id, leader.id, follower));
-        if leading.isr_state.isr().contains(&follower) && !self.is_moving(&chain) {
-            chain.extend(self.will_leave(id, (leader, slot), follower));
+        if leading.isr_state.isr().contains(&follower) && !self.is_making_progress(&chain) {
+            chain.extend(self.predict_isr_exit(id, (leader, slot), follower));
         }
         chain
     }
 
-    /// What a follower believes to be committed, and how it will hear of more.
+    /// Explains one replica's own high watermark, and how a follower will learn a newer one.
     pub(super) fn replica_high_watermark(self, id: TopicPartition, broker: BrokerId) -> Chain {
         let leader = self.leader(id);
-        let (Some(own), Some(leader)) = (held(self.cluster, broker, id), leader) else {
+        let (Some(own), Some(leader)) = (hosted_partition(self.cluster, broker, id), leader) else {
             return match (self.process_obstacle(NodeId::Broker(broker)), leader) {
                 (Some(obstacle), _) => one(obstacle),
                 (None, None) => self.no_leader(id),
@@ -150,8 +151,8 @@ impl Asking<'_> {
         if leader == broker {
             return self.high_watermark_of(id, broker, None);
         }
-        let leaders = held(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
-        let (partition, high_watermark) = (self.name(id), own.high_watermark.0);
+        let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
+        let (partition, high_watermark) = (self.partition_name(id), own.high_watermark.0);
         if high_watermark >= leaders.0 {
             return one(Because::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
         }
@@ -163,11 +164,11 @@ impl Asking<'_> {
             leaders: leaders.0,
         });
         if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
-            && self.cluster.is_told_no_more(leader, broker, id)
+            && self.cluster.session_omits_watermarks(leader, broker, id)
         {
             chain.extend(one(Because::ToldWithDivergence {
                 broker: broker.0,
-                partition: self.name(id),
+                partition: self.partition_name(id),
                 leader: leader.0,
                 high_watermark: leaders.0,
             }));

@@ -2,9 +2,9 @@
 //! it suggests changes the outcome.
 
 use view::board::Board;
-use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, RemovedBy, SettingValue, Told};
-use view::seen::Seen;
+use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, ProducerResult, RemovalCause, SettingValue};
 use view::session_view::{SessionView, stories, story_text};
+use view::viewport::Viewport;
 
 const ALL: usize = 10_000;
 
@@ -13,18 +13,18 @@ fn shipped(name: &str) -> SessionView {
 }
 
 /// The ledger at the end of a story.
-fn at_end(showing: &mut SessionView) -> Ledger {
-    let end = showing.timeline(0).end.position;
-    showing.board(end, &Seen::default());
-    showing.ledger(ALL)
+fn at_end(session: &mut SessionView) -> Ledger {
+    let end = session.timeline(0).end.position;
+    session.board(end, &Viewport::default());
+    session.ledger(ALL)
 }
 
-/// At the caption of this name.
-fn at_caption(showing: &mut SessionView, id: &str) -> Ledger {
-    let captions = showing.timeline(0).captions;
+/// The ledger at the caption with this id.
+fn at_caption(session: &mut SessionView, id: &str) -> Ledger {
+    let captions = session.timeline(0).captions;
     let caption = captions.iter().find(|caption| caption.id == id).expect("a caption");
-    showing.board(caption.position, &Seen::default());
-    showing.ledger(ALL)
+    session.board(caption.position, &Viewport::default());
+    session.ledger(ALL)
 }
 
 fn of_key<'a>(ledger: &'a Ledger, key: &str) -> &'a LedgerRow {
@@ -32,7 +32,7 @@ fn of_key<'a>(ledger: &'a Ledger, key: &str) -> &'a LedgerRow {
     row.unwrap_or_else(|| panic!("no record {key}"))
 }
 
-/// `acks=all min.insync.replicas=2`: settings of one way together.
+/// Each alternative as one string, such as `acks=all min.insync.replicas=2`.
 fn written(ways: &[Vec<SettingValue>]) -> Vec<String> {
     let setting = |setting: &SettingValue| match &setting.value {
         Some(value) => format!("{}={value}", setting.name),
@@ -49,7 +49,7 @@ fn cause(row: &LedgerRow) -> &LossCause {
     &row.loss.as_ref().expect("it is lost").cause
 }
 
-/// Brokers whose logs hold it, and whether forced to disk.
+/// The brokers that have the record, each with whether it is flushed there.
 fn held(row: &LedgerRow) -> Vec<(i32, bool)> {
     let held = row.copies.iter().filter(|copy| copy.offset.is_some());
     held.map(|copy| (copy.broker, copy.flushed)).collect()
@@ -57,30 +57,30 @@ fn held(row: &LedgerRow) -> Vec<(i32, bool)> {
 
 #[test]
 fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it() {
-    let mut showing = shipped("acks_1_record_is_lost_when_its_leader_dies");
+    let mut session = shipped("acks_1_record_is_lost_when_its_leader_dies");
 
-    let told = at_caption(&mut showing, "told");
+    let told = at_caption(&mut session, "told");
     let row = of_key(&told, "m1");
-    assert!(matches!(row.told, Told::Acknowledged { offset: 1, .. }), "{:?}", row.told);
+    assert!(matches!(row.told, ProducerResult::Acknowledged { offset: 1, .. }), "{:?}", row.told);
     assert_eq!((row.fate, row.readable, row.committed_at), (Fate::Uncommitted, false, None));
     assert_eq!((held(row), row.places[0].epoch), (vec![(1, false)], 0));
 
-    let crashed = at_caption(&mut showing, "crash");
+    let crashed = at_caption(&mut session, "crash");
     assert_eq!(of_key(&crashed, "m1").fate, Fate::Undecided);
 
-    let reused = at_caption(&mut showing, "reused");
+    let reused = at_caption(&mut session, "reused");
     let row = of_key(&reused, "m1");
     assert_eq!((row.fate, held(row)), (Fate::Lost, vec![(1, false)]));
     assert!(row.removed.is_empty(), "broker 1 is down and still has it");
 
-    let end = at_end(&mut showing);
+    let end = at_end(&mut session);
     let row = of_key(&end, "m1");
     let expected = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(cause(row), &expected);
     assert!(row.loss.as_ref().unwrap().promised);
     assert_eq!(kept_with(row), ["acks=all"]);
     let [cut] = &row.removed[..] else { panic!("cut once") };
-    assert_eq!((cut.broker, cut.by, cut.epoch), (1, RemovedBy::Truncation, Some(1)));
+    assert_eq!((cut.broker, cut.by, cut.epoch), (1, RemovalCause::Truncation, Some(1)));
     assert_eq!((held(row), row.read_by.len()), (vec![], 0));
     let m2 = of_key(&end, "m2");
     assert_eq!((m2.fate, &m2.read_by[..]), (Fate::Committed, &["reporting".to_string()][..]));
@@ -90,17 +90,17 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
 
 #[test]
 fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_election() {
-    let mut showing = shipped("unclean_election_loses_committed_records");
+    let mut session = shipped("unclean_election_loses_committed_records");
 
-    let committed = at_caption(&mut showing, "committed");
+    let committed = at_caption(&mut session, "committed");
     let row = of_key(&committed, "b1");
     assert_eq!((row.fate, row.readable, held(row)), (Fate::Committed, true, vec![(1, false)]));
     assert_eq!(row.read_by, ["reporting"]);
 
-    let waits = at_caption(&mut showing, "waits");
+    let waits = at_caption(&mut session, "waits");
     assert_eq!(of_key(&waits, "b1").fate, Fate::Undecided);
 
-    let end = at_end(&mut showing);
+    let end = at_end(&mut session);
     for key in ["b1", "b2"] {
         let row = of_key(&end, key);
         let expected = LossCause::UncleanElection { leader: 2, epoch: 2, asked: true };
@@ -113,18 +113,18 @@ fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_electio
 
 #[test]
 fn what_one_power_loss_takes_is_not_lost_while_an_eligible_replica_holds_it() {
-    let mut showing = shipped("power_loss_of_the_last_replica");
+    let mut session = shipped("power_loss_of_the_last_replica");
 
-    let start = at_caption(&mut showing, "start");
+    let start = at_caption(&mut session, "start");
     assert_eq!(held(of_key(&start, "m1")), [(1, true), (2, true), (3, true)], "flush.messages=2");
     assert_eq!(held(of_key(&start, "m2")), [(1, false), (2, false), (3, false)]);
 
-    let dark = at_caption(&mut showing, "dark");
+    let dark = at_caption(&mut session, "dark");
     let row = of_key(&dark, "m2");
     assert_eq!((row.fate, held(row)), (Fate::Undecided, vec![(2, false), (3, false)]));
-    assert_eq!((row.removed[0].broker, row.removed[0].by), (1, RemovedBy::PowerLoss));
+    assert_eq!((row.removed[0].broker, row.removed[0].by), (1, RemovalCause::PowerLoss));
 
-    let end = at_end(&mut showing);
+    let end = at_end(&mut session);
     assert_eq!((end.counts.committed, end.counts.lost), (3, 0));
     assert_eq!(held(of_key(&end, "m2")), [(1, false), (2, false), (3, false)]);
 }
@@ -137,25 +137,25 @@ fn a_lost_answer_leaves_a_record_that_its_producer_calls_failed_and_another_twic
         row.expect("it was sent")
     };
     let failed = of("once", 1);
-    assert!(matches!(&failed.told, Told::Failed { error, .. } if error == "NETWORK_EXCEPTION"));
+    assert!(matches!(&failed.told, ProducerResult::Failed { error, .. } if error == "NETWORK_EXCEPTION"));
     assert_eq!((failed.fate, failed.attempts, &failed.once_with), (Fate::Committed, 1, &None));
     let again = of("again", 1);
     let offsets: Vec<i64> = again.places.iter().filter(|place| place.holds).map(|place| place.offset).collect();
     assert_eq!((offsets, again.attempts), (vec![4, 5], 2));
-    assert!(matches!(again.told, Told::Acknowledged { offset: 5, .. }));
+    assert!(matches!(again.told, ProducerResult::Acknowledged { offset: 5, .. }));
     assert_eq!(written(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
     assert_eq!(end.counts.duplicated, 1);
 }
 
 #[test]
 fn with_acks_0_nobody_tells_the_producer_and_a_follower_turns_its_record_away() {
-    let mut showing = shipped("acks_0_producer_never_knows");
-    let sent = at_caption(&mut showing, "sent-wrong");
+    let mut session = shipped("acks_0_producer_never_knows");
+    let sent = at_caption(&mut session, "sent-wrong");
     let row = of_key(&sent, "r2");
-    assert!(matches!(row.told, Told::Unasked { after: 5_000, .. }), "{:?}", row.told);
+    assert!(matches!(row.told, ProducerResult::Unasked { after: 5_000, .. }), "{:?}", row.told);
     assert_eq!(row.fate, Fate::Waiting, "it is on its way");
 
-    let end = at_end(&mut showing);
+    let end = at_end(&mut session);
     let row = of_key(&end, "r2");
     let expected = LossCause::NeverAppended { sent_to: Some(2), read_by: Some(2), led: false };
     assert_eq!((row.fate, cause(row)), (Fate::Lost, &expected));
@@ -164,7 +164,7 @@ fn with_acks_0_nobody_tells_the_producer_and_a_follower_turns_its_record_away() 
 }
 
 #[test]
-fn a_zombie_s_success_is_lost_and_its_time_out_was_no_promise() {
+fn a_deposed_leader_loses_acknowledged_and_timed_out_records() {
     let end = at_end(&mut shipped("isolated_leader_is_a_zombie_until_it_learns"));
     let of = |value: &str| {
         let row = end.rows.iter().find(|row| row.value.as_deref() == Some(value));
@@ -173,7 +173,7 @@ fn a_zombie_s_success_is_lost_and_its_time_out_was_no_promise() {
     let expected = LossCause::DeposedLeader { appended_by: 1, leader: 2, epoch: 1 };
     assert_eq!((cause(of("z2")), cause(of("z3"))), (&expected, &expected));
     assert_eq!(kept_with(of("z2")), ["acks=all"]);
-    assert!(matches!(&of("z3").told, Told::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
+    assert!(matches!(&of("z3").told, ProducerResult::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
     assert!(!of("z3").loss.as_ref().unwrap().promised && kept_with(of("z3")).is_empty());
 }
 
@@ -181,7 +181,7 @@ fn a_zombie_s_success_is_lost_and_its_time_out_was_no_promise() {
 fn a_refused_record_is_not_stored_and_nothing_is_lost() {
     let end = at_end(&mut shipped("min_isr_refuses_before_the_append"));
     let row = of_key(&end, "k2");
-    assert!(matches!(&row.told, Told::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
+    assert!(matches!(&row.told, ProducerResult::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
     assert_eq!((row.fate, &row.loss, row.places.len()), (Fate::NotStored, &None, 0));
     assert_eq!((end.counts.not_stored, end.counts.lost), (2, 0), "k2 and the raw request");
 }
@@ -218,8 +218,8 @@ fn each_acks_has_its_price_in_time_and_in_bytes() {
 
 /// Plays a story of these lines and gives the row of `key` at its end.
 fn row_of(lines: &str, key: &str) -> LedgerRow {
-    let mut showing = SessionView::open(lines).unwrap_or_else(|mistake| panic!("{}\n{lines}", mistake.message));
-    of_key(&at_end(&mut showing), key).clone()
+    let mut session = SessionView::open(lines).unwrap_or_else(|error| panic!("{}\n{lines}", error.message));
+    of_key(&at_end(&mut session), key).clone()
 }
 
 fn is_lost_though_promised(row: &LedgerRow) -> bool {
@@ -333,7 +333,7 @@ fn the_last_in_sync_replica_loses_power_and_the_others_have_to_follow_it() {
         ],
     );
     assert!(matches!(cause(&row), LossCause::Unflushed { brokers, leader: Some(1), .. } if brokers == &[1]));
-    assert!(row.removed.iter().any(|cut| (cut.broker, cut.by) == (3, RemovedBy::Truncation)));
+    assert!(row.removed.iter().any(|cut| (cut.broker, cut.by) == (3, RemovalCause::Truncation)));
 }
 
 #[test]
@@ -379,11 +379,11 @@ fn a_record_sent_again_is_there_twice_for_want_of_idempotence_which_asks_for_ack
 }
 
 #[test]
-fn the_newest_records_have_rows_and_the_harmed_of_the_others() {
+fn the_newest_records_and_older_lost_ones_have_rows() {
     let then = "hold b1>b2:fetch\nhold b1>b3:fetch\nrun 600ms\nproduce t k1 from=p\nrun 20ms\ncrash b1\nrelease all\nrun 30s\nproduce t m{n} first=0 count=300 from=p\nrun 30s";
-    let mut showing = SessionView::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
-    at_end(&mut showing);
-    let ledger = showing.ledger(200);
+    let mut session = SessionView::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
+    at_end(&mut session);
+    let ledger = session.ledger(200);
     assert_eq!((ledger.counts.sent, ledger.rows.len(), ledger.folded, ledger.folded_harmed), (302, 201, 101, 0));
     assert_eq!(ledger.rows[0].key.as_deref(), Some("m299"));
     let last = ledger.rows.last().unwrap();
@@ -395,14 +395,14 @@ fn the_newest_records_have_rows_and_the_harmed_of_the_others() {
 fn what_the_ledger_says_of_every_story_is_in_its_logs() {
     let (mut lost, mut undecided, mut twice) = (0, 0, 0);
     for story in stories() {
-        let mut showing = shipped(&story.name);
-        let timeline = showing.timeline(0);
-        let seen = Seen { records: ALL, open: timeline.partitions.clone(), ..Seen::default() };
+        let mut session = shipped(&story.name);
+        let timeline = session.timeline(0);
+        let viewport = Viewport { records: ALL, open_partitions: timeline.partitions.clone(), ..Viewport::default() };
         let mut positions: Vec<u64> = timeline.moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         for position in positions {
-            let board = showing.board(position, &seen);
-            let ledger = showing.ledger(ALL);
+            let board = session.board(position, &viewport);
+            let ledger = session.ledger(ALL);
             let sum = ledger.counts.waiting
                 + ledger.counts.uncommitted
                 + ledger.counts.committed
@@ -463,16 +463,16 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
 #[test]
 fn going_back_shows_the_ledger_that_playing_forward_showed() {
     for name in ["unclean_election_loses_committed_records", "longest_log_does_not_win", "response_lost_record_kept"] {
-        let mut showing = shipped(name);
-        let mut positions: Vec<u64> = showing.timeline(0).moments.chunks(4).map(|moment| moment[0] as u64).collect();
+        let mut session = shipped(name);
+        let mut positions: Vec<u64> = session.timeline(0).moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         let mut at = |position: u64| {
-            showing.board(position, &Seen::default());
-            showing.ledger(200)
+            session.board(position, &Viewport::default());
+            session.ledger(200)
         };
         let forward: Vec<Ledger> = positions.iter().map(|position| at(*position)).collect();
-        for (position, seen) in positions.iter().zip(&forward).rev() {
-            assert_eq!(&at(*position), seen, "{name} at {position}");
+        for (position, expected) in positions.iter().zip(&forward).rev() {
+            assert_eq!(&at(*position), expected, "{name} at {position}");
         }
     }
 }

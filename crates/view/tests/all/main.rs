@@ -1,16 +1,16 @@
 //! The integration tests of this crate as one program: one link instead of one for each file.
 
-mod asking;
 mod board;
-mod complete;
+mod completeness;
 mod editing;
+mod event_log;
 mod ledger;
+mod message_trace;
 mod producers;
+mod queries;
 mod record_status;
 mod subjects;
-mod time_line;
-mod travelled;
-mod what_happened;
+mod timeline;
 mod why;
 mod why_of_groups;
 mod why_of_losses_and_waits;

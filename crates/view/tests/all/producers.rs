@@ -1,21 +1,21 @@
-//! What is told of idempotent producers: copies, gaps, epochs.
+//! Events and answers about idempotent producers: duplicates, gaps in sequence numbers, and epoch bumps.
 
-use view::event::{Event, Happened};
+use view::event::{Event, TimedEvent};
 use view::session_view::{SessionView, story_text};
 use view::why::{Because, ProducerFaultView, Question};
 
 /// A story at its end, with everything that happened in it.
-fn told(name: &str) -> (SessionView, Vec<Happened>) {
-    let mut showing = SessionView::open(&story_text(name).unwrap()).unwrap();
-    let end = showing.timeline(0).end.position;
-    let happened = showing.happened(end, 10_000);
-    (showing, happened)
+fn told(name: &str) -> (SessionView, Vec<TimedEvent>) {
+    let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
+    let end = session.timeline(0).end.position;
+    let happened = session.latest_events(end, 10_000);
+    (session, happened)
 }
 
 #[test]
-fn a_copy_is_told_with_its_number_and_where_the_first_lies() {
+fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
     let (_, happened) = told("a_retry_after_a_lost_answer_is_recognised");
-    let copies: Vec<&Happened> =
+    let copies: Vec<&TimedEvent> =
         happened.iter().filter(|one| matches!(one.event, Event::DuplicateRecognised { .. })).collect();
     let first = Event::DuplicateRecognised {
         broker: 1,
@@ -33,15 +33,15 @@ fn a_copy_is_told_with_its_number_and_where_the_first_lies() {
 }
 
 #[test]
-fn a_refusal_for_its_number_says_what_was_expected() {
-    let (mut showing, happened) = told("a_gap_in_the_sequence_is_refused");
+fn an_out_of_order_refusal_gives_the_expected_sequence() {
+    let (mut session, happened) = told("a_gap_in_the_sequence_is_refused");
     let refused = happened
         .iter()
         .find(|one| matches!(&one.event, Event::Refused { error, .. } if error == "OUT_OF_ORDER_SEQUENCE_NUMBER"));
     let refused = refused.expect("a gap is refused");
     assert_eq!(refused.rule, "next-in-sequence");
     let position = refused.position;
-    let chain = showing.why(&Question::Refusal { position });
+    let chain = session.why(&Question::Refusal { position });
     let expected = Because::ProducerFault {
         partition: "orders.placed-0".into(),
         producer_id: 7,
@@ -53,7 +53,7 @@ fn a_refusal_for_its_number_says_what_was_expected() {
 }
 
 #[test]
-fn a_new_epoch_is_told() {
+fn an_epoch_bump_is_an_event() {
     let (_, happened) = told("a_batch_given_up_ends_the_epoch_of_its_producer");
     let bumped = Event::ProducerEpochBumped { producer: "order-service".into(), epoch: Some(1) };
     let bumped = happened.iter().find(|one| one.event == bumped);

@@ -1,15 +1,18 @@
 //! Names of records, and their marks at producers, consumers and in logs.
 
 use view::board::{Board, RecordMark, SendResult};
-use view::seen::Seen;
 use view::session_view::{SessionView, story_text};
+use view::viewport::Viewport;
 
 const THREE: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproducer shop acks=1\n";
 
 fn at_end(text: &str) -> (SessionView, Board) {
     let mut view = SessionView::open(text).unwrap();
     let end = view.timeline(0).end.position;
-    let board = view.board(end, &Seen { open: vec!["orders-0".into(), "orders.placed-0".into()], ..Seen::default() });
+    let board = view.board(
+        end,
+        &Viewport { open_partitions: vec!["orders-0".into(), "orders.placed-0".into()], ..Viewport::default() },
+    );
     (view, board)
 }
 

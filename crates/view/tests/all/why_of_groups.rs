@@ -1,7 +1,7 @@
 //! Chains about consumer groups lead to the cause that the story has set up.
 
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 use view::why::Question;
 
 const GROUP: &str = "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t assignment=1\n\
@@ -11,10 +11,10 @@ const GROUP: &str = "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t a
 
 /// The answer at the end of the story has these parts, in this order.
 fn check(lines: &str, question: &Question, parts: &[&str]) {
-    let mut showing = SessionView::open(&format!("{GROUP}{lines}")).unwrap();
-    let end = showing.timeline(0).end.position;
-    showing.board(end, &Seen::default());
-    let answer = format!("{:?}", showing.why(question));
+    let mut session = SessionView::open(&format!("{GROUP}{lines}")).unwrap();
+    let end = session.timeline(0).end.position;
+    session.board(end, &Viewport::default());
+    let answer = format!("{:?}", session.why(question));
     let found = parts.iter().try_fold(answer.as_str(), |rest, part| Some(rest.split_once(part)?.1));
     assert!(found.is_some(), "{lines}\nexpected {parts:?} in {answer}");
 }

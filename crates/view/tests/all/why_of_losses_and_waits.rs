@@ -3,21 +3,21 @@
 use view::board::{LinkState, ProcessState};
 use view::event::Event;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
-use view::seen::Seen;
 use view::session_view::{SessionView, story_text};
+use view::viewport::Viewport;
 use view::why::{Because, Question};
 
 /// At the end of a story of three brokers, of which broker 1 leads `t-0`.
 fn at_end(lines: &str) -> SessionView {
     let story = format!("cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n{lines}");
-    let mut showing = SessionView::open(&story).unwrap_or_else(|mistake| panic!("{}", mistake.message));
-    let end = showing.timeline(0).end.position;
-    showing.board(end, &Seen::default());
-    showing
+    let mut session = SessionView::open(&story).unwrap_or_else(|error| panic!("{}", error.message));
+    let end = session.timeline(0).end.position;
+    session.board(end, &Viewport::default());
+    session
 }
 
-fn why(showing: &mut SessionView, question: &Question) -> Vec<Because> {
-    let chain = showing.why(question);
+fn why(session: &mut SessionView, question: &Question) -> Vec<Because> {
+    let chain = session.why(question);
     chain.into_iter().map(|cause| cause.because).collect()
 }
 
@@ -29,10 +29,10 @@ fn high_watermark() -> Question {
 #[test]
 fn a_batch_that_lingers_says_what_it_will_wait_for_when_it_is_sent() {
     for acks in ["0", "1", "all"] {
-        let mut showing = at_end(&format!(
+        let mut session = at_end(&format!(
             "producer slow linger.ms=1000 acks={acks}\nproduce t one from=slow\nsettle\nbegin\nproduce t two from=slow\nrun 300ms\n"
         ));
-        let chain = why(&mut showing, &Question::Acknowledgement { producer: "slow".into(), n: 1 });
+        let chain = why(&mut session, &Question::Acknowledgement { producer: "slow".into(), n: 1 });
         let [
             Because::NotToldYet { acks: said, sent_ago, .. },
             Because::BatchQueued { records: 1, attempts: 0, .. },
@@ -56,8 +56,8 @@ fn lost_with_its_leader(acks: &str) -> SessionView {
 #[test]
 fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all() {
     for acks in ["1", "0"] {
-        let mut showing = lost_with_its_leader(acks);
-        let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
+        let mut session = lost_with_its_leader(acks);
+        let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
         let [
             Because::StoredBy { broker: 1, offset: 1, epoch: 0, .. },
             Because::Lost { cause, committed: false, .. },
@@ -77,18 +77,18 @@ fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all
 /// And so it is: the same run with acks=all keeps the record, which its producer sends to the next leader.
 #[test]
 fn the_setting_that_would_have_kept_a_record_keeps_it() {
-    let mut showing = lost_with_its_leader("all");
-    let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
+    let mut session = lost_with_its_leader("all");
+    let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
     assert!(matches!(chain.last(), Some(Because::LiesOn { brokers, .. }) if brokers.contains(&2)), "{chain:?}");
 }
 
 /// acks=0 and a request that is gone with its connection: no leader ever had it, and nobody misses an answer.
 #[test]
 fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
-    let mut showing = at_end(
+    let mut session = at_end(
         "producer p acks=0\nproduce t one from=p\nsettle\nbegin\nhold p>b1\nproduce t two from=p\nrun 20ms\ncrash b1\nrun 1s\n",
     );
-    let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
+    let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
     let [
         Because::NeverStored { .. },
         Because::Lost { cause: LossCause::NeverAppended { sent_to: Some(1), read_by: None, .. }, .. },
@@ -103,17 +103,17 @@ fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
 
 /// Broker 2 has copied the record; the fetch that would tell its leader so is held, or its way is cut.
 #[test]
-fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_on_without_it() {
+fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
     for (harm, state) in [("hold", LinkState::Held), ("cut", LinkState::Cut)] {
-        let mut showing = at_end(&format!(
+        let mut session = at_end(&format!(
             "produce t one acks=1\nsettle\nbegin\nproduce t two acks=1\nrun until b2.t-0 leo=2 max=1s\n{harm} b2>b1:fetch\n\
              run 50ms\nlabel waits\nrun 60s\n"
         ));
-        let end = showing.timeline(0).end.position;
-        let harmed_at = showing_time(&mut showing, harm);
-        let position = showing.position_at(harmed_at + 40_000).position;
-        let board = showing.board(position, &Seen::default());
-        let chain = why(&mut showing, &high_watermark());
+        let end = session.timeline(0).end.position;
+        let harmed_at = time_of_line(&mut session, harm);
+        let position = session.position_at(harmed_at + 40_000).position;
+        let board = session.board(position, &Viewport::default());
+        let chain = why(&mut session, &high_watermark());
         let [
             Because::HighWatermarkIsSmallest { high_watermark: 1, .. },
             Because::HeldBackBy { broker: 2, log_end_offset: 1, .. },
@@ -123,7 +123,7 @@ fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_
         else {
             panic!("{harm}: {chain:?}")
         };
-        // What a cut takes with it is not on its way any more; the follower knows nothing of that.
+        // Messages do not cross a cut, and the follower is not told about it.
         let link = rest.iter().any(|because| matches!(because, Because::LinkIs { state: is, .. } if *is == state));
         assert!(link, "{harm}: {chain:?}");
         if harm == "hold" {
@@ -137,25 +137,25 @@ fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_
         else {
             panic!("{harm}: {chain:?}")
         };
-        let proposed = showing.happened(end, 10_000).into_iter().find(
+        let proposed = session.latest_events(end, 10_000).into_iter().find(
             |one| matches!(&one.event, Event::IsrProposed { to, .. } if one.position > position && to == &[1, 3]),
         );
         assert_eq!(proposed.map(|one| one.time), Some(board.time + checked_in), "{harm}");
     }
 }
 
-/// When a line of the story was done.
-fn showing_time(showing: &mut SessionView, begins: &str) -> i64 {
-    let acts = showing.timeline(0).acts;
+/// The time of the story line that starts with these words.
+fn time_of_line(session: &mut SessionView, begins: &str) -> i64 {
+    let acts = session.timeline(0).acts;
     acts.iter().find(|act| act.line.starts_with(begins)).unwrap().time
 }
 
 /// A paused follower keeps its connections; the controller notices before the leader does: 9 s against 30 s.
 #[test]
 fn a_paused_follower_stands_still_until_its_session_ends() {
-    let mut showing =
+    let mut session =
         at_end("produce t one acks=1\nsettle\nbegin\nrun 1s\npause b2\nproduce t two acks=1\nrun 100ms\n");
-    let chain = why(&mut showing, &high_watermark());
+    let chain = why(&mut session, &high_watermark());
     let [
         Because::HighWatermarkIsSmallest { .. },
         Because::HeldBackBy { broker: 2, .. },
@@ -169,11 +169,11 @@ fn a_paused_follower_stands_still_until_its_session_ends() {
     assert!((6_000_000..9_000_000).contains(ends_in), "a heartbeat every 2 s: {ends_in}");
 }
 
-/// A leader that stands still takes nothing, whatever its followers have.
+/// A paused leader handles no requests, whatever its followers have.
 #[test]
 fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
-    let mut showing = at_end("produce t one acks=all\nsettle\nbegin\nrun 1s\npause b1\nrun 100ms\n");
-    let chain = why(&mut showing, &high_watermark());
+    let mut session = at_end("produce t one acks=all\nsettle\nbegin\nrun 1s\npause b1\nrun 100ms\n");
+    let chain = why(&mut session, &high_watermark());
     assert!(
         matches!(
             &chain[..],
@@ -191,22 +191,22 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
 #[test]
 fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
     let text = story_text("read_committed_stops_at_the_last_stable_offset").unwrap();
-    let mut showing = SessionView::open(&text).unwrap();
-    let captions = showing.timeline(0).captions;
+    let mut session = SessionView::open(&text).unwrap();
+    let captions = session.timeline(0).captions;
     let open = captions.iter().find(|caption| caption.id == "open").unwrap().position;
-    showing.board(open, &Seen::default());
+    session.board(open, &Viewport::default());
     let readable = |consumer: &str| Question::Readable {
         consumer: consumer.into(),
         partition: "orders.placed-0".into(),
         offset: 3,
     };
-    let chain = why(&mut showing, &readable("careful"));
+    let chain = why(&mut session, &readable("careful"));
     assert!(matches!(&chain[..], [Because::RecordNotStable { offset: 3, last_stable_offset: 1, .. }]), "{chain:?}");
-    let chain = why(&mut showing, &readable("eager"));
+    let chain = why(&mut session, &readable("eager"));
     assert!(matches!(chain[0], Because::ConsumerHasRead { offset: 3, .. }), "{chain:?}");
-    let board = showing.board(open, &Seen::default());
+    let board = session.board(open, &Viewport::default());
     let careful = board.parked.iter().find(|parked| parked.from == "careful").unwrap();
-    let chain = why(&mut showing, &Question::Parked { key: careful.key.clone() });
+    let chain = why(&mut session, &Question::Parked { key: careful.key.clone() });
     assert!(
         matches!(
             &chain[..],
@@ -219,24 +219,24 @@ fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
 /// Deleted from the beginning by `kafka-delete-records`: it was committed, and nobody may read it any more.
 #[test]
 fn a_record_that_was_deleted_is_not_called_readable() {
-    let mut showing = at_end(
+    let mut session = at_end(
         "consumer reader\nproduce t k{n} count=4\nsettle\nbegin\nrequest delete-records b1 t-0 before=2 as=cut\nrun until cut error=NONE\n",
     );
     let record = Question::Record { partition: "t-0".into(), offset: 1 };
-    let chain = why(&mut showing, &record);
+    let chain = why(&mut session, &record);
     assert!(matches!(chain[0], Because::RecordDeleted { offset: 1, log_start_offset: 2, .. }), "{chain:?}");
 }
 
 /// fetch.min.bytes=100000: there are records, and they are too few.
 #[test]
 fn a_fetch_that_asks_for_more_bytes_than_there_are_waits_for_them() {
-    let mut showing = at_end(
+    let mut session = at_end(
         "consumer patient fetch.min.bytes=100000 fetch.max.wait.ms=5000\nproduce t one\nsettle\nconsume t-0 from=0 by=patient\nbegin\nrun 1s\n",
     );
-    let end = showing.timeline(0).end.position;
-    let board = showing.board(end, &Seen::default());
+    let end = session.timeline(0).end.position;
+    let board = session.board(end, &Viewport::default());
     let parked = board.parked.iter().find(|parked| parked.from == "patient").unwrap();
-    let chain = why(&mut showing, &Question::Parked { key: parked.key.clone() });
+    let chain = why(&mut session, &Question::Parked { key: parked.key.clone() });
     assert!(
         matches!(&chain[..], [Because::Asked { .. }, Because::FetchWaitsForBytes { min_bytes: 100_000, ends_in, .. }] if *ends_in <= 5_000_000),
         "{chain:?}"
@@ -256,26 +256,26 @@ fn all_facts(chain: Vec<view::why::Cause>) -> Vec<Because> {
 /// The partition epoch moves on while the proposal is held. Source: ReplicationControlManager.validateAlterPartitionData.
 #[test]
 fn a_refused_proposal_is_named_with_its_error_and_waits_for_metadata() {
-    let mut showing = at_end(
+    let mut session = at_end(
         "stop b3\nrun 12s\nbegin\nhold b1>c1:alter-partition\nstart b3\nrun 3s\nhold c1>b1:metadata\n\
          reassign t-0 replicas=1,3,2\nrun 100ms\nrelease b1>c1:alter-partition\nrun 100ms\n",
     );
     let (partition, error) = ("t-0".to_string(), "INVALID_UPDATE_VERSION".to_string());
-    let chain = why(&mut showing, &Question::Membership { partition: partition.clone(), broker: 3 });
+    let chain = why(&mut session, &Question::Membership { partition: partition.clone(), broker: 3 });
     assert_eq!(
         chain[1],
         Because::ProposalPending { partition: partition.clone(), leader: 1, refused: Some(error.clone()) }
     );
     assert!(matches!(chain[2], Because::MetadataBehind { broker: 1, .. }), "{chain:?}");
-    let chain = why(&mut showing, &Question::LastRefusal { node: "b1".into() });
+    let chain = why(&mut session, &Question::LastRefusal { node: "b1".into() });
     assert_eq!(chain[0], Because::ProposalRefused { leader: 1, partition, error });
 }
 
 #[test]
 fn an_unclean_election_is_offered_only_if_it_would_find_a_replica() {
     for (then, is_offered) in [("", false), ("start b3\nrun 5s\n", true)] {
-        let mut showing = at_end(&format!("begin\nstop b3\nrun 12s\ncrash b1 b2\nrun 12s\n{then}"));
-        let facts = all_facts(showing.why(&Question::Leadership { partition: "t-0".into() }));
+        let mut session = at_end(&format!("begin\nstop b3\nrun 12s\ncrash b1 b2\nrun 12s\n{then}"));
+        let facts = all_facts(session.why(&Question::Leadership { partition: "t-0".into() }));
         assert!(matches!(facts[0], Because::NoLeader { .. }), "{facts:?}");
         assert_eq!(facts.iter().any(|fact| matches!(fact, Because::UncleanElection { .. })), is_offered, "{facts:?}");
     }

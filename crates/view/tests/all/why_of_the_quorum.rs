@@ -1,17 +1,17 @@
 //! "Why?" in a cluster with a controller quorum.
 
 use view::raft_fact::QuorumFact;
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 use view::why::{Because, Cause, Question};
 
 fn at_the_end(lines: &str) -> SessionView {
-    let mut showing =
+    let mut session =
         SessionView::open(&format!("cluster brokers=3 controllers=3\ntopic t assignment=1,2,3/3,1,2\nbegin\n{lines}"))
             .unwrap();
-    let end = showing.timeline(0).end.position;
-    showing.board(end, &Seen::default());
-    showing
+    let end = session.timeline(0).end.position;
+    session.board(end, &Viewport::default());
+    session
 }
 
 fn quorum_facts(chain: &[Cause]) -> Vec<QuorumFact> {
@@ -32,7 +32,7 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
         let lines = format!(
             "crash c2 c3 b3\nrequest produce b1 t-0 value=a acks=1\nproducer shop\nproduce t b partition=0 from=shop\nrun {wait}"
         );
-        let mut showing = at_the_end(&lines);
+        let mut session = at_the_end(&lines);
         for question in [
             Question::Quorum,
             Question::HighWatermark { partition: "t-0".into(), broker: None },
@@ -43,7 +43,7 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
             Question::Session { broker: 3 },
             Question::Producer { node: "shop".into() },
         ] {
-            let chain = showing.why(&question);
+            let chain = session.why(&question);
             let facts = quorum_facts(&chain).into_iter();
             let said =
                 facts.filter(|fact| *fact == QuorumFact::NoMajority { reached: 1, voters: 3, needed: 2 }).count();
@@ -71,9 +71,9 @@ fn sessions_are_those_of_the_new_active_controller() {
 
 #[test]
 fn a_cluster_that_lost_all_its_metadata_can_still_be_shown() {
-    let mut showing =
+    let mut session =
         at_the_end("produce t a\nsettle\nlose-disk c1 c2 c3\nstart c1 c2 c3\nrun 10s\nexpect quorum topics=none");
-    assert!(matches!(quorum_facts(&showing.why(&Question::Quorum))[0], QuorumFact::Active { .. }));
-    let end = showing.timeline(0).end.position;
-    assert!(!showing.happened(end, 1_000).is_empty());
+    assert!(matches!(quorum_facts(&session.why(&Question::Quorum))[0], QuorumFact::Active { .. }));
+    let end = session.timeline(0).end.position;
+    assert!(!session.latest_events(end, 1_000).is_empty());
 }

@@ -1,8 +1,8 @@
 //! "Why?" and the ledger in stories with transactions.
 
-use view::seen::Seen;
 use view::session_view::SessionView;
 use view::txn_fact::TxnFact::{self, *};
+use view::viewport::Viewport;
 use view::why::{Because, Question};
 
 /// Broker 1 leads `t-0`, broker 2 coordinates, and `p` has written one record in an open transaction.
@@ -20,11 +20,11 @@ settle
 ";
 
 fn after(lines: &str) -> SessionView {
-    let mut showing =
+    let mut session =
         SessionView::open(&format!("{OPEN}{lines}\nrun 1s")).unwrap_or_else(|error| panic!("{}", error.message));
-    let end = showing.timeline(0).end.position;
-    showing.board(end, &Seen::default());
-    showing
+    let end = session.timeline(0).end.position;
+    session.board(end, &Viewport::default());
+    session
 }
 
 /// The facts about transactions in the answer, and whether other facts follow them.

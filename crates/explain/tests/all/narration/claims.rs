@@ -1,4 +1,4 @@
-//! What each sentence of a narration claims, checked against the cluster at its position.
+//! Checks each sentence of a narration against the cluster's state at its position.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use simulation::cluster::{Cluster, End};
 use simulation::txn;
 use simulation::world::World;
-use view::ledger::{Fate, Ledger, LedgerRow, Told};
+use view::ledger::{Fate, Ledger, LedgerRow, ProducerResult};
 use view::name;
 
 use super::oracle::Fact;
@@ -35,7 +35,7 @@ const RULES: [&str; 15] = [
 ];
 
 /// The state at one position, and what has happened since the act.
-pub struct Scene<'a> {
+pub struct Checker<'a> {
     pub world: &'a World,
     /// Since the story's begin, in µs.
     pub time: i64,
@@ -86,7 +86,7 @@ pub fn headline(narration: &Narration) -> Vec<&Message> {
     unwrapped.collect()
 }
 
-impl Scene<'_> {
+impl Checker<'_> {
     /// Everything that is wrong or missing.
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
@@ -244,7 +244,7 @@ impl Scene<'_> {
             }
             "elr-crashed" => {
                 let has_crashed = |broker: &BrokerId| {
-                    let end = self.world.ghosts.ends.iter().rfind(|ended| ended.node == NodeId::Broker(*broker));
+                    let end = self.world.truth.ends.iter().rfind(|ended| ended.node == NodeId::Broker(*broker));
                     self.is_down(*broker) && end.is_some_and(|ended| ended.end != End::Stopped)
                 };
                 record()?.elr == brokers && brokers.iter().all(has_crashed)
@@ -363,8 +363,9 @@ impl Scene<'_> {
             let (broker, replica) = cluster.acting_leader(self.partition()?.0)?;
             Some(self.copies()?.iter().any(|(holder, at)| *holder == broker && *at < replica.high_watermark.0))
         };
-        let is_told_success = || Some(matches!(told()?, Told::Acknowledged { .. } | Told::Unasked { .. }));
-        let is_untold = || Some(*told()? == Told::Nothing);
+        let is_told_success =
+            || Some(matches!(told()?, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. }));
+        let is_untold = || Some(*told()? == ProducerResult::Nothing);
         let is_named = || Some(self.row()?.name == word(message, "name")?);
         let at_leader = || Some(self.copies()?.iter().filter(|(broker, _)| Some(*broker) == leader()).count());
         let is_idempotent = || match &cluster.slot(self.process(&self.row()?.producer)?)?.config.process {
@@ -398,8 +399,8 @@ impl Scene<'_> {
             "no-leader-for-record" => self.partition()?.1.leader.is_none_or(|leader| self.is_down(leader)),
             "refused" => refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && is_untold()?,
             "turned-away" => refused(None),
-            "send-failed" => matches!(told()?, Told::Failed { .. }),
-            "gave-up" => matches!(told()?, Told::TimedOut { .. }),
+            "send-failed" => matches!(told()?, ProducerResult::Failed { .. }),
+            "gave-up" => matches!(told()?, ProducerResult::TimedOut { .. }),
             "keeps-trying" => is_untold()?,
             "still-has-it" => is_untold()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             "waits-for" => self.row()?.places.iter().all(|place| !place.holds),
@@ -460,7 +461,7 @@ impl Scene<'_> {
             "only-it-had" => here.iter().any(|row| had_it(row) == [number(message, "broker").unwrap() as i32].into()),
             "never-finds-out" => here.iter().any(|row| {
                 Some(&row.acks) == word(message, "acks").as_ref()
-                    && matches!(row.told, Told::Acknowledged { .. } | Told::Unasked { .. })
+                    && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
             }),
             // The ledger's own tests cover the causes.
             id if id.starts_with("loss-") => {

@@ -82,7 +82,7 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     let mut user = User::new();
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.does("produce orders value=v", 3).saw(&[
-        "Your record sets out for the leader. | With acks=all the producer waits for every copy in sync.",
+        "Your record is on its way to the leader. | With acks=all the producer waits for every copy in sync.",
         "Only broker 1 has record G. | With acks=all the producer waits until the followers have fetched it.",
         "Brokers 1 and 2 have record G. | A follower tells the leader that it has a record by fetching the next one.",
         "Brokers 1, 2 and 3 have record G. | A follower tells the leader that it has a record by fetching the next one.",
@@ -102,7 +102,7 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
         "Only broker 2 has record H. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
     );
     user.follows("crash the leader now", 12).ends_with(
-        "Broker 1 leads now. Record H is lost. | Only broker 2 had it. The producer was told success (acks=1), and never finds out.",
+        "Broker 1 leads now. Record H is lost. | Only broker 2 had it. The producer reported success (acks=1), and never finds out.",
     );
     user.follows("start broker 2 again", 5)
         .ends_with("Broker 2 is in sync again. | What only it had is gone for good.");
@@ -162,7 +162,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 }
 
 #[test]
-fn time_waits_for_the_reader_only_until_a_record_has_been_lost() {
+fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     let mut user = User::new();
     assert!(!User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
     assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);

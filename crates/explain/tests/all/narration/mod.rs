@@ -1,4 +1,4 @@
-//! A user in free play, and what is told to them.
+//! Tests of the narration that a user gets in free play.
 
 mod claims;
 mod free_play;

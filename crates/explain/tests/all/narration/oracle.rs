@@ -9,8 +9,8 @@ use replication::message::Api;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
 use simulation::act::{Act, Direction, Operation};
 use simulation::cluster::Cluster;
-use simulation::event::Happening;
-use simulation::history::{History, Observed};
+use simulation::event::StepKind;
+use simulation::history::{History, ObservedStep};
 use simulation::names::send_error;
 use simulation::observe::Change;
 use view::name;
@@ -18,7 +18,7 @@ use view::name;
 /// Kafka's default `broker.session.timeout.ms`, in µs.
 const SESSION: u64 = 9_000_000;
 
-/// A change that has to be told.
+/// A change that the narration must report.
 #[derive(Clone, Debug)]
 pub struct Fact {
     pub position: u64,
@@ -43,11 +43,11 @@ pub struct Oracle {
     pub unanswered_at: Option<u64>,
     /// When a heartbeat of each broker last arrived.
     heartbeats: BTreeMap<BrokerId, u64>,
-    /// Since their last registration.
+    /// The brokers that were told to stop since their last registration.
     told_to_stop: BTreeSet<BrokerId>,
-    /// Since they were last unfenced.
+    /// The brokers whose session has expired since they were last unfenced.
     expired: BTreeSet<BrokerId>,
-    /// Whom a leader has asked to take out of the ISR, since the follower last joined it.
+    /// The followers that a leader has proposed to remove since they last joined the ISR.
     proposed_out: BTreeSet<(TopicPartition, BrokerId)>,
 }
 
@@ -70,9 +70,9 @@ impl Oracle {
         }
     }
 
-    fn remember(&mut self, Observed { act, step, changes }: &Observed) {
-        if let Happening::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
-            step.happening
+    fn remember(&mut self, ObservedStep { act, step, changes }: &ObservedStep) {
+        if let StepKind::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
+            step.kind
         {
             self.heartbeats.extend(connection.from.broker().map(|broker| (broker, step.at.0)));
         }
@@ -89,7 +89,7 @@ impl Oracle {
             (self.open_request, self.unanswered_at) = (Some(*tag), None);
         }
         for change in changes {
-            if let Change::Told { completion: Completion::Answered { tag, answer }, .. } = change
+            if let Change::Completed { completion: Completion::Answered { tag, answer }, .. } = change
                 && self.open_request.take_if(|open| open == tag).is_some()
             {
                 self.unanswered_at = matches!(answer, Answer::Disconnected).then_some(step.number);
@@ -119,7 +119,7 @@ impl Oracle {
         self.facts.last_mut().unwrap()
     }
 
-    fn refusals(&mut self, observed: &Observed, after: &Cluster) {
+    fn refusals(&mut self, observed: &ObservedStep, after: &Cluster) {
         for change in &observed.changes {
             let (kind, node, partition, other, error) = match change {
                 Change::ProduceAnswered { broker, client, partition, error, .. } if error.is_error() => {
@@ -133,12 +133,13 @@ impl Oracle {
                 | Change::TxnCallEnded { producer: client, exception: Some(exception), .. } => {
                     ("call-failed", Some(NodeId::Client(*client)), None, None, &**exception)
                 }
-                Change::Told {
+                Change::Completed {
                     client,
                     completion: Completion::Sent { outcome: SendOutcome::Failed { error, .. }, .. },
                 } => ("send-failed", Some(NodeId::Client(*client)), None, None, send_error(*error)),
-                Change::Told {
-                    completion: Completion::Answered { answer: Answer::Response(response), .. }, ..
+                Change::Completed {
+                    completion: Completion::Answered { answer: Answer::Response(response), .. },
+                    ..
                 } if response.first_error().is_error() => {
                     ("request-refused", None, None, None, response.first_error().name())
                 }
@@ -152,7 +153,7 @@ impl Oracle {
         }
     }
 
-    fn compare(&mut self, observed: &Observed, before: &Cluster, after: &Cluster) {
+    fn compare(&mut self, observed: &ObservedStep, before: &Cluster, after: &Cluster) {
         for id in after.partitions() {
             let new = after.registration(id).unwrap();
             match before.registration(id) {

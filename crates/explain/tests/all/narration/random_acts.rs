@@ -11,10 +11,10 @@ use replication::base::id::TopicPartition;
 use simulation::observe::MomentKind;
 use view::command::CommandListing;
 use view::ledger::{Fate, LedgerRow};
-use view::seen::Seen;
 use view::session_view::SessionView;
+use view::viewport::Viewport;
 
-use super::claims::{Scene, headline, short_id, words};
+use super::claims::{Checker, headline, short_id, words};
 use super::menus::{Dice, offered, random_act};
 use super::oracle::Oracle;
 use super::{english, narration_at};
@@ -145,7 +145,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
     let mut position = view.session().begin().position;
     let (mut oracle, mut last_line) = (Oracle::default(), String::new());
     for _ in 0..ACTS {
-        let board = view.board(position, &Seen::default());
+        let board = view.board(position, &Viewport::default());
         let lost_before = lost(view);
         let (command, line, acted) = loop {
             let Some((command, line)) = random_act(dice, offered, &board, &last_line) else { continue };
@@ -174,7 +174,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 let id = (row.producer.clone(), row.n);
                 lost_now.contains(&id) && !lost_before.contains(&id)
             };
-            let scene = Scene {
+            let checker = Checker {
                 world,
                 time: (world.cluster.now.0 - view.session().begin().time) as i64,
                 narration: &narration,
@@ -185,7 +185,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 ledger: &ledger,
                 lost: ledger.rows.iter().filter(is_new).collect(),
             };
-            let mut problems = scene.problems();
+            let mut problems = checker.problems();
             let told = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
             if line.contains(' ') && told.contains(&line) {
                 problems.push("it shows the story line".into());
@@ -219,7 +219,7 @@ fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
         let id = view::name::find_partition(world.cluster.metadata()?, row.partition.as_ref()?)?;
         let leader = world.cluster.registration(id)?.leader.map(|leader| leader.0);
         let is_held = row.copies.iter().any(|copy| Some(copy.broker) == leader && copy.offset.is_some());
-        let start = world.ghosts.partitions.get(&id)?.deleted_below.0;
+        let start = world.truth.partitions.get(&id)?.deleted_below.0;
         Some(is_held || row.committed_at.is_some() && row.places.iter().any(|place| place.offset < start))
     };
     let rows = view.ledger(0).rows.into_iter().filter(|row| row.fate == Fate::Lost && is_kept(row) != Some(true));
@@ -228,7 +228,7 @@ fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
 
 /// Follows a suggestion as the page would, and looks for what its words promise.
 fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
-    let before = view.board(position, &Seen::default());
+    let before = view.board(position, &Viewport::default());
     let (lost_before, words_id) = (lost(&view), short_id(&suggestion.words));
     let line = match &suggestion.action {
         Action::Stories => return true,

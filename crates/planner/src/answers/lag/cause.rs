@@ -4,7 +4,7 @@ use paste::group::{Group, Owner, Progress};
 
 use crate::answer::Tone;
 
-/// The gravest first.
+/// The most severe first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Cause {
     CannotCommit,
@@ -16,34 +16,37 @@ pub(super) enum Cause {
     StandsStill,
     NeverCommitted,
     TooSlow,
+    /// There is lag, but a single output cannot show whether it changes.
     Behind,
+    /// A lag of 1, which may be only a transaction marker.
     Marker,
     Falling,
     CaughtUp,
 }
 
-/// What the rest of the text says about a partition.
-pub(super) struct Surroundings {
+/// What the paste says about a partition, apart from the group's offsets.
+pub(super) struct PartitionContext {
     pub cannot_commit: bool,
     pub is_offline: bool,
+    /// The first offset of a hanging transaction.
     pub hangs_at: Option<i64>,
 }
 
 impl Cause {
-    pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, around: Surroundings) -> Cause {
+    pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, context: PartitionContext) -> Cause {
         let lag = now.lag();
         let advanced = earlier.map(|earlier| now.committed > earlier.committed);
         // A hanging transaction stops neither a reader that has passed it nor one that has yet to reach it. The saved offset
         // may stand one marker before it.
-        let is_at_hanging = around
+        let is_at_hanging = context
             .hangs_at
             .zip(now.committed)
             .is_some_and(|(start, at)| start == at || start.checked_sub(1) == Some(at));
         match lag {
-            _ if around.is_offline || now.end.is_none() && now.committed.is_some() => Cause::NoLeader,
+            _ if context.is_offline || now.end.is_none() && now.committed.is_some() => Cause::NoLeader,
             Some(..=-1) => Cause::BeyondTheEnd,
             _ if lag == Some(0) || now.end == Some(0) => Cause::CaughtUp,
-            _ if around.cannot_commit => Cause::CannotCommit,
+            _ if context.cannot_commit => Cause::CannotCommit,
             _ if is_at_hanging => Cause::Hanging,
             Some(1) => Cause::Marker,
             // Consumers that assign partitions themselves commit without being members.

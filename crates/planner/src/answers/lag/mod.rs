@@ -10,7 +10,7 @@ use paste::group::{Group, PartitionName};
 use paste::words::count;
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
 
-use self::cause::{Cause, Surroundings};
+use self::cause::{Cause, PartitionContext};
 use crate::Planner;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
@@ -26,18 +26,22 @@ impl Planner {
         let stored_in = stored_in.as_ref();
         let mut causes: BTreeMap<Cause, Vec<&PartitionName>> = BTreeMap::new();
         for (partition, progress) in &group.partitions {
-            let around = Surroundings {
-                cannot_commit: stored_in.is_some_and(|of| !of.state.is_writable()),
-                is_offline: find(&partition.0, partition.1).is_some_and(|of| of.leader().is_none()),
+            let context = PartitionContext {
+                cannot_commit: stored_in.is_some_and(|found| !found.state.is_writable()),
+                is_offline: find(&partition.0, partition.1).is_some_and(|found| found.leader().is_none()),
                 hangs_at: self.layout.hanging.get(partition).copied(),
             };
-            causes.entry(Cause::of(group, progress, around)).or_default().push(partition);
+            causes.entry(Cause::of(group, progress, context)).or_default().push(partition);
         }
 
-        let mut answer = Answer::to(format!("Why does the lag of {name} not fall?"));
+        let mut answer = Answer::new(format!("Why does the lag of {name} not fall?"));
         for (cause, partitions) in &mut causes {
             partitions.sort_by_key(|partition| std::cmp::Reverse(group.partitions[*partition].now.lag()));
-            answer.find(cause.tone(), cause.words().0, partitions.iter().map(|(topic, n)| format!("{topic}-{n}")));
+            answer.add_finding(
+                cause.tone(),
+                cause.words().0,
+                partitions.iter().map(|(topic, n)| format!("{topic}-{n}")),
+            );
             self.add_lag_steps(&mut answer, name, *cause, partitions[0], stored_in);
         }
         let mut scenes = Vec::new();
@@ -47,16 +51,19 @@ impl Planner {
                 answer.conclude(
                     cause.tone(),
                     format!("{verdict}."),
-                    format!("{} {explanation}", numbers(group, partitions)),
+                    format!("{} {explanation}", describe_offsets(group, partitions)),
                 );
                 // A group needs its own partition of the topic, and a paste may list only some.
                 let can_coordinate =
-                    stored_in.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |of| of.state.is_writable());
+                    stored_in.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
                 let played =
-                    find(&partitions[0].0, partitions[0].1).filter(|of| can_coordinate && of.state.is_writable());
-                scenes.extend(played.and_then(|of| {
-                    let lines = play::lines(name, partitions[0], of.state.end, *cause)?;
-                    Some(Scene::Group([of.index].into_iter().chain(stored_in.map(|of| of.index)).collect(), lines))
+                    find(&partitions[0].0, partitions[0].1).filter(|found| can_coordinate && found.state.is_writable());
+                scenes.extend(played.and_then(|found| {
+                    let lines = play::lines(name, partitions[0], found.state.end, *cause)?;
+                    Some(Scene::Group(
+                        [found.index].into_iter().chain(stored_in.map(|found| found.index)).collect(),
+                        lines,
+                    ))
                 }));
                 if *cause == Cause::Behind {
                     answer.outcome = crate::answer::Outcome::Unknown;
@@ -93,7 +100,7 @@ impl Planner {
         let transactions = |action: &str| self.tool("transactions", &format!("{action} {place}"));
         match cause {
             Cause::CannotCommit => answer.lookup(
-                format!("Bring back the replicas of {}.", stored_in.map(|of| self.name(of.index)).unwrap_or_default()),
+                format!("Bring back the replicas of {}.", stored_in.map(|found| self.name(found.index)).unwrap_or_default()),
                 self.tool("topics", &format!("--describe --topic {OFFSETS_TOPIC}")),
             ),
             Cause::NoLeader => answer.lookup("See which broker the partition waits for.", self.describe("unavailable")),
@@ -133,8 +140,8 @@ impl Planner {
     }
 }
 
-/// Of the first of the partitions that share a cause.
-fn numbers(group: &Group, partitions: &[&PartitionName]) -> String {
+/// A sentence with the offsets of the first of these partitions, which all have the same cause.
+fn describe_offsets(group: &Group, partitions: &[&PartitionName]) -> String {
     let (topic, number) = partitions[0];
     let now = group.partitions[partitions[0]].now;
     let [saved, end] = [now.committed, now.end].map(|offset| offset.map_or("none".into(), |offset| offset.to_string()));

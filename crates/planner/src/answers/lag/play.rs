@@ -1,4 +1,4 @@
-//! Story lines that bring about a cause of lag on the pasted cluster, with its few assumed records.
+//! Story lines that reproduce a cause of consumer lag on the pasted cluster. Each partition has a few assumed records.
 
 use paste::group::PartitionName;
 
@@ -8,6 +8,7 @@ use crate::story::caption;
 /// Longer than a group's first rebalance and an automatic commit together.
 const WAIT: &str = "run 12s\n";
 
+/// `end` is the log end offset in the story. `None` if the cause cannot be played, or the group name is not a plain word.
 pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, cause: Cause) -> Option<String> {
     let partition = format!("{topic}-{number}");
     let say = |id, headline, text| format!("{}focus {partition}\n", caption(id, headline, text));

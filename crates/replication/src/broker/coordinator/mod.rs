@@ -87,7 +87,7 @@ impl Broker {
         self.coordinators.get_or_insert_default()
     }
 
-    /// Resigns and takes over, as the roles of the replicas now say.
+    /// Loads or unloads coordinators to match the partitions that this broker now leads.
     #[inline(never)]
     pub(super) fn update_coordinators(&mut self, context: &mut Context<'_>) {
         let mut leads = Map::new();
@@ -126,7 +126,7 @@ impl Broker {
         self.load_coordinator(context, kind, partition);
     }
 
-    /// The coordinators' turn, after the rest of the broker has handled an input.
+    /// Runs the coordinators, after the rest of the broker has handled an input.
     #[inline(never)]
     pub(super) fn run_coordinators(&mut self, context: &mut Context<'_>, input: Input<'_>) {
         match input {

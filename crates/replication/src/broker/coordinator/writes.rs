@@ -37,7 +37,7 @@ impl Broker {
         self.wake(partition);
         let origin = AppendOrigin::Coordinator { transaction_version: 2 };
         let appended = self.append(context, partition, batch, origin, acks)?;
-        self.examine_after_appends(context, vec![(partition, appended.high_watermark_rose)]);
+        self.complete_after_appends(context, vec![(partition, appended.high_watermark_rose)]);
         Ok(appended.required_offset)
     }
 

@@ -6,7 +6,7 @@
 //!
 //! Source: GroupMetadataManager.classicGroupJoin, classicGroupSync, classicGroupHeartbeat, classicGroupLeave.
 
-use super::turn::{Deadline, Deferred, Turn};
+use super::context::{Deadline, Deferred, GroupContext};
 use crate::base::error_code::ErrorCode;
 use crate::base::group::{Assignment, GroupState, MemberId, NO_GENERATION};
 use crate::base::group_event::RebalanceCause;
@@ -27,16 +27,16 @@ pub struct ClassicGroup {
     /// Unanswered JoinGroup requests while it prepares a rebalance, SyncGroup requests while it completes one.
     pub parked: Map<MemberId, Requester>,
     pub initial_delay: Option<InitialDelay>,
-    /// They were given an id and have not joined with it yet.
+    /// Members that were given an id and have not joined with it yet.
     invited: Set<MemberId>,
-    /// They have sent no SyncGroup in this generation.
+    /// Members that have not sent SyncGroup in this generation.
     unsynced: Set<MemberId>,
 }
 
 /// A group that was empty waits for more members, and waits again whenever one has come.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct InitialDelay {
-    /// Of the rebalance time-out.
+    /// What remains of the rebalance timeout.
     remaining: Millis,
     has_new_member: bool,
 }
@@ -64,19 +64,19 @@ pub(super) fn sync_error(error: ErrorCode) -> Response {
 impl ClassicGroup {
     pub(super) fn join(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         from: Requester,
         request: &JoinGroupRequest,
     ) -> Result<(), ErrorCode> {
         let Some(id) = request.member else {
             let client = from.connection.from.client().ok_or(ErrorCode::InvalidRequest)?;
-            let id = MemberId { client, serial: turn.at.0 };
-            if !std::mem::replace(&mut turn.exists, true) {
-                self.write(turn, &Map::new());
+            let id = MemberId { client, serial: context.at.0 };
+            if !std::mem::replace(&mut context.exists, true) {
+                self.write(context, &Map::new());
             }
             self.invited.insert(id);
-            turn.schedule(Deadline::Session(id), request.session_timeout);
-            turn.reply(from, join_error(ErrorCode::MemberIdRequired, Some(id)));
+            context.schedule(Deadline::Session(id), request.session_timeout);
+            context.reply(from, join_error(ErrorCode::MemberIdRequired, Some(id)));
             return Ok(());
         };
         if self.invited.remove(&id) {
@@ -86,7 +86,7 @@ impl ClassicGroup {
             if let Some(delay) = &mut self.initial_delay {
                 delay.has_new_member = true;
             }
-            turn.report_rebalance(RebalanceCause::Joined, Some(id));
+            context.report_rebalance(RebalanceCause::Joined, Some(id));
         } else {
             let member = self.members.get_mut(&id).ok_or(ErrorCode::UnknownMemberId)?;
             let is_changed =
@@ -95,15 +95,15 @@ impl ClassicGroup {
                 // A member that only missed its answer gets it again. One that held partitions reports other metadata
                 // than it joined with, so in a stable group that means a rebalance.
                 if self.state == GroupState::CompletingRebalance && !is_changed {
-                    turn.reply(from, self.joined(id));
+                    context.reply(from, self.joined(id));
                     return Ok(());
                 }
-                turn.report_rebalance(RebalanceCause::Rejoined, Some(id));
+                context.report_rebalance(RebalanceCause::Rejoined, Some(id));
             }
         }
-        self.prepare_rebalance(turn);
+        self.prepare_rebalance(context);
         self.parked.insert(id, from);
-        self.maybe_complete_join(turn);
+        self.maybe_complete_join(context);
         Ok(())
     }
 
@@ -121,74 +121,74 @@ impl ClassicGroup {
         self.members.values().map(|member| member.subscription.rebalance_timeout).max().unwrap_or(Millis(0))
     }
 
-    pub(super) fn prepare_rebalance(&mut self, turn: &mut Turn<'_>) {
+    pub(super) fn prepare_rebalance(&mut self, context: &mut GroupContext<'_>) {
         match self.state {
             GroupState::PreparingRebalance => return,
-            GroupState::Empty => self.delay_join(turn, self.rebalance_timeout()),
-            _ => turn.schedule(Deadline::Join, self.rebalance_timeout()),
+            GroupState::Empty => self.delay_join(context, self.rebalance_timeout()),
+            _ => context.schedule(Deadline::Join, self.rebalance_timeout()),
         }
         if self.state == GroupState::CompletingRebalance {
             self.members = self.members_with(&Map::new());
         }
-        self.fail_parked(turn, ErrorCode::RebalanceInProgress);
+        self.fail_parked(context, ErrorCode::RebalanceInProgress);
         self.unsynced = Set::new();
-        turn.cancel(Deadline::Sync);
+        context.cancel(Deadline::Sync);
         self.state = GroupState::PreparingRebalance;
     }
 
-    fn delay_join(&mut self, turn: &mut Turn<'_>, remaining: Millis) {
-        let delay = turn.config.broker().group_initial_rebalance_delay;
-        turn.schedule(Deadline::Join, if self.initial_delay.is_some() { delay.min(remaining) } else { delay });
+    fn delay_join(&mut self, context: &mut GroupContext<'_>, remaining: Millis) {
+        let delay = context.config.broker().group_initial_rebalance_delay;
+        context.schedule(Deadline::Join, if self.initial_delay.is_some() { delay.min(remaining) } else { delay });
         self.initial_delay =
             Some(InitialDelay { remaining: Millis((remaining.0 - delay.0).max(0)), has_new_member: false });
     }
 
-    fn maybe_complete_join(&mut self, turn: &mut Turn<'_>) {
+    fn maybe_complete_join(&mut self, context: &mut GroupContext<'_>) {
         let have_all_joined = self.parked.len() == self.members.len() && self.invited.is_empty();
         if self.state == GroupState::PreparingRebalance && self.initial_delay.is_none() && have_all_joined {
-            self.complete_join(turn);
+            self.complete_join(context);
         }
     }
 
-    fn complete_join(&mut self, turn: &mut Turn<'_>) {
-        turn.cancel(Deadline::Join);
+    fn complete_join(&mut self, context: &mut GroupContext<'_>) {
+        context.cancel(Deadline::Join);
         self.initial_delay = None;
         for id in Vec::from_iter(self.members.keys().copied().filter(|id| !self.parked.contains_key(id))) {
-            self.remove(turn, id, RebalanceCause::TooSlow);
+            self.remove(context, id, RebalanceCause::TooSlow);
         }
         self.generation += 1;
         if self.members.is_empty() {
             self.state = GroupState::Empty;
-            return self.write(turn, &Map::new());
+            return self.write(context, &Map::new());
         }
         self.state = GroupState::CompletingRebalance;
         self.unsynced = self.members.keys().copied().collect();
-        turn.schedule(Deadline::Sync, self.rebalance_timeout());
-        self.answer_parked(turn, Self::joined);
+        context.schedule(Deadline::Sync, self.rebalance_timeout());
+        self.answer_parked(context, Self::joined);
     }
 
     pub(super) fn sync(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         from: Requester,
         request: &SyncGroupRequest,
     ) -> Result<(), ErrorCode> {
         let id = request.from.member;
         self.validate(Some(id), request.from.generation)?;
         match self.state {
-            GroupState::Stable => turn.reply(from, self.synced(id)),
+            GroupState::Stable => context.reply(from, self.synced(id)),
             GroupState::CompletingRebalance => {
                 self.parked.insert(id, from);
                 if self.leader == Some(id) {
-                    self.write(turn, &request.assignments);
-                    turn.deferred = Some(Deferred::Assign(self.generation, request.assignments.clone()));
+                    self.write(context, &request.assignments);
+                    context.deferred = Some(Deferred::Assign(self.generation, request.assignments.clone()));
                 }
             }
             _ => return Err(ErrorCode::RebalanceInProgress),
         }
         self.unsynced.remove(&id);
         if self.unsynced.is_empty() {
-            turn.cancel(Deadline::Sync);
+            context.cancel(Deadline::Sync);
         }
         Ok(())
     }
@@ -208,19 +208,19 @@ impl ClassicGroup {
         members
     }
 
-    fn write(&self, turn: &mut Turn<'_>, assignments: &Map<MemberId, Assignment>) {
+    fn write(&self, context: &mut GroupContext<'_>, assignments: &Map<MemberId, Assignment>) {
         let metadata = ClassicMetadata {
             generation: self.generation,
             leader: self.leader,
             members: self.members_with(assignments),
         };
-        turn.entries.push(GroupEntry::Classic(Some(metadata)));
+        context.entries.push(GroupEntry::Classic(Some(metadata)));
     }
 
     /// The write of a generation's assignment has ended. Another rebalance may have begun meanwhile.
     pub(super) fn assignment_written(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         generation: i32,
         assignments: &Map<MemberId, Assignment>,
         error: ErrorCode,
@@ -229,38 +229,42 @@ impl ClassicGroup {
             return;
         }
         if error.is_error() {
-            self.fail_parked(turn, error);
-            turn.report_rebalance(RebalanceCause::WriteFailed, None);
-            return self.prepare_rebalance(turn);
+            self.fail_parked(context, error);
+            context.report_rebalance(RebalanceCause::WriteFailed, None);
+            return self.prepare_rebalance(context);
         }
         self.members = self.members_with(assignments);
         self.state = GroupState::Stable;
-        self.answer_parked(turn, Self::synced);
+        self.answer_parked(context, Self::synced);
     }
 
-    fn answer_parked(&mut self, turn: &mut Turn<'_>, response: impl Fn(&Self, MemberId) -> Response) {
+    fn answer_parked(&mut self, context: &mut GroupContext<'_>, response: impl Fn(&Self, MemberId) -> Response) {
         for (id, requester) in std::mem::take(&mut self.parked) {
-            turn.reply(requester, response(self, id));
-            self.renew_session(turn, id);
+            context.reply(requester, response(self, id));
+            self.renew_session(context, id);
         }
     }
 
-    pub(super) fn fail_parked(&mut self, turn: &mut Turn<'_>, error: ErrorCode) {
-        self.answer_parked(turn, |group, id| match group.state {
+    pub(super) fn fail_parked(&mut self, context: &mut GroupContext<'_>, error: ErrorCode) {
+        self.answer_parked(context, |group, id| match group.state {
             GroupState::PreparingRebalance => join_error(error, Some(id)),
             _ => sync_error(error),
         });
     }
 
-    /// Its answer is how the members learn of a rebalance.
-    pub(super) fn heartbeat(&self, turn: &mut Turn<'_>, request: &MemberRequest) -> Result<ErrorCode, ErrorCode> {
+    /// The heartbeat's response is how members learn of a rebalance.
+    pub(super) fn heartbeat(
+        &self,
+        context: &mut GroupContext<'_>,
+        request: &MemberRequest,
+    ) -> Result<ErrorCode, ErrorCode> {
         self.validate(Some(request.member), request.generation)?;
-        self.renew_session(turn, request.member);
+        self.renew_session(context, request.member);
         Ok(if self.state == GroupState::PreparingRebalance { ErrorCode::RebalanceInProgress } else { ErrorCode::None })
     }
 
-    pub(super) fn renew_session(&self, turn: &mut Turn<'_>, id: MemberId) {
-        turn.schedule(Deadline::Session(id), self.members[&id].session_timeout);
+    pub(super) fn renew_session(&self, context: &mut GroupContext<'_>, id: MemberId) {
+        context.schedule(Deadline::Session(id), self.members[&id].session_timeout);
     }
 
     pub(super) fn validate(&self, id: Option<MemberId>, generation: i32) -> Result<MemberId, ErrorCode> {
@@ -268,40 +272,40 @@ impl ClassicGroup {
         if generation == self.generation { Ok(id) } else { Err(ErrorCode::IllegalGeneration) }
     }
 
-    pub(super) fn leave(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
+    pub(super) fn leave(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
         if self.members.contains_key(&id) {
-            self.remove(turn, id, cause);
-            self.prepare_rebalance(turn);
+            self.remove(context, id, cause);
+            self.prepare_rebalance(context);
         } else if !self.invited.remove(&id) {
             return ErrorCode::UnknownMemberId;
         }
-        self.maybe_complete_join(turn);
+        self.maybe_complete_join(context);
         ErrorCode::None
     }
 
-    fn remove(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) {
+    fn remove(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) {
         self.members.remove(&id);
         self.parked.remove(&id);
         if self.leader == Some(id) {
             self.leader = self.members.keys().next().copied();
         }
-        turn.cancel(Deadline::Session(id));
-        turn.report_rebalance(cause, Some(id));
+        context.cancel(Deadline::Session(id));
+        context.report_rebalance(cause, Some(id));
     }
 
-    pub(super) fn expire(&mut self, turn: &mut Turn<'_>, deadline: Deadline) {
+    pub(super) fn expire(&mut self, context: &mut GroupContext<'_>, deadline: Deadline) {
         match (deadline, self.initial_delay) {
             // A member cannot send heartbeats while its request is parked. The answer renews its session.
             (Deadline::Session(id), _) if !self.parked.contains_key(&id) => {
-                self.leave(turn, id, RebalanceCause::SessionExpired);
+                self.leave(context, id, RebalanceCause::SessionExpired);
             }
             (Deadline::Join, Some(delay)) if delay.has_new_member && delay.remaining > Millis(0) => {
-                self.delay_join(turn, delay.remaining)
+                self.delay_join(context, delay.remaining)
             }
-            (Deadline::Join, _) => self.complete_join(turn),
+            (Deadline::Join, _) => self.complete_join(context),
             (Deadline::Sync, _) => {
                 for id in std::mem::take(&mut self.unsynced) {
-                    self.leave(turn, id, RebalanceCause::TooSlow);
+                    self.leave(context, id, RebalanceCause::TooSlow);
                 }
             }
             (Deadline::Session(_) | Deadline::Revocation(_) | Deadline::MemberSync(_), _) => {}

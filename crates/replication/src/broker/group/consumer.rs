@@ -6,7 +6,7 @@
 //!
 //! Source: GroupMetadataManager.consumerGroupHeartbeat, CurrentAssignmentBuilder, TargetAssignmentBuilder.
 
-use super::turn::{Deadline, Turn};
+use super::context::{Deadline, GroupContext};
 use super::uniform_assignor;
 use crate::base::error_code::ErrorCode;
 use crate::base::group::{Assignment, GroupState, MemberId, Topics};
@@ -96,26 +96,26 @@ impl ConsumerGroup {
         }
     }
 
-    pub(super) fn write(&mut self, turn: &mut Turn<'_>, entry: GroupEntry) {
+    pub(super) fn write(&mut self, context: &mut GroupContext<'_>, entry: GroupEntry) {
         self.apply(&entry);
-        turn.entries.push(entry);
+        context.entries.push(entry);
     }
 
     pub(super) fn heartbeat(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
         let id = request.member;
         self.validate_heartbeat(request)?;
         let metadata = MemberMetadata { subscription: request.subscription.clone(), classic_session_timeout: None };
-        self.update_member(turn, id, metadata, &request.owned);
-        turn.schedule(Deadline::Session(id), turn.config.broker().consumer_session_timeout);
+        self.update_member(context, id, metadata, &request.owned);
+        context.schedule(Deadline::Session(id), context.config.broker().consumer_session_timeout);
         let current = &self.members[&id].current;
         Ok(ConsumerGroupHeartbeatResponse {
             error: ErrorCode::None,
             member_epoch: current.epoch,
-            heartbeat_interval: turn.config.broker().consumer_heartbeat_interval,
+            heartbeat_interval: context.config.broker().consumer_heartbeat_interval,
             assignment: current.assigned.keys().cloned().collect(),
         })
     }
@@ -134,7 +134,7 @@ impl ConsumerGroup {
     /// Adds or updates a member, and moves it one step towards its target.
     pub(super) fn update_member(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         id: MemberId,
         metadata: MemberMetadata,
         owned: &Assignment,
@@ -147,18 +147,18 @@ impl ConsumerGroup {
             }
         };
         if known != Some(&metadata) {
-            self.write(turn, GroupEntry::Member(id, Some(metadata)));
+            self.write(context, GroupEntry::Member(id, Some(metadata)));
         }
         match cause {
-            Some(cause) => self.bump_epoch(turn, cause, Some(id)),
-            None if self.subscribed_topics(turn.image) != self.topics => {
-                self.bump_epoch(turn, RebalanceCause::TopicsChanged, None)
+            Some(cause) => self.bump_epoch(context, cause, Some(id)),
+            None if self.subscribed_topics(context.image) != self.topics => {
+                self.bump_epoch(context, RebalanceCause::TopicsChanged, None)
             }
             None => {}
         }
-        self.maybe_update_targets(turn);
+        self.maybe_update_targets(context);
         if cause == Some(RebalanceCause::Rejoined) || !self.members[&id].current.has_reached(self.assignment_epoch) {
-            self.reconcile(turn, id, owned);
+            self.reconcile(context, id, owned);
         }
     }
 
@@ -181,14 +181,14 @@ impl ConsumerGroup {
         layouts.collect()
     }
 
-    fn bump_epoch(&mut self, turn: &mut Turn<'_>, cause: RebalanceCause, member: Option<MemberId>) {
-        self.write(turn, GroupEntry::Epoch(Some((self.epoch + 1, self.subscribed_topics(turn.image)))));
-        turn.report_rebalance(cause, member);
+    fn bump_epoch(&mut self, context: &mut GroupContext<'_>, cause: RebalanceCause, member: Option<MemberId>) {
+        self.write(context, GroupEntry::Epoch(Some((self.epoch + 1, self.subscribed_topics(context.image)))));
+        context.report_rebalance(cause, member);
     }
 
-    fn maybe_update_targets(&mut self, turn: &mut Turn<'_>) {
-        let interval = turn.config.broker().consumer_assignment_interval;
-        if self.assignment_epoch >= self.epoch || self.assigned_at.is_some_and(|last| turn.at < last + interval) {
+    fn maybe_update_targets(&mut self, context: &mut GroupContext<'_>) {
+        let interval = context.config.broker().consumer_assignment_interval;
+        if self.assignment_epoch >= self.epoch || self.assigned_at.is_some_and(|last| context.at < last + interval) {
             return;
         }
         let members = self
@@ -198,13 +198,13 @@ impl ConsumerGroup {
         let targets = uniform_assignor::assign(members.collect(), &self.topics);
         for (id, target) in Vec::from_iter(self.members.keys().copied().zip(targets)) {
             if self.members[&id].target.as_ref() != Some(&target) {
-                self.write(turn, GroupEntry::Target(id, Some(target)));
+                self.write(context, GroupEntry::Target(id, Some(target)));
             }
         }
-        self.write(turn, GroupEntry::TargetEpoch(Some((self.epoch, turn.at))));
+        self.write(context, GroupEntry::TargetEpoch(Some((self.epoch, context.at))));
     }
 
-    fn reconcile(&mut self, turn: &mut Turn<'_>, id: MemberId, owned: &Assignment) {
+    fn reconcile(&mut self, context: &mut GroupContext<'_>, id: MemberId, owned: &Assignment) {
         let Member { current, target, metadata } = &self.members[&id];
         if current.revoking.keys().any(|partition| owned.contains(partition)) {
             return;
@@ -212,7 +212,7 @@ impl ConsumerGroup {
         // The target may be older than the subscription, or than the deletion of a topic.
         let mut target = target.clone().unwrap_or_default();
         target.retain(|name| {
-            metadata.subscription.topics.contains(&name.topic) && turn.image.topic_ids.contains_key(&name.topic)
+            metadata.subscription.topics.contains(&name.topic) && context.image.topic_ids.contains_key(&name.topic)
         });
         let (assigned, revoking): (Map<_, _>, Map<_, _>) =
             current.assigned.clone().into_iter().partition(|(partition, _)| target.contains(partition));
@@ -220,12 +220,12 @@ impl ConsumerGroup {
         if revoking.keys().any(|partition| owned.contains(partition)) {
             // It stays in its epoch, and gains nothing, until it has confirmed this.
             (next.epoch, next.revoking) = (current.epoch, revoking);
-            turn.schedule(Deadline::Revocation(id), metadata.subscription.rebalance_timeout);
+            context.schedule(Deadline::Revocation(id), metadata.subscription.rebalance_timeout);
         } else {
             next.epoch = self.assignment_epoch;
-            turn.cancel(Deadline::Revocation(id));
+            context.cancel(Deadline::Revocation(id));
             for partition in target.into_iter().filter(|partition| !current.assigned.contains_key(partition)) {
-                if self.is_held_by_another(id, &partition) && turn.config.rules.on(Rule::RevocationComesFirst) {
+                if self.is_held_by_another(id, &partition) && context.config.rules.on(Rule::RevocationComesFirst) {
                     next.awaits_release = true;
                 } else {
                     next.assigned.insert(partition, next.epoch);
@@ -233,29 +233,29 @@ impl ConsumerGroup {
             }
         }
         if next != *current {
-            self.write(turn, GroupEntry::Current(id, Some(next)));
+            self.write(context, GroupEntry::Current(id, Some(next)));
         }
     }
 
-    pub(super) fn remove(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) {
+    pub(super) fn remove(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) {
         for tombstone in [GroupEntry::Current(id, None), GroupEntry::Target(id, None), GroupEntry::Member(id, None)] {
-            self.write(turn, tombstone);
+            self.write(context, tombstone);
         }
-        turn.cancel(Deadline::Session(id));
-        turn.cancel(Deadline::Revocation(id));
-        turn.cancel(Deadline::MemberSync(id));
-        self.bump_epoch(turn, cause, Some(id));
+        context.cancel(Deadline::Session(id));
+        context.cancel(Deadline::Revocation(id));
+        context.cancel(Deadline::MemberSync(id));
+        self.bump_epoch(context, cause, Some(id));
     }
 
     pub(super) fn is_held_by_another(&self, id: MemberId, partition: &NamedPartition) -> bool {
         self.members.iter().any(|(other, member)| *other != id && member.current.held_since(partition).is_some())
     }
 
-    pub(super) fn start_deadlines(&self, turn: &mut Turn<'_>) {
+    pub(super) fn start_deadlines(&self, context: &mut GroupContext<'_>) {
         for (id, member) in &self.members {
-            turn.schedule(Deadline::Session(*id), turn.config.broker().consumer_session_timeout);
+            context.schedule(Deadline::Session(*id), context.config.broker().consumer_session_timeout);
             if !member.current.revoking.is_empty() {
-                turn.schedule(Deadline::Revocation(*id), member.metadata.subscription.rebalance_timeout);
+                context.schedule(Deadline::Revocation(*id), member.metadata.subscription.rebalance_timeout);
             }
         }
     }

@@ -11,19 +11,19 @@
 
 pub mod classic;
 pub mod consumer;
+pub mod context;
 mod migration;
 mod requests;
 pub mod store;
 #[cfg(test)]
 mod tests;
-pub mod turn;
 mod uniform_assignor;
 
 use std::sync::Arc;
 
+use self::context::{Deadline, Deferred, GroupContext};
 use self::requests::error_response;
 use self::store::{Group, GroupStore, Membership, Replay};
-use self::turn::{Deadline, Deferred, Turn};
 use super::coordinator::WriteId;
 use super::delayed::Requester;
 use super::{Broker, Context};
@@ -47,15 +47,15 @@ use crate::outbox::Delay;
 /// The groups of one partition that this broker leads.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct GroupShard {
-    /// Up to the end of the log: what the coordinator decides by.
+    /// The state at the log end, which the coordinator uses for decisions.
     pub latest: GroupStore,
-    /// Up to the high watermark: what tools are shown.
+    /// The state at the high watermark, which tools are shown.
     pub committed: GroupStore,
-    waiting: Map<WriteId, Waiting>,
+    waiting: Map<WriteId, PendingOperation>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Waiting {
+struct PendingOperation {
     group: Arc<str>,
     deferred: Deferred,
     commit: Option<WrittenCommit>,
@@ -88,9 +88,9 @@ impl Broker {
         };
         match self.coordinator_for(context, CoordinatorType::Group, name) {
             Err(error) => from.answer(context, error_response(request.api(), error)),
-            Ok(id) => self.operate_on_group(context, id, name, producer, &|group, turn| {
-                if let Err(error) = group.handle(turn, from, request) {
-                    turn.reply(from, error_response(request.api(), error));
+            Ok(id) => self.operate_on_group(context, id, name, producer, &|group, context| {
+                if let Err(error) = group.handle(context, from, request) {
+                    context.reply(from, error_response(request.api(), error));
                 }
             }),
         }
@@ -116,11 +116,11 @@ impl Broker {
         id: TopicPartition,
         name: &Arc<str>,
         producer: Option<ProducerIdAndEpoch>,
-        operation: &dyn Fn(&mut Group, &mut Turn<'_>),
+        operation: &dyn Fn(&mut Group, &mut GroupContext<'_>),
     ) {
         let known = self.shard_mut(id).latest.groups.remove(name);
         let (exists, mut group) = (known.is_some(), known.unwrap_or_default());
-        let mut turn = Turn {
+        let mut group_context = GroupContext {
             name,
             at: context.at,
             config: context.config,
@@ -133,12 +133,12 @@ impl Broker {
             deferred: None,
         };
         let before = (group.membership.state(), group.membership.epoch());
-        operation(&mut group, &mut turn);
+        operation(&mut group, &mut group_context);
         let (state, epoch) = (group.membership.state(), group.membership.epoch());
         if (state, epoch) != before {
-            turn.report(GroupEvent::StateChanged { state, epoch });
+            group_context.report(GroupEvent::StateChanged { state, epoch });
         }
-        let Turn { deadlines, last_rebalance, exists, entries, deferred, .. } = turn;
+        let GroupContext { deadlines, last_rebalance, exists, entries, deferred, .. } = group_context;
         let shard = self.shard_mut(id);
         if exists {
             shard.latest.groups.insert(name.clone(), Group { deadlines, last_rebalance, ..group });
@@ -149,14 +149,14 @@ impl Broker {
         }
         let written = self.append_group_records(context, id, name, entries, producer);
         let Some(deferred) = deferred else { return };
-        let waiting = Waiting { group: name.clone(), deferred, commit: None };
+        let waiting = PendingOperation { group: name.clone(), deferred, commit: None };
         match written {
-            Ok(commit) => self.defer(context, id, Waiting { commit, ..waiting }),
+            Ok(commit) => self.defer(context, id, PendingOperation { commit, ..waiting }),
             Err(error) => self.finish_group_operation(context, id, waiting, error),
         }
     }
 
-    /// Returns where the records stand, if they are a commit outside a transaction.
+    /// Appends an operation's records. Returns their position if they are a commit outside a transaction.
     fn append_group_records(
         &mut self,
         context: &mut Context<'_>,
@@ -181,7 +181,7 @@ impl Broker {
         Ok((!partitions.is_empty()).then_some(WrittenCommit { log: id, base_offset, leader_epoch, partitions }))
     }
 
-    fn defer(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: Waiting) {
+    fn defer(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: PendingOperation) {
         let shard = self.shard_mut(id);
         let end = shard.latest.end;
         let is_commit = matches!(waiting.deferred, Deferred::Reply(_, Response::OffsetCommit(_)));
@@ -208,7 +208,7 @@ impl Broker {
         &mut self,
         context: &mut Context<'_>,
         id: TopicPartition,
-        waiting: Waiting,
+        waiting: PendingOperation,
         error: ErrorCode,
     ) {
         // Source: CoordinatorOperationExceptionHelper. This coordinator watches the high watermark, not the ISR.
@@ -230,16 +230,16 @@ impl Broker {
                 }
             }
             Deferred::Assign(generation, assignments) => {
-                self.operate_on_group(context, id, &waiting.group, None, &|group, turn| {
+                self.operate_on_group(context, id, &waiting.group, None, &|group, context| {
                     if let Ok(group) = group.classic() {
-                        group.assignment_written(turn, generation, &assignments, error);
+                        group.assignment_written(context, generation, &assignments, error);
                     }
                 })
             }
         }
     }
 
-    /// Takes in what was appended, transaction markers too, and what the high watermark has passed.
+    /// Replays newly appended records, including transaction markers, and those that the high watermark has passed.
     pub(super) fn follow_group_log(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         let (Some(log), Some(replica)) = (context.disk.log(id), self.partitions.get(&id)) else { return };
         let Some(shard) = self.coordinators.as_mut().and_then(|all| all.groups.get_mut(&id)) else { return };
@@ -270,9 +270,9 @@ impl Broker {
 
     pub(super) fn expire_group_deadline(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         let Some((_, name, deadline)) = self.shard_mut(id).next_deadline() else { return };
-        self.operate_on_group(context, id, &name, None, &|group, turn| {
-            turn.cancel(deadline);
-            group.expire(turn, deadline);
+        self.operate_on_group(context, id, &name, None, &|group, context| {
+            context.cancel(deadline);
+            group.expire(context, deadline);
         });
     }
 
@@ -280,7 +280,7 @@ impl Broker {
         &mut self,
         context: &mut Context<'_>,
         id: TopicPartition,
-        operation: &dyn Fn(&mut Group, &mut Turn<'_>),
+        operation: &dyn Fn(&mut Group, &mut GroupContext<'_>),
     ) {
         for name in Vec::from_iter(self.shard_mut(id).latest.groups.keys().cloned()) {
             self.operate_on_group(context, id, &name, None, operation);
@@ -297,25 +297,25 @@ impl Broker {
         }
         latest.end = log.log_end_offset();
         *self.shard_mut(id) = GroupShard { latest, committed, waiting: Map::new() };
-        self.operate_on_groups(context, id, &|group, turn| {
+        self.operate_on_groups(context, id, &|group, context| {
             let members = match &group.membership {
                 Membership::Classic(group) => {
-                    group.members.keys().for_each(|member| group.renew_session(turn, *member));
+                    group.members.keys().for_each(|member| group.renew_session(context, *member));
                     group.members.len()
                 }
                 Membership::Consumer(group) => {
-                    group.start_deadlines(turn);
+                    group.start_deadlines(context);
                     group.members.len()
                 }
             };
-            turn.report(GroupEvent::Loaded { members: members as u32 });
+            context.report(GroupEvent::Loaded { members: members as u32 });
         });
     }
 
     pub(super) fn unload_groups(&mut self, context: &mut Context<'_>, id: TopicPartition) {
-        self.operate_on_groups(context, id, &|group, turn| {
+        self.operate_on_groups(context, id, &|group, context| {
             if let Ok(group) = group.classic() {
-                group.fail_parked(turn, ErrorCode::NotCoordinator);
+                group.fail_parked(context, ErrorCode::NotCoordinator);
             }
         });
         self.coordinators_mut().groups.remove(&id);
@@ -326,7 +326,7 @@ impl Broker {
     #[inline(never)]
     pub(super) fn delete_group_offsets(&mut self, context: &mut Context<'_>, topic: &str) {
         for id in Vec::from_iter(self.coordinators_mut().groups.keys().copied()) {
-            self.operate_on_groups(context, id, &|group, turn| group.delete_offsets(turn, |name| name == topic));
+            self.operate_on_groups(context, id, &|group, context| group.delete_offsets(context, |name| name == topic));
         }
     }
 }

@@ -6,8 +6,8 @@
 //! Source: GroupCoordinatorService, GroupCoordinatorShard, OffsetMetadataManager.
 
 use super::classic::{ClassicGroup, join_error, sync_error};
+use super::context::{Deadline, Deferred, GroupContext};
 use super::store::{Group, Membership};
-use super::turn::{Deadline, Deferred, Turn};
 use crate::base::error_code::ErrorCode;
 use crate::base::group::{Assignment, CommittedOffset, GroupState, MemberId, NO_GENERATION};
 use crate::base::group_event::RebalanceCause;
@@ -62,10 +62,15 @@ fn topic_id_for(
 }
 
 impl Group {
-    pub(super) fn handle(&mut self, turn: &mut Turn<'_>, from: Requester, request: &Request) -> Result<(), ErrorCode> {
+    pub(super) fn handle(
+        &mut self,
+        context: &mut GroupContext<'_>,
+        from: Requester,
+        request: &Request,
+    ) -> Result<(), ErrorCode> {
         let response = match request {
             Request::JoinGroup(join) => {
-                let config = turn.config.broker();
+                let config = context.config.broker();
                 if !(config.group_min_session_timeout..=config.group_max_session_timeout)
                     .contains(&join.session_timeout)
                 {
@@ -73,48 +78,48 @@ impl Group {
                 }
                 match &mut self.membership {
                     Membership::Consumer(group) if !group.members.is_empty() => {
-                        return group.classic_join(turn, from, join);
+                        return group.classic_join(context, from, join);
                     }
                     Membership::Consumer(_) if join.member.is_none() => {
-                        self.replace_membership(turn, Membership::default())
+                        self.replace_membership(context, Membership::default())
                     }
                     _ => {}
                 }
-                return self.classic()?.join(turn, from, join);
+                return self.classic()?.join(context, from, join);
             }
             Request::SyncGroup(sync) => match &mut self.membership {
-                Membership::Classic(group) => return group.sync(turn, from, sync),
-                Membership::Consumer(group) => group.classic_sync(turn, &sync.from)?,
+                Membership::Classic(group) => return group.sync(context, from, sync),
+                Membership::Consumer(group) => group.classic_sync(context, &sync.from)?,
             },
             Request::Heartbeat(heartbeat) => Response::Heartbeat(match &self.membership {
-                Membership::Classic(group) => group.heartbeat(turn, heartbeat)?,
-                Membership::Consumer(group) => group.classic_heartbeat(turn, heartbeat)?,
+                Membership::Classic(group) => group.heartbeat(context, heartbeat)?,
+                Membership::Consumer(group) => group.classic_heartbeat(context, heartbeat)?,
             }),
             Request::LeaveGroup(leave) => {
-                Response::LeaveGroup(self.remove_member(turn, leave.member, RebalanceCause::Left))
+                Response::LeaveGroup(self.remove_member(context, leave.member, RebalanceCause::Left))
             }
             Request::ConsumerGroupHeartbeat(heartbeat) => {
-                Response::ConsumerGroupHeartbeat(self.consumer_heartbeat(turn, heartbeat)?)
+                Response::ConsumerGroupHeartbeat(self.consumer_heartbeat(context, heartbeat)?)
             }
-            Request::OffsetCommit(commit) => Response::OffsetCommit(self.commit(turn, commit, false)?),
-            Request::TxnOffsetCommit(request) => match self.commit(turn, &request.commit, true) {
+            Request::OffsetCommit(commit) => Response::OffsetCommit(self.commit(context, commit, false)?),
+            Request::TxnOffsetCommit(request) => match self.commit(context, &request.commit, true) {
                 Err(ErrorCode::GroupIdNotFound | ErrorCode::StaleMemberEpoch) => {
                     return Err(ErrorCode::IllegalGeneration);
                 }
                 result => Response::TxnOffsetCommit(result?),
             },
-            Request::OffsetFetch(fetch) => self.fetch_offsets(turn.image, fetch),
-            Request::DeleteGroups(_) if !turn.exists => Response::DeleteGroups(ErrorCode::GroupIdNotFound),
+            Request::OffsetFetch(fetch) => self.fetch_offsets(context.image, fetch),
+            Request::DeleteGroups(_) if !context.exists => Response::DeleteGroups(ErrorCode::GroupIdNotFound),
             Request::DeleteGroups(_) if !self.is_empty() => Response::DeleteGroups(ErrorCode::NonEmptyGroup),
             Request::DeleteGroups(_) => {
-                self.delete_offsets(turn, |_| true);
-                turn.entries.extend(self.membership.tombstones());
-                turn.exists = false;
+                self.delete_offsets(context, |_| true);
+                context.entries.extend(self.membership.tombstones());
+                context.exists = false;
                 Response::DeleteGroups(ErrorCode::None)
             }
             _ => return Err(ErrorCode::InvalidRequest),
         };
-        turn.deferred = Some(Deferred::Reply(from, response));
+        context.deferred = Some(Deferred::Reply(from, response));
         Ok(())
     }
 
@@ -131,59 +136,59 @@ impl Group {
 
     fn consumer_heartbeat(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
         if request.member_epoch == JOIN_EPOCH {
-            self.upgrade(turn)?;
+            self.upgrade(context)?;
         }
         let Membership::Consumer(group) = &mut self.membership else { return Err(ErrorCode::GroupIdNotFound) };
         if request.member_epoch != LEAVE_EPOCH {
-            return group.heartbeat(turn, request);
+            return group.heartbeat(context, request);
         }
-        match self.remove_member(turn, request.member, RebalanceCause::Left) {
+        match self.remove_member(context, request.member, RebalanceCause::Left) {
             ErrorCode::None => Ok(ConsumerGroupHeartbeatResponse {
                 error: ErrorCode::None,
                 member_epoch: LEAVE_EPOCH,
-                heartbeat_interval: turn.config.broker().consumer_heartbeat_interval,
+                heartbeat_interval: context.config.broker().consumer_heartbeat_interval,
                 assignment: Assignment::new(),
             }),
             error => Err(error),
         }
     }
 
-    fn remove_member(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
-        if !self.downgrade_without(turn, id, cause) {
+    fn remove_member(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
+        if !self.downgrade_without(context, id, cause) {
             match &mut self.membership {
-                Membership::Classic(group) => return group.leave(turn, id, cause),
-                Membership::Consumer(group) if group.members.contains_key(&id) => group.remove(turn, id, cause),
+                Membership::Classic(group) => return group.leave(context, id, cause),
+                Membership::Consumer(group) if group.members.contains_key(&id) => group.remove(context, id, cause),
                 Membership::Consumer(_) => return ErrorCode::UnknownMemberId,
             }
         }
         ErrorCode::None
     }
 
-    pub(super) fn expire(&mut self, turn: &mut Turn<'_>, deadline: Deadline) {
+    pub(super) fn expire(&mut self, context: &mut GroupContext<'_>, deadline: Deadline) {
         let (id, cause) = match (&mut self.membership, deadline) {
-            (Membership::Classic(group), _) => return group.expire(turn, deadline),
+            (Membership::Classic(group), _) => return group.expire(context, deadline),
             (_, Deadline::Session(id)) => (id, RebalanceCause::SessionExpired),
             (_, Deadline::Revocation(id) | Deadline::MemberSync(id)) => (id, RebalanceCause::TooSlow),
             (_, Deadline::Join | Deadline::Sync) => return,
         };
-        self.remove_member(turn, id, cause);
+        self.remove_member(context, id, cause);
     }
 
     /// Only the sender is checked. An offset may go back, or lie beyond the end of its partition. If some
     /// partitions are unknown, the others are committed all the same. Source: KafkaApis.handleOffsetCommitRequest.
     fn commit(
         &mut self,
-        turn: &mut Turn<'_>,
+        context: &mut GroupContext<'_>,
         request: &OffsetCommitRequest,
         is_transactional: bool,
     ) -> Result<OffsetCommitResponse, ErrorCode> {
         let (mut accepted, mut error) = (Vec::new(), ErrorCode::None);
         for (name, committed) in &request.offsets {
-            match topic_id_for(turn.image, name, committed) {
+            match topic_id_for(context.image, name, committed) {
                 Ok(id) => accepted.push((
                     name.clone(),
                     CommittedOffset { topic_id: (!is_transactional).then_some(id), ..*committed },
@@ -197,8 +202,8 @@ impl Group {
         let request = &OffsetCommitRequest { offsets: accepted, group: request.group.clone(), ..*request };
         let needs_no_member = self.is_empty() || (is_transactional && request.member.is_none());
         match &self.membership {
-            _ if request.generation == NO_GENERATION && needs_no_member => turn.exists = true,
-            _ if !turn.exists => return Err(ErrorCode::GroupIdNotFound),
+            _ if request.generation == NO_GENERATION && needs_no_member => context.exists = true,
+            _ if !context.exists => return Err(ErrorCode::GroupIdNotFound),
             Membership::Consumer(group) => group.validate_commit(request)?,
             Membership::Classic(group) => {
                 let member = group.validate(request.member, request.generation)?;
@@ -206,11 +211,12 @@ impl Group {
                     _ if is_transactional => {}
                     GroupState::CompletingRebalance => return Err(ErrorCode::RebalanceInProgress),
                     // Also while a rebalance is prepared: that is when members commit before they rejoin.
-                    _ => group.renew_session(turn, member),
+                    _ => group.renew_session(context, member),
                 }
             }
         }
-        turn.entries
+        context
+            .entries
             .extend(request.offsets.iter().map(|(name, offset)| GroupEntry::Offset(name.clone(), Some(*offset))));
         Ok(OffsetCommitResponse { error })
     }
@@ -231,9 +237,9 @@ impl Group {
         Response::OffsetFetch(OffsetFetchResponse { error: ErrorCode::None, offsets: offsets.collect() })
     }
 
-    pub(super) fn delete_offsets(&self, turn: &mut Turn<'_>, of_topic: impl Fn(&str) -> bool) {
+    pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, of_topic: impl Fn(&str) -> bool) {
         let names = self.pending.values().chain([&self.offsets]).flat_map(|offsets| offsets.keys());
         let names: Assignment = names.filter(|name| of_topic(&name.topic)).cloned().collect();
-        turn.entries.extend(names.into_iter().map(|name| GroupEntry::Offset(name, None)));
+        context.entries.extend(names.into_iter().map(|name| GroupEntry::Offset(name, None)));
     }
 }

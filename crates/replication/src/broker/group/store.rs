@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::classic::ClassicGroup;
 use super::consumer::ConsumerGroup;
-use super::turn::{Deadline, Rebalance};
+use super::context::{Deadline, Rebalance};
 use crate::base::group::{CommittedOffset, GroupState, MemberId, Topics};
 use crate::base::id::NamedPartition;
 use crate::base::map::Map;

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::classic::ClassicGroup;
 use super::consumer::ConsumerGroup;
+use super::context::GroupContext;
 use super::store::{Group, Membership};
-use super::turn::Turn;
 use crate::base::config::{NodeConfig, ProcessConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::group::{CommittedOffset, GroupState, MemberId};
@@ -42,7 +42,7 @@ fn request(member: Option<MemberId>, generation: i32) -> OffsetCommitRequest {
 
 /// If it is accepted: whether the group exists afterwards.
 fn commit(membership: Option<Membership>, member: Option<MemberId>, generation: i32) -> Result<bool, ErrorCode> {
-    let mut turn = Turn {
+    let mut context = GroupContext {
         name: &"foo".into(),
         at: SimTime::ZERO,
         config: &NodeConfig { process: ProcessConfig::Broker(Default::default()), rules: Default::default() },
@@ -61,8 +61,8 @@ fn commit(membership: Option<Membership>, member: Option<MemberId>, generation: 
     };
     let from = Requester { connection, correlation: CorrelationId(0), lost: false };
     let mut group = Group { membership: membership.unwrap_or_default(), ..Group::default() };
-    group.handle(&mut turn, from, &Request::OffsetCommit(Box::new(request(member, generation))))?;
-    Ok(turn.exists)
+    group.handle(&mut context, from, &Request::OffsetCommit(Box::new(request(member, generation))))?;
+    Ok(context.exists)
 }
 
 #[test]

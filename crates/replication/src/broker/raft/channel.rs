@@ -27,7 +27,7 @@ pub struct ControllerChannel {
     broker: BrokerId,
     /// As this broker's raft client knows it.
     pub leader: Option<ControllerId>,
-    /// Whom the forwarding queue last took for the leader. It looks again only when it has a request to send.
+    /// The controller that the forwarding queue last used. It is updated only when there is a request to send.
     pub forwards_to: Option<ControllerId>,
     queue: Vec<Queued>,
 }
@@ -89,7 +89,7 @@ impl ControllerChannel {
         self.poll(context);
     }
 
-    /// Returns whether the input concerns nobody else in the broker.
+    /// Returns whether the input is fully handled, so that the rest of the broker can ignore it.
     pub(super) fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> bool {
         let place_of = |correlation| self.queue.iter().position(|queued| queued.correlation == correlation);
         let is_consumed = match input {

@@ -61,12 +61,12 @@ impl Broker {
             }
             let records = raft.stored().log.records(self.metadata.image.end_offset, client.applicable_end(raft));
             let leader = raft.stored().election.leader;
-            self.take_news(context, leader, &records);
+            self.apply_committed_records(context, leader, &records);
             return true;
         }
         match input {
             Input::Message(Envelope { body: Body::Response(Response::MetadataFetch(fetched)), .. }) => {
-                self.take_news(context, fetched.leader, &fetched.records);
+                self.apply_committed_records(context, fetched.leader, &fetched.records);
                 self.fetch_from_own_controller(context);
             }
             Input::Message(Envelope { body: Body::Request(request), connection, correlation })
@@ -81,7 +81,12 @@ impl Broker {
         true
     }
 
-    fn take_news(&mut self, context: &mut Context<'_>, leader: Option<ControllerId>, records: &[Arc<MetadataRecord>]) {
+    fn apply_committed_records(
+        &mut self,
+        context: &mut Context<'_>,
+        leader: Option<ControllerId>,
+        records: &[Arc<MetadataRecord>],
+    ) {
         if let Some(observer) = self.quorum.as_mut().filter(|observer| observer.channel.leader != leader) {
             observer.channel.set_leader(leader, context);
             if let Some(controller) = leader {

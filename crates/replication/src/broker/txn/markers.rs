@@ -39,7 +39,7 @@ fn is_finishing(entry: &TxnEntry) -> bool {
 }
 
 impl Broker {
-    /// Sends the markers that these transactions lack, and completes those that lack none.
+    /// Sends the outstanding markers of these transactions, and completes those that have none left.
     pub(super) fn continue_markers(&mut self, context: &mut Context<'_>, keys: &[Key]) {
         let mut by_leader: Map<BrokerId, Vec<(Key, WritableTxnMarker)>> = Map::new();
         for key in keys {

@@ -1,4 +1,4 @@
-//! A broker's two parts in transactions.
+//! A broker's two roles in transactions.
 //!
 //! As leader of a partition of `__transaction_state` it coordinates the `transactional.id`s that hash to it. As leader
 //! of any partition it asks the coordinator before it lets a transaction write there.
@@ -23,7 +23,7 @@ use std::sync::Arc;
 pub use self::markers::SentMarkers;
 pub use self::state_log::{Key, Write};
 use self::transition::TxnEntry;
-pub use self::verification::Unverified;
+pub use self::verification::UnverifiedRequest;
 use super::coordinator::WriteId;
 use super::delayed::Requester;
 use super::{Broker, Context};
@@ -42,8 +42,8 @@ pub struct Transactions {
     pub writes: Map<WriteId, Write>,
     /// The unanswered WriteTxnMarkers request to each broker.
     pub sent_markers: Map<BrokerId, SentMarkers>,
-    /// Requests that wait for a coordinator's word, by the key of their timer.
-    pub unverified: Map<u32, Unverified>,
+    /// Requests that wait for verification by a coordinator, by the key of their timer.
+    pub unverified: Map<u32, UnverifiedRequest>,
     /// `TxnTimer::AbortTimedOut` is running.
     checks_timeouts: bool,
     /// `TxnTimer::MarkerRetry` is running.
@@ -86,7 +86,7 @@ impl Broker {
 
     #[inline(never)]
     pub(super) fn handle_txn_disconnect(&mut self, context: &mut Context<'_>, connection: Connection) {
-        // On a connection to itself a broker hears only of a close that it made and has dealt with.
+        // On a connection to itself, a broker is only notified of a close that it made and has already handled.
         match (connection.to.broker().filter(|to| *to != self.id), connection.purpose) {
             (Some(to), Purpose::TxnMarkers) => self.markers_lost(context, to),
             (Some(to), Purpose::TxnVerification) => self.verifications_lost(context, to),

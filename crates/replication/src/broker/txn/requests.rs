@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::state_log::{Key, Write};
-use super::transition::{Decision, Means, TxnEntry};
+use super::transition::{Decision, TransitionContext, TxnEntry};
 use crate::base::coordinator::CoordinatorType;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{ProducerIdAndEpoch, TopicPartition};
@@ -23,22 +23,22 @@ use crate::message::txn::{
 };
 use crate::message::{Api, Envelope, Request, Response};
 
-/// Which response a request gets.
+/// The kind of a request, which determines its response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Asked {
+pub enum RequestKind {
     Init,
     AddPartitions(Vec<TopicPartition>),
     AddOffsets,
     End,
 }
 
-impl Asked {
+impl RequestKind {
     pub(super) fn api(&self) -> Api {
         match self {
-            Asked::Init => Api::InitProducerId,
-            Asked::AddPartitions(_) => Api::AddPartitionsToTxn,
-            Asked::AddOffsets => Api::AddOffsetsToTxn,
-            Asked::End => Api::EndTxn,
+            RequestKind::Init => Api::InitProducerId,
+            RequestKind::AddPartitions(_) => Api::AddPartitionsToTxn,
+            RequestKind::AddOffsets => Api::AddOffsetsToTxn,
+            RequestKind::End => Api::EndTxn,
         }
     }
 
@@ -46,19 +46,19 @@ impl Asked {
     pub(super) fn response(self, result: Result<&TxnEntry, ErrorCode>) -> Response {
         let (entry, error) = (result.ok(), result.err().unwrap_or(ErrorCode::None));
         match self {
-            // The transaction of the producer before was aborted; the new one asks again when that is complete.
-            Asked::Init if entry.is_some_and(|entry| entry.metadata.prepared().is_some()) => {
-                Asked::Init.response(Err(ErrorCode::ConcurrentTransactions))
+            // The previous producer's transaction was aborted; the new producer retries until that is complete.
+            RequestKind::Init if entry.is_some_and(|entry| entry.metadata.prepared().is_some()) => {
+                RequestKind::Init.response(Err(ErrorCode::ConcurrentTransactions))
             }
-            Asked::Init => {
+            RequestKind::Init => {
                 Response::InitProducerId(InitProducerIdResponse { error, producer: entry.map(TxnEntry::next_producer) })
             }
-            Asked::AddPartitions(partitions) => {
+            RequestKind::AddPartitions(partitions) => {
                 let partitions = partitions.into_iter().map(|partition| (partition, error)).collect();
                 Response::AddPartitionsToTxn(AddPartitionsToTxnResponse { partitions })
             }
-            Asked::AddOffsets => Response::AddOffsetsToTxn(AddOffsetsToTxnResponse { error }),
-            Asked::End => {
+            RequestKind::AddOffsets => Response::AddOffsetsToTxn(AddOffsetsToTxnResponse { error }),
+            RequestKind::End => {
                 let producer = entry.filter(|entry| entry.metadata.bumps_epoch).map(TxnEntry::next_producer);
                 Response::EndTxn(EndTxnResponse { error, producer })
             }
@@ -77,7 +77,7 @@ impl Broker {
         let requester = Requester { connection: envelope.connection, correlation: envelope.correlation, lost: false };
         let (asked, decided) = match request {
             Request::InitProducerId(InitProducerIdRequest { transaction: Some(init) }) => {
-                (Asked::Init, self.decide_init(context, init))
+                (RequestKind::Init, self.decide_init(context, init))
             }
             Request::AddPartitionsToTxn(add) if add.verify_only => {
                 let response = self.verify_partitions(context, add);
@@ -85,27 +85,27 @@ impl Broker {
             }
             Request::AddPartitionsToTxn(add) => {
                 let decided = self.decide_add(context, &add.transactional_id, add.producer, &add.partitions);
-                (Asked::AddPartitions(add.partitions.clone()), decided)
+                (RequestKind::AddPartitions(add.partitions.clone()), decided)
             }
             Request::AddOffsetsToTxn(add) => {
                 let decided = self
                     .coordinator_partition(context, CoordinatorType::Group, &add.group)
                     .ok_or(ErrorCode::CoordinatorNotAvailable)
                     .and_then(|partition| self.decide_add(context, &add.transactional_id, add.producer, &[partition]));
-                (Asked::AddOffsets, decided)
+                (RequestKind::AddOffsets, decided)
             }
             Request::EndTxn(end) => {
                 let fences = context.config.rules.on(Rule::CoordinatorFencesOldEpochs);
-                let decided = self.decide(context, &end.transactional_id, &|entry, means| {
-                    entry.end(if fences { end.producer } else { entry.metadata.producer }, end.result, means)
+                let decided = self.decide(context, &end.transactional_id, &|entry, inputs| {
+                    entry.end(if fences { end.producer } else { entry.metadata.producer }, end.result, inputs)
                 });
-                (Asked::End, decided)
+                (RequestKind::End, decided)
             }
             _ => return self.verify_then_write(context, requester, request),
         };
         match decided {
             Ok((key, Some(metadata))) => {
-                let fences = asked == Asked::Init && metadata.prepared().is_some();
+                let fences = asked == RequestKind::Init && metadata.prepared().is_some();
                 let cause = if fences { TxnCause::Fenced } else { TxnCause::Requested };
                 self.write_txn_state(context, Write { key, metadata, cause, asked: Some((requester, asked)) });
             }
@@ -132,18 +132,20 @@ impl Broker {
         &mut self,
         context: &mut Context<'_>,
         id: &Arc<str>,
-        decide: &dyn Fn(&mut TxnEntry, Means<'_>) -> Decision,
-    ) -> Decided {
+        decide: &dyn Fn(&mut TxnEntry, TransitionContext<'_>) -> Decision,
+    ) -> KeyedDecision {
         let key = self.txn_key(context, id)?;
         let mut entry = self.txn_entry(&key)?.clone();
         let (at, bumps_epoch) = (context.at, self.bumps_epochs());
-        let next =
-            decide(&mut entry, Means { at, bumps_epoch, new_producer_id: &mut || self.new_producer_id(context) })?;
+        let next = decide(
+            &mut entry,
+            TransitionContext { at, bumps_epoch, new_producer_id: &mut || self.new_producer_id(context) },
+        )?;
         self.txn_mut().entries.insert(key.clone(), entry);
         Ok((key, next))
     }
 
-    fn decide_init(&mut self, context: &mut Context<'_>, init: &InitTxn) -> Decided {
+    fn decide_init(&mut self, context: &mut Context<'_>, init: &InitTxn) -> KeyedDecision {
         if init.timeout <= Millis(0) || init.timeout > context.config.broker().transaction_max_timeout {
             return Err(ErrorCode::InvalidTransactionTimeout);
         }
@@ -152,7 +154,7 @@ impl Broker {
             let metadata = TxnMetadata::new(self.new_producer_id(context)?, init.timeout);
             self.txn_mut().entries.insert(key, TxnEntry::new(metadata));
         }
-        self.decide(context, &init.transactional_id, &|entry, means| entry.init(init.current, init.timeout, means))
+        self.decide(context, &init.transactional_id, &|entry, inputs| entry.init(init.current, init.timeout, inputs))
     }
 
     fn decide_add(
@@ -161,11 +163,11 @@ impl Broker {
         id: &Arc<str>,
         producer: ProducerIdAndEpoch,
         partitions: &[TopicPartition],
-    ) -> Decided {
+    ) -> KeyedDecision {
         if !partitions.iter().all(|partition| self.metadata.image.partitions.contains_key(partition)) {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
-        self.decide(context, id, &|entry, means| entry.add(producer, partitions, means.at))
+        self.decide(context, id, &|entry, inputs| entry.add(producer, partitions, inputs.at))
     }
 
     fn verify_partitions(&mut self, context: &mut Context<'_>, request: &AddPartitionsToTxnRequest) -> Response {
@@ -193,4 +195,4 @@ impl Broker {
 }
 
 /// A `Decision`, with the entry that it is about.
-type Decided = Result<(Key, Option<TxnMetadata>), ErrorCode>;
+type KeyedDecision = Result<(Key, Option<TxnMetadata>), ErrorCode>;

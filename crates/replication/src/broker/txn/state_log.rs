@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use super::report;
-use super::requests::Asked;
+use super::requests::RequestKind;
 use super::transition::TxnEntry;
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -37,7 +37,7 @@ pub struct Write {
     pub metadata: TxnMetadata,
     pub cause: TxnCause,
     /// The request that waits for it.
-    pub asked: Option<(Requester, Asked)>,
+    pub asked: Option<(Requester, RequestKind)>,
 }
 
 impl Broker {

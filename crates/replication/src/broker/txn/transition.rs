@@ -32,8 +32,8 @@ pub struct TxnEntry {
     pub is_fenced_in_memory: bool,
 }
 
-/// What a decision may draw on.
-pub(super) struct Means<'a> {
+/// The inputs of a transition, besides the entry and the request.
+pub(super) struct TransitionContext<'a> {
     pub at: SimTime,
     /// `transaction.version` 2: of the request, or of the cluster when the coordinator aborts by itself.
     pub bumps_epoch: bool,
@@ -65,7 +65,12 @@ impl TxnEntry {
 
     /// InitProducerId. A producer that only wants a new epoch names its `current` one. An ongoing transaction is
     /// aborted first, and the producer has to ask again. Source: prepareInitProducerIdTransit.
-    pub(super) fn init(&mut self, current: Option<ProducerIdAndEpoch>, timeout: Millis, means: Means<'_>) -> Decision {
+    pub(super) fn init(
+        &mut self,
+        current: Option<ProducerIdAndEpoch>,
+        timeout: Millis,
+        inputs: TransitionContext<'_>,
+    ) -> Decision {
         self.check_idle()?;
         let known = self.metadata.producer;
         let is_new = known.epoch < 0;
@@ -73,7 +78,7 @@ impl TxnEntry {
             |old: ProducerIdAndEpoch| Some(old.id) == self.metadata.previous_producer_id && old.epoch >= LAST_EPOCH;
         require(is_new || current.is_none_or(|it| it.id == known.id || was_rotated(it)), ErrorCode::ProducerFenced)?;
         if self.metadata.state == TxnState::Ongoing {
-            return self.fence(means);
+            return self.fence(inputs);
         }
         let mut next = TxnMetadata { timeout, started: None, ..self.next(TxnState::Empty) };
         if let Some(stale) = current.filter(|current| !is_new && current.epoch != known.epoch) {
@@ -83,7 +88,7 @@ impl TxnEntry {
         }
         next.last_epoch = current.map(|_| known.epoch);
         next.producer = match known.epoch >= LAST_EPOCH {
-            true => ProducerIdAndEpoch { id: (means.new_producer_id)()?, epoch: 0 },
+            true => ProducerIdAndEpoch { id: (inputs.new_producer_id)()?, epoch: 0 },
             false => ProducerIdAndEpoch { epoch: known.epoch + 1, ..known },
         };
         Ok(Some(next))
@@ -91,13 +96,13 @@ impl TxnEntry {
 
     /// Aborts the ongoing transaction under a higher epoch, which shuts its producer out.
     /// Source: prepareFenceProducerEpoch, endTransactionWithTV1.
-    pub(super) fn fence(&mut self, means: Means<'_>) -> Decision {
+    pub(super) fn fence(&mut self, inputs: TransitionContext<'_>) -> Decision {
         self.check_idle()?;
-        if !means.bumps_epoch && !std::mem::replace(&mut self.is_fenced_in_memory, true) {
+        if !inputs.bumps_epoch && !std::mem::replace(&mut self.is_fenced_in_memory, true) {
             self.metadata.producer.epoch = self.metadata.producer.epoch.saturating_add(1);
             self.metadata.last_epoch = None;
         }
-        self.prepare(TransactionResult::Abort, means)
+        self.prepare(TransactionResult::Abort, inputs)
     }
 
     /// The first partition starts the transaction's clock. Source: handleAddPartitionsToTransaction.
@@ -122,14 +127,19 @@ impl TxnEntry {
     }
 
     /// EndTxn. Source: endTransaction, endTransactionWithTV1.
-    pub(super) fn end(&self, producer: ProducerIdAndEpoch, result: TransactionResult, means: Means<'_>) -> Decision {
+    pub(super) fn end(
+        &self,
+        producer: ProducerIdAndEpoch,
+        result: TransactionResult,
+        inputs: TransitionContext<'_>,
+    ) -> Decision {
         let TxnMetadata { state, producer: known, previous_producer_id, .. } = self.metadata;
         let completed = match state {
             TxnState::CompleteCommit => Some(TransactionResult::Commit),
             TxnState::CompleteAbort => Some(TransactionResult::Abort),
             _ => None,
         };
-        let is_retry = if means.bumps_epoch {
+        let is_retry = if inputs.bumps_epoch {
             self.check_idle()?;
             // A retry still carries the epoch from before the bump.
             let was_bumped = producer.id == known.id && producer.epoch == known.epoch - 1;
@@ -146,24 +156,24 @@ impl TxnEntry {
         }
         self.check_producer(producer)?;
         // Under version 2 a producer cannot know whether a leader has added a partition, so it may abort an empty one.
-        let may_be_empty = means.bumps_epoch && result == TransactionResult::Abort;
+        let may_be_empty = inputs.bumps_epoch && result == TransactionResult::Abort;
         require(state == TxnState::Ongoing || may_be_empty, ErrorCode::InvalidTxnState)?;
-        self.prepare(result, means)
+        self.prepare(result, inputs)
     }
 
     /// Source: prepareAbortOrCommit.
-    fn prepare(&self, result: TransactionResult, means: Means<'_>) -> Decision {
+    fn prepare(&self, result: TransactionResult, inputs: TransitionContext<'_>) -> Decision {
         let mut next = self.next(match result {
             TransactionResult::Commit => TxnState::PrepareCommit,
             TransactionResult::Abort => TxnState::PrepareAbort,
         });
-        next.bumps_epoch = means.bumps_epoch;
+        next.bumps_epoch = inputs.bumps_epoch;
         if self.metadata.state != TxnState::Ongoing {
-            next.started = Some(means.at);
+            next.started = Some(inputs.at);
         }
-        if means.bumps_epoch {
+        if inputs.bumps_epoch {
             let epoch = next.producer.epoch;
-            next.next_producer_id = (epoch >= LAST_EPOCH).then(means.new_producer_id).transpose()?;
+            next.next_producer_id = (epoch >= LAST_EPOCH).then(inputs.new_producer_id).transpose()?;
             next.last_epoch = Some(epoch);
             next.producer.epoch = epoch.saturating_add(1);
         }

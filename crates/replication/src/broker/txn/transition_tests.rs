@@ -1,6 +1,6 @@
 //! The coordinator's decisions, with the values of TransactionCoordinatorTest.
 
-use super::transition::{Decision, Means, TxnEntry};
+use super::transition::{Decision, TransitionContext, TxnEntry};
 use crate::base::error_code::ErrorCode::{self, *};
 use crate::base::id::{ProducerIdAndEpoch, TopicId, TopicPartition};
 use crate::base::time::{Millis, SimTime};
@@ -24,27 +24,32 @@ fn entry(state: TxnState, epoch: i16) -> TxnEntry {
     TxnEntry::new(TxnMetadata { state, producer: at(epoch), ..TxnMetadata::new(ID, TIMEOUT) })
 }
 
-fn apply(entry: &mut TxnEntry, version: i16, decide: impl Fn(&mut TxnEntry, Means<'_>) -> Decision) -> After {
-    let means = Means { at: SimTime::ZERO, bumps_epoch: version == 2, new_producer_id: &mut || Ok(NEXT_ID) };
-    if let Some(written) = decide(entry, means)? {
+fn apply(
+    entry: &mut TxnEntry,
+    version: i16,
+    decide: impl Fn(&mut TxnEntry, TransitionContext<'_>) -> Decision,
+) -> After {
+    let inputs =
+        TransitionContext { at: SimTime::ZERO, bumps_epoch: version == 2, new_producer_id: &mut || Ok(NEXT_ID) };
+    if let Some(written) = decide(entry, inputs)? {
         *entry = TxnEntry::new(written);
     }
     Ok((entry.metadata.state, entry.metadata.producer.epoch))
 }
 
 fn init(entry: &mut TxnEntry, current: impl Into<Option<ProducerIdAndEpoch>> + Copy) -> After {
-    apply(entry, 2, |entry, means| entry.init(current.into(), TIMEOUT, means))
+    apply(entry, 2, |entry, inputs| entry.init(current.into(), TIMEOUT, inputs))
 }
 
 fn end(entry: &mut TxnEntry, version: i16, epoch: i16, result: TransactionResult) -> After {
-    apply(entry, version, |entry, means| entry.end(at(epoch), result, means))
+    apply(entry, version, |entry, inputs| entry.end(at(epoch), result, inputs))
 }
 
 #[test]
 fn a_new_producer_has_the_ongoing_transaction_aborted_and_must_ask_again() {
     let mut entry = entry(Ongoing, 1);
     assert_eq!(init(&mut entry, Option::None), Ok((PrepareAbort, 2)));
-    assert_eq!(super::requests::Asked::Init.response(Ok(&entry)).first_error(), ConcurrentTransactions);
+    assert_eq!(super::requests::RequestKind::Init.response(Ok(&entry)).first_error(), ConcurrentTransactions);
     assert_eq!(init(&mut entry, Option::None), Err(ConcurrentTransactions));
     assert_eq!(init(&mut TxnEntry::new(entry.completion()), Option::None), Ok((Empty, 3)));
 }
@@ -66,7 +71,7 @@ fn an_epoch_bump_from_an_old_epoch_or_another_id_is_fenced() {
 fn fencing_bumps_the_epoch_once_although_its_write_fails() {
     for version in [1, 2] {
         let mut entry = entry(Ongoing, 1);
-        assert!(apply(&mut entry, version, |entry, means| entry.fence(means).and(Err(NotEnoughReplicas))).is_err());
+        assert!(apply(&mut entry, version, |entry, inputs| entry.fence(inputs).and(Err(NotEnoughReplicas))).is_err());
         assert_eq!(apply(&mut entry, version, TxnEntry::fence), Ok((PrepareAbort, 2)));
     }
 }
@@ -105,7 +110,7 @@ fn end_txn_is_answered_by_state_result_and_epoch() {
 fn after_the_last_epoch_a_new_id_begins_when_the_transaction_is_complete() {
     let mut entry = entry(Ongoing, 32_766);
     let next = ProducerIdAndEpoch { id: NEXT_ID, epoch: 0 };
-    let add = |entry: &mut TxnEntry| apply(entry, 2, |entry, means| entry.add(next, &[PARTITION], means.at));
+    let add = |entry: &mut TxnEntry| apply(entry, 2, |entry, inputs| entry.add(next, &[PARTITION], inputs.at));
     assert_eq!(end(&mut entry, 2, 32_766, Commit), Ok((PrepareCommit, 32_767)));
     assert_eq!(entry.next_producer(), next);
     assert_eq!(add(&mut entry), Err(ConcurrentTransactions));

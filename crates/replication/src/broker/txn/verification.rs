@@ -1,5 +1,5 @@
 //! Before a leader lets a transaction write to a partition for the first time, it asks the coordinator. Under
-//! `transaction.version` 2 the question adds the partition; under earlier versions it checks that the producer has.
+//! `transaction.version` 2 that request adds the partition; under earlier versions it checks that the producer has.
 //! Without it a record could open a transaction of which no coordinator knows, and which would hang.
 //!
 //! Source: ReplicaManager.handleProduceAppend, maybeSendPartitionsToTransactionCoordinator, AddPartitionsToTxnManager;
@@ -23,9 +23,9 @@ use crate::message::group::OffsetCommitResponse;
 use crate::message::txn::{AddPartitionsToTxnRequest, AddPartitionsToTxnResponse};
 use crate::message::{Purpose, Request, Response};
 
-/// A Produce or TxnOffsetCommit that waits for the coordinator's word.
+/// A Produce or TxnOffsetCommit that waits for verification by the coordinator.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Unverified {
+pub struct UnverifiedRequest {
     pub requester: Requester,
     pub transactional_id: Arc<str>,
     /// The unanswered AddPartitionsToTxn; `None` during the back-off.
@@ -45,7 +45,7 @@ struct Part {
     guard: Result<Option<u64>, ErrorCode>,
 }
 
-impl Unverified {
+impl UnverifiedRequest {
     fn asked_about(&mut self) -> impl Iterator<Item = &mut Part> {
         self.parts.iter_mut().filter(|part| matches!(part.guard, Ok(Some(_))))
     }
@@ -95,7 +95,7 @@ impl Broker {
             }
             _ => return,
         };
-        let held = Unverified {
+        let held = UnverifiedRequest {
             requester,
             transactional_id,
             sent: None,
@@ -108,11 +108,11 @@ impl Broker {
         if is_enabled && context.config.rules.on(Rule::LeaderAsksTransactionCoordinator) {
             self.ask_txn_coordinator(context, held);
         } else {
-            self.write_verified(context, Unverified { parts: Vec::new(), ..held });
+            self.write_verified(context, UnverifiedRequest { parts: Vec::new(), ..held });
         }
     }
 
-    fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: Unverified) {
+    fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: UnverifiedRequest) {
         // Correlation ids are never used twice, so one serves as the guard and as the timer's key.
         let guard = self.next_correlation().0;
         for part in &mut held.parts {
@@ -163,7 +163,7 @@ impl Broker {
         &mut self,
         context: &mut Context<'_>,
         awaits: &dyn Fn((BrokerId, CorrelationId)) -> bool,
-    ) -> Option<(u32, Unverified)> {
+    ) -> Option<(u32, UnverifiedRequest)> {
         let unverified = &mut self.txn_mut().unverified;
         let key = *unverified.iter().find(|(_, held)| held.sent.is_some_and(awaits))?.0;
         context.out.cancel_timer(Timer::Txn(TxnTimer::Verification(key)));
@@ -186,7 +186,7 @@ impl Broker {
             && context.at < held.since + config.add_partitions_backoff_max.min(config.request_timeout)
         {
             context.out.set_timer(Timer::Txn(TxnTimer::Verification(key)), config.add_partitions_backoff);
-            self.txn_mut().unverified.insert(key, Unverified { sent: None, ..held });
+            self.txn_mut().unverified.insert(key, UnverifiedRequest { sent: None, ..held });
             return;
         }
         for (part, (_, error)) in held.asked_about().zip(&response.partitions) {
@@ -217,7 +217,7 @@ impl Broker {
     }
 
     /// Carries the request out for the partitions that passed, and refuses it for the others.
-    fn write_verified(&mut self, context: &mut Context<'_>, held: Unverified) {
+    fn write_verified(&mut self, context: &mut Context<'_>, held: UnverifiedRequest) {
         let mut refused = Vec::new();
         for part in &held.parts {
             if let Err(error) = self.check_verified(context, part, held.producer) {
@@ -237,7 +237,8 @@ impl Broker {
         }
     }
 
-    /// Whether what was verified still holds. Source: UnifiedLog.analyzeAndValidateProducerState.
+    /// Checks that the verification is still valid at the time of the append. Source:
+    /// UnifiedLog.analyzeAndValidateProducerState.
     fn check_verified(
         &self,
         context: &Context<'_>,

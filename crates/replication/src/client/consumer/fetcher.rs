@@ -1,11 +1,11 @@
-//! Fetching: whom to ask for which partitions, and what an answer does to the position.
+//! The consumer's fetcher: which broker each partition is fetched from, and how a response moves the position.
 //!
 //! Source: AbstractFetch.prepareFetchRequests, handleFetchSuccess; FetchCollector; CompletedFetch.
 
 use super::subscription::{
-    AskedPartition, AssignedPartition, FetchPosition, FetchState, ResetStrategy, reset_strategy,
+    AssignedPartition, FetchPosition, FetchState, RequestedPartition, ResetStrategy, reset_strategy,
 };
-use super::{Asked, Consumer, reader};
+use super::{Consumer, SentRequest, reader};
 use crate::base::config::{AutoOffsetReset, ConsumerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicPartition};
@@ -27,25 +27,25 @@ use crate::outbox::Outbox;
 
 /// What a consumer does about a partition's error in a Fetch answer.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum FetchVerdict {
-    /// Metadata may be wrong: ask for it, go back to the leader, fetch again.
+pub enum FetchErrorAction {
+    /// The metadata may be stale: refresh it, return to the leader and fetch again.
     Refresh,
-    /// Fetch again; the broker is behind, or had trouble of its own.
+    /// Fetch again: the broker's metadata is behind, or it had a transient error.
     Ignore,
     /// The replica does not have the position: ask the leader.
     BackToLeader,
-    /// Nor has the leader: begin anew.
+    /// The leader does not have the position either: reset it.
     Reset(ResetStrategy),
     Fail(ReadError),
 }
 
 /// Source: FetchCollector.handleInitializeErrors.
-pub fn fetch_verdict(
+pub fn fetch_error_action(
     error: ErrorCode,
     position: Offset,
     from_preferred_replica: bool,
     policy: AutoOffsetReset,
-) -> FetchVerdict {
+) -> FetchErrorAction {
     match error {
         ErrorCode::NotLeaderOrFollower
         | ErrorCode::ReplicaNotAvailable
@@ -54,14 +54,14 @@ pub fn fetch_verdict(
         | ErrorCode::OffsetNotAvailable
         | ErrorCode::UnknownTopicOrPartition
         | ErrorCode::UnknownTopicId
-        | ErrorCode::InconsistentTopicId => FetchVerdict::Refresh,
-        ErrorCode::UnknownLeaderEpoch | ErrorCode::UnknownServerError => FetchVerdict::Ignore,
-        ErrorCode::OffsetOutOfRange if from_preferred_replica => FetchVerdict::BackToLeader,
+        | ErrorCode::InconsistentTopicId => FetchErrorAction::Refresh,
+        ErrorCode::UnknownLeaderEpoch | ErrorCode::UnknownServerError => FetchErrorAction::Ignore,
+        ErrorCode::OffsetOutOfRange if from_preferred_replica => FetchErrorAction::BackToLeader,
         ErrorCode::OffsetOutOfRange => match reset_strategy(policy) {
-            Some(strategy) => FetchVerdict::Reset(strategy),
-            None => FetchVerdict::Fail(ReadError::OffsetOutOfRange { position }),
+            Some(strategy) => FetchErrorAction::Reset(strategy),
+            None => FetchErrorAction::Fail(ReadError::OffsetOutOfRange { position }),
         },
-        other => FetchVerdict::Fail(ReadError::Broker(other)),
+        other => FetchErrorAction::Fail(ReadError::Broker(other)),
     }
 }
 
@@ -95,8 +95,8 @@ impl Consumer {
             && entry.is_none_or(|entry| !entry.offline_replicas.contains(&replica))
     }
 
-    /// One Fetch, for all its partitions, to each broker that has none on its way.
-    /// Source: AbstractFetch.prepareFetchRequests.
+    /// One Fetch, for all its partitions, to each broker that has none in flight. Source:
+    /// AbstractFetch.prepareFetchRequests.
     pub(super) fn send_fetches(
         &mut self,
         at: SimTime,
@@ -105,8 +105,8 @@ impl Consumer {
         out: &mut Outbox,
     ) {
         self.give_up_offline_replicas(at);
-        let busy: Set<BrokerId> = self.client.in_flight().filter(|(.., asked)| asked.is_fetch()).map(|f| f.0).collect();
-        let mut by_node: Map<BrokerId, Vec<(AskedPartition<Offset>, FetchPosition)>> = Map::new();
+        let busy: Set<BrokerId> = self.client.in_flight().filter(|(.., sent)| sent.is_fetch()).map(|f| f.0).collect();
+        let mut by_node: Map<BrokerId, Vec<(RequestedPartition<Offset>, FetchPosition)>> = Map::new();
         let mut leader_missing = false;
         for (name, partition) in self.assigned.iter().filter(|(_, partition)| !partition.is_paused) {
             let (FetchState::Fetching(position), Some(id)) = (partition.state, self.id_of(name)) else {
@@ -114,7 +114,9 @@ impl Consumer {
             };
             match self.target(name, partition, at) {
                 Some(node) if busy.contains(&node) => {}
-                Some(node) => by_node.entry(node).or_default().push((asked(name, id, position.offset), position)),
+                Some(node) => {
+                    by_node.entry(node).or_default().push((requested_partition(name, id, position.offset), position))
+                }
                 None => leader_missing = true,
             }
         }
@@ -125,17 +127,17 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
-            let wanted = partitions.iter().map(|(asked, position)| fetch_partition(asked.id, *position, config));
+            let wanted = partitions.iter().map(|(sent, position)| fetch_partition(sent.id, *position, config));
             let session = self.fetch_sessions.entry(node).or_default();
-            let ids: Set<TopicPartition> = partitions.iter().map(|(asked, _)| asked.id).collect();
+            let ids: Set<TopicPartition> = partitions.iter().map(|(sent, _)| sent.id).collect();
             let unwanted = session.partitions().keys().filter(|id| !ids.contains(id)).copied().collect();
             let request = fetch_request(session.build(wanted.collect(), unwanted), config);
-            let asked = partitions.into_iter().map(|(asked, _)| asked).collect();
-            self.client.send(node, request, Asked::Fetch(asked), at, settings, out);
+            let sent = partitions.into_iter().map(|(sent, _)| sent).collect();
+            self.client.send(node, request, SentRequest::Fetch(sent), at, settings, out);
         }
     }
 
-    /// A preferred replica that is not online any more is given up, and metadata asked for.
+    /// Drops preferred read replicas that are offline, and requests a metadata update.
     fn give_up_offline_replicas(&mut self, at: SimTime) {
         let offline = |(name, partition): (&NamedPartition, &AssignedPartition)| {
             let replica = partition.preferred_read_replica(at)?;
@@ -152,35 +154,38 @@ impl Consumer {
 
     pub(super) fn handle_fetch_response(
         &mut self,
-        asked: &[AskedPartition<Offset>],
+        sent: &[RequestedPartition<Offset>],
         response: &FetchResponse,
         at: SimTime,
         config: &ConsumerConfig,
         out: &mut Outbox,
     ) {
         for fetched in &response.partitions {
-            self.apply_leader_hint(asked, fetched);
-            let Some(one) = asked.iter().find(|one| one.id == fetched.partition) else {
+            self.apply_leader_hint(sent, fetched);
+            let Some(entry) = sent.iter().find(|entry| entry.id == fetched.partition) else {
                 continue;
             };
-            let Some(partition) = self.assigned.get_mut(&one.name) else {
+            let Some(partition) = self.assigned.get_mut(&entry.name) else {
                 continue;
             };
             // A position that moved, or is not usable now, makes the answer stale.
             let position = match partition.state {
-                FetchState::Fetching(position) if position.offset == one.question && !partition.is_paused => position,
+                FetchState::Fetching(position) if position.offset == entry.requested && !partition.is_paused => {
+                    position
+                }
                 _ => continue,
             };
             if fetched.error.is_error() {
-                self.handle_fetch_error(one, fetched.error, position, at, config, out);
+                self.handle_fetch_error(entry, fetched.error, position, at, config, out);
             } else {
                 take_records(partition, position, fetched, at, config, out);
             }
         }
     }
 
-    /// A refused partition's new leader is used at once. Source: AbstractFetch.handleFetchSuccess; KIP-951.
-    fn apply_leader_hint(&mut self, asked: &[AskedPartition<Offset>], fetched: &FetchedPartition) {
+    /// Switches to the leader that an error response names, without waiting for metadata. Source:
+    /// AbstractFetch.handleFetchSuccess; KIP-951.
+    fn apply_leader_hint(&mut self, sent: &[RequestedPartition<Offset>], fetched: &FetchedPartition) {
         let refused = matches!(fetched.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
         let (true, Some(hint)) = (refused, fetched.current_leader) else {
             return;
@@ -189,8 +194,8 @@ impl Consumer {
             return;
         }
         let current_leader = self.client.metadata.current_leader(fetched.partition);
-        if let Some(one) = asked.iter().find(|one| one.id == fetched.partition)
-            && let Some(partition) = self.assigned.get_mut(&one.name)
+        if let Some(entry) = sent.iter().find(|entry| entry.id == fetched.partition)
+            && let Some(partition) = self.assigned.get_mut(&entry.name)
         {
             partition.maybe_validate_position(current_leader);
         }
@@ -198,40 +203,40 @@ impl Consumer {
 
     fn handle_fetch_error(
         &mut self,
-        one: &AskedPartition<Offset>,
+        entry: &RequestedPartition<Offset>,
         error: ErrorCode,
         position: FetchPosition,
         at: SimTime,
         config: &ConsumerConfig,
         out: &mut Outbox,
     ) {
-        let Some(partition) = self.assigned.get_mut(&one.name) else {
+        let Some(partition) = self.assigned.get_mut(&entry.name) else {
             return;
         };
         let from_replica = partition.preferred_read_replica(at).is_some();
-        match fetch_verdict(error, position.offset, from_replica, config.auto_offset_reset) {
-            FetchVerdict::Ignore => {}
-            FetchVerdict::BackToLeader => partition.preferred_read_replica = None,
-            FetchVerdict::Refresh => {
+        match fetch_error_action(error, position.offset, from_replica, config.auto_offset_reset) {
+            FetchErrorAction::Ignore => {}
+            FetchErrorAction::BackToLeader => partition.preferred_read_replica = None,
+            FetchErrorAction::Refresh => {
                 partition.preferred_read_replica = None;
                 self.client.metadata.request_update(false);
             }
-            FetchVerdict::Reset(strategy) => {
-                out.explain(Why::PositionOutOfRange { partition: one.id, position: position.offset });
+            FetchErrorAction::Reset(strategy) => {
+                out.explain(Why::PositionOutOfRange { partition: entry.id, position: position.offset });
                 partition.request_reset(strategy);
             }
-            FetchVerdict::Fail(error) => {
+            FetchErrorAction::Fail(error) => {
                 partition.state = FetchState::Failed(position, error);
-                out.complete(Completion::ReadFailed { partition: one.id, error });
+                out.complete(Completion::ReadFailed { partition: entry.id, error });
             }
         }
     }
 
     /// Source: AbstractFetch.handleFetchFailure.
-    pub(super) fn handle_lost_fetch(&mut self, node: BrokerId, asked: &[AskedPartition<Offset>]) {
+    pub(super) fn handle_lost_fetch(&mut self, node: BrokerId, sent: &[RequestedPartition<Offset>]) {
         self.fetch_sessions.entry(node).or_default().start_over();
-        for one in asked {
-            if let Some(partition) = self.assigned.get_mut(&one.name) {
+        for entry in sent {
+            if let Some(partition) = self.assigned.get_mut(&entry.name) {
                 partition.preferred_read_replica = None;
             }
         }
@@ -261,8 +266,8 @@ pub(super) fn fetch_request(built: FetchRequestData, config: &ConsumerConfig) ->
     })
 }
 
-pub(super) fn asked<Q>(name: &NamedPartition, id: TopicPartition, question: Q) -> AskedPartition<Q> {
-    AskedPartition { name: name.clone(), id, question }
+pub(super) fn requested_partition<Q>(name: &NamedPartition, id: TopicPartition, requested: Q) -> RequestedPartition<Q> {
+    RequestedPartition { name: name.clone(), id, requested }
 }
 
 /// Hands the records to the application and moves the position behind the last batch.
@@ -299,9 +304,9 @@ fn take_records(
     });
 }
 
-/// Batches that no application sees, by their base offsets: markers, and for a read-committed reader what was aborted. They are
-/// gone past like any other, so offsets have holes.
-/// Source: CompletedFetch.nextFetchedRecord, consumeAbortedTransactionsUpTo; KIP-98.
+/// The base offsets of the batches that the application does not get: transaction markers and, with `read_committed`,
+/// aborted batches. The position still moves past them, so the application sees gaps in the offsets. Source:
+/// CompletedFetch.nextFetchedRecord, consumeAbortedTransactionsUpTo; KIP-98.
 fn left_out(fetched: &FetchedPartition) -> Vec<Offset> {
     let mut transactions: Vec<_> = fetched.aborted_transactions.clone();
     sort_by_key(&mut transactions, |transaction| transaction.first_offset);

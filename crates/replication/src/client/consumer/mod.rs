@@ -1,8 +1,8 @@
 //! The Java consumer: it pulls records from the leaders and hands them to its application.
 //!
-//! One pass: compare positions with new metadata, validate or reset those that need it, then one Fetch to each broker
-//! that has none on its way. The broker answers up to the high watermark; the position moves as records reach the
-//! application, which takes them at once and polls again.
+//! Each poll checks the positions against new metadata, validates or resets those that need it, and sends one Fetch to
+//! each broker that has none in flight. The broker returns records up to the high watermark. The application takes them
+//! at once, which moves the position, and polls again.
 //!
 //! With a `group.id`, its group gives it partitions and keeps its offsets (`group/`). Without one it saves positions in
 //! its own memory, and they end with the process.
@@ -21,10 +21,12 @@ mod tests;
 
 use std::sync::Arc;
 
-use self::group::{GroupAsked, GroupClient};
-use self::subscription::{AskedPartition, AssignedPartition, FetchPosition, FetchState, Question, ResetStrategy};
+use self::group::{GroupClient, SentGroupRequest};
+use self::subscription::{
+    AssignedPartition, FetchPosition, FetchState, OffsetRequestState, RequestedPartition, ResetStrategy,
+};
 use super::metadata::{LeaderAndEpoch, Metadata};
-use super::network::{Lost, NetworkClient};
+use super::network::{LostRequests, NetworkClient};
 use super::settings::ClientSettings;
 use crate::base::config::{ConsumerConfig, Isolation, NodeConfig, ProcessConfig};
 use crate::base::group::CommittedOffset;
@@ -43,18 +45,18 @@ use crate::message::fetch_session::FetchSessionHandler;
 use crate::message::{Body, Envelope, Response};
 use crate::outbox::Outbox;
 
-/// What an unanswered request asked.
+/// An unanswered request, with the state needed to handle its response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Asked {
-    Fetch(Vec<AskedPartition<Offset>>),
-    ListOffsets(Vec<AskedPartition<ResetStrategy>>),
-    Validation(Vec<AskedPartition<FetchPosition>>),
-    Group(GroupAsked),
+pub enum SentRequest {
+    Fetch(Vec<RequestedPartition<Offset>>),
+    ListOffsets(Vec<RequestedPartition<ResetStrategy>>),
+    Validation(Vec<RequestedPartition<FetchPosition>>),
+    Group(SentGroupRequest),
 }
 
-impl Asked {
+impl SentRequest {
     fn is_fetch(&self) -> bool {
-        matches!(self, Asked::Fetch(_))
+        matches!(self, SentRequest::Fetch(_))
     }
 }
 
@@ -63,11 +65,11 @@ pub type SavedOffset = CommittedOffset;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Consumer {
-    pub(crate) client: NetworkClient<Asked>,
+    pub(crate) client: NetworkClient<SentRequest>,
     assigned: Map<NamedPartition, AssignedPartition>,
     saved: Map<NamedPartition, SavedOffset>,
     fetch_sessions: Map<BrokerId, FetchSessionHandler>,
-    /// The metadata with which positions were compared last.
+    /// The metadata version against which the positions were last validated.
     validated_version: u32,
     group: Option<Box<GroupClient>>,
     /// See `steady.rs`.
@@ -102,12 +104,12 @@ impl Consumer {
         match input {
             Input::Message(envelope) => {
                 if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
-                    self.handle_answer(&answered.asked, envelope, at, config, out);
-                    if let (Asked::Fetch(asked), Body::Response(Response::Fetch(response)), Some(node)) =
-                        (answered.asked, &envelope.body, envelope.connection.to.broker())
+                    self.handle_answer(&answered.kind, envelope, at, config, out);
+                    if let (SentRequest::Fetch(sent), Body::Response(Response::Fetch(response)), Some(node)) =
+                        (answered.kind, &envelope.body, envelope.connection.to.broker())
                     {
                         if was_steady && self.stays_steady(response, at) {
-                            return self.fetch_again(node, asked, response, at, config, out);
+                            return self.fetch_again(node, sent, response, at, config, out);
                         }
                         has_fetched = true;
                     }
@@ -171,7 +173,7 @@ impl Consumer {
         self.assigned.insert(name, partition);
     }
 
-    /// Into the consumer's own store, not a group's coordinator.
+    /// Saves a position in the consumer's own memory, not at a group coordinator.
     fn save(&mut self, name: NamedPartition, offset: Option<Offset>) {
         let position = self.assigned.get(&name).and_then(AssignedPartition::position);
         let saved = match (offset, position) {
@@ -189,7 +191,7 @@ impl Consumer {
         self.validate_positions_if_needed(at, settings, out);
         self.reset_positions_if_needed(at, config, settings, out);
         self.send_fetches(at, config, settings, out);
-        // What was found missing on the way may be asked for at once.
+        // The steps above may have requested a metadata update.
         self.client.maybe_update_metadata(at, settings, out);
     }
 
@@ -208,7 +210,7 @@ impl Consumer {
 
     fn handle_answer(
         &mut self,
-        asked: &Asked,
+        sent: &SentRequest,
         envelope: &Envelope,
         at: SimTime,
         config: &ConsumerConfig,
@@ -217,40 +219,46 @@ impl Consumer {
         let Body::Response(response) = &envelope.body else {
             return;
         };
-        match (asked, response) {
-            (Asked::Group(asked), _) => self.member(at, config, out).handle_response(*asked, response),
-            (Asked::Fetch(asked), Response::Fetch(response)) => {
+        match (sent, response) {
+            (SentRequest::Group(sent), _) => self.member(at, config, out).handle_response(*sent, response),
+            (SentRequest::Fetch(sent), Response::Fetch(response)) => {
                 if let Some(session) =
                     envelope.connection.to.broker().and_then(|node| self.fetch_sessions.get_mut(&node))
                 {
                     session.handle_response(response);
                 }
-                self.handle_fetch_response(asked, response, at, config, out);
+                self.handle_fetch_response(sent, response, at, config, out);
             }
-            (Asked::ListOffsets(asked), Response::ListOffsets(response)) => {
-                self.handle_list_offsets_response(asked, response, at, config, out);
+            (SentRequest::ListOffsets(sent), Response::ListOffsets(response)) => {
+                self.handle_list_offsets_response(sent, response, at, config, out);
             }
-            (Asked::Validation(asked), Response::OffsetForLeaderEpoch(response)) => {
-                self.handle_validation_response(asked, response, at, config, out);
+            (SentRequest::Validation(sent), Response::OffsetForLeaderEpoch(response)) => {
+                self.handle_validation_response(sent, response, at, config, out);
             }
             _ => {}
         }
     }
 
-    fn handle_lost_requests(&mut self, lost: Lost<Asked>, at: SimTime, config: &ConsumerConfig, out: &mut Outbox) {
+    fn handle_lost_requests(
+        &mut self,
+        lost: LostRequests<SentRequest>,
+        at: SimTime,
+        config: &ConsumerConfig,
+        out: &mut Outbox,
+    ) {
         if self.group.is_some() {
             self.member(at, config, out).handle_lost(&lost);
         }
-        for (_, asked) in lost.requests {
-            match asked {
-                Asked::Group(_) => {}
+        for (_, sent) in lost.requests {
+            match sent {
+                SentRequest::Group(_) => {}
 
-                Asked::Fetch(asked) => self.handle_lost_fetch(lost.broker, &asked),
-                Asked::ListOffsets(asked) => {
-                    asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
+                SentRequest::Fetch(sent) => self.handle_lost_fetch(lost.broker, &sent),
+                SentRequest::ListOffsets(sent) => {
+                    sent.iter().for_each(|one| self.retry_later(&one.name, one.id, at, config, out));
                 }
-                Asked::Validation(asked) => {
-                    asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
+                SentRequest::Validation(sent) => {
+                    sent.iter().for_each(|one| self.retry_later(&one.name, one.id, at, config, out));
                 }
             }
         }
@@ -282,7 +290,7 @@ fn reader(config: &ConsumerConfig) -> Reader {
     Reader::Consumer { isolation: config.isolation, rack: config.rack.as_deref().map(Arc::from) }
 }
 
-/// What the outside may see.
+/// Read-only accessors for the view and the invariants.
 impl Consumer {
     pub fn assigned(&self) -> &Map<NamedPartition, AssignedPartition> {
         &self.assigned
@@ -302,14 +310,14 @@ impl Consumer {
     }
 
     /// Connections and metadata.
-    pub fn client(&self) -> &NetworkClient<Asked> {
+    pub fn client(&self) -> &NetworkClient<SentRequest> {
         &self.client
     }
 
-    /// The Fetch that is on its way to this broker or parked there, and since when.
-    pub fn fetch_in_flight(&self, broker: BrokerId) -> Option<(SimTime, &[AskedPartition<Offset>])> {
-        self.client.in_flight().find_map(|(to, since, asked)| match asked {
-            Asked::Fetch(partitions) if to == broker => Some((since, partitions.as_slice())),
+    /// The unanswered Fetch to this broker, and when it was sent.
+    pub fn fetch_in_flight(&self, broker: BrokerId) -> Option<(SimTime, &[RequestedPartition<Offset>])> {
+        self.client.in_flight().find_map(|(to, since, sent)| match sent {
+            SentRequest::Fetch(partitions) if to == broker => Some((since, partitions.as_slice())),
             _ => None,
         })
     }
@@ -331,7 +339,7 @@ impl Consumer {
         Some(partition.position()?.offset.0 - partition.log_start_offset?.0)
     }
 
-    /// Why nothing of this partition is being asked for, or what is on its way.
+    /// Why this partition is not being fetched, or which request the consumer is waiting for.
     pub fn why_not_read(&self, name: &NamedPartition, at: SimTime, config: &ConsumerConfig) -> Option<NotRead> {
         let partition = self.assigned.get(name)?;
         if matches!(partition.state, FetchState::Failed(..)) {
@@ -343,9 +351,11 @@ impl Consumer {
         if partition.is_paused || partition.state == FetchState::Initializing {
             return Some(NotRead::Group);
         }
-        match (partition.state, partition.question) {
-            (FetchState::AwaitReset(_), Question::Asked { .. }) => return Some(NotRead::AwaitsReset),
-            (FetchState::AwaitValidation(_), Question::Asked { .. }) => return Some(NotRead::AwaitsValidation),
+        match (partition.state, partition.offset_request) {
+            (FetchState::AwaitReset(_), OffsetRequestState::InFlight { .. }) => return Some(NotRead::AwaitsReset),
+            (FetchState::AwaitValidation(_), OffsetRequestState::InFlight { .. }) => {
+                return Some(NotRead::AwaitsValidation);
+            }
             _ => {}
         }
         let Some(broker) = self.target(name, partition, at) else {

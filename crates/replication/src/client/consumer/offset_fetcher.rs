@@ -4,9 +4,11 @@
 //!
 //! Source: OffsetFetcher, OffsetFetcherUtils, OffsetsForLeaderEpochUtils; KIP-320.
 
-use super::fetcher::asked;
-use super::subscription::{AskedPartition, FetchPosition, FetchState, Question, ResetStrategy, Validation, validate};
-use super::{Asked, Consumer, reader};
+use super::fetcher::requested_partition;
+use super::subscription::{
+    FetchPosition, FetchState, OffsetRequestState, RequestedPartition, ResetStrategy, Validation, validate,
+};
+use super::{Consumer, SentRequest, reader};
 use crate::base::config::ConsumerConfig;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
@@ -22,16 +24,16 @@ use crate::message::admin::NamedPartition;
 use crate::message::application::{Completion, ReadError};
 use crate::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse};
 use crate::message::offset_for_leader_epoch::{
-    EpochQuestion, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
+    OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse, OffsetForLeaderPartition,
 };
 use crate::outbox::Outbox;
 
-type ByNode<Q> = Map<BrokerId, Vec<AskedPartition<Q>>>;
+type ByNode<Q> = Map<BrokerId, Vec<RequestedPartition<Q>>>;
 
 impl Consumer {
     /// Source: OffsetFetcher.validatePositionsIfNeeded.
     pub(super) fn validate_positions_if_needed(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
-        let by_node = self.open_questions(at, |state| match state {
+        let by_node = self.partitions_to_request(at, |state| match state {
             FetchState::AwaitValidation(position) => Some(position),
             _ => None,
         });
@@ -39,16 +41,16 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
-            let question = |one: &AskedPartition<FetchPosition>| EpochQuestion {
-                partition: one.id,
-                current_leader_epoch: one.question.current_leader.epoch,
-                leader_epoch: one.question.offset_epoch.unwrap_or(LeaderEpoch::UNDEFINED),
+            let requested = |entry: &RequestedPartition<FetchPosition>| OffsetForLeaderPartition {
+                partition: entry.id,
+                current_leader_epoch: entry.requested.current_leader.epoch,
+                leader_epoch: entry.requested.offset_epoch.unwrap_or(LeaderEpoch::UNDEFINED),
             };
             let request = Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
-                partitions: partitions.iter().map(question).collect(),
+                partitions: partitions.iter().map(requested).collect(),
             });
-            self.mark_asked(&partitions, node, at);
-            self.client.send(node, request, Asked::Validation(partitions), at, settings, out);
+            self.mark_in_flight(&partitions, node, at);
+            self.client.send(node, request, SentRequest::Validation(partitions), at, settings, out);
         }
     }
 
@@ -60,7 +62,7 @@ impl Consumer {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) {
-        let by_node = self.open_questions(at, |state| match state {
+        let by_node = self.partitions_to_request(at, |state| match state {
             FetchState::AwaitReset(spec) => Some(spec),
             _ => None,
         });
@@ -68,31 +70,31 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
-            let question = |one: &AskedPartition<ResetStrategy>| ListOffsetsPartition {
-                partition: one.id,
-                current_leader_epoch: self.client.metadata.current_leader(one.id).epoch,
-                spec: one.question.spec(at),
+            let requested = |entry: &RequestedPartition<ResetStrategy>| ListOffsetsPartition {
+                partition: entry.id,
+                current_leader_epoch: self.client.metadata.current_leader(entry.id).epoch,
+                spec: entry.requested.spec(at),
             };
             let request = Request::ListOffsets(ListOffsetsRequest {
                 reader: reader(config),
-                partitions: partitions.iter().map(question).collect(),
+                partitions: partitions.iter().map(requested).collect(),
             });
-            self.mark_asked(&partitions, node, at);
-            self.client.send(node, request, Asked::ListOffsets(partitions), at, settings, out);
+            self.mark_in_flight(&partitions, node, at);
+            self.client.send(node, request, SentRequest::ListOffsets(partitions), at, settings, out);
         }
     }
 
-    /// Partitions with something to ask now, by leader. Metadata is wanted for those whose leader is not known.
-    fn open_questions<Q>(&mut self, at: SimTime, question: impl Fn(FetchState) -> Option<Q>) -> ByNode<Q> {
+    /// The partitions that need a request now, by leader. Requests a metadata update for those without a known leader.
+    fn partitions_to_request<Q>(&mut self, at: SimTime, requested: impl Fn(FetchState) -> Option<Q>) -> ByNode<Q> {
         let mut by_node = ByNode::new();
         let mut leader_missing = false;
         for (name, partition) in &self.assigned {
-            let (Some(question), true) = (question(partition.state), partition.question.may_be_put(at)) else {
+            let (Some(requested), true) = (requested(partition.state), partition.offset_request.may_send(at)) else {
                 continue;
             };
             let Some(id) = self.id_of(name) else { continue };
             match self.target(name, partition, at) {
-                Some(node) => by_node.entry(node).or_default().push(asked(name, id, question)),
+                Some(node) => by_node.entry(node).or_default().push(requested_partition(name, id, requested)),
                 None => leader_missing = true,
             }
         }
@@ -102,16 +104,16 @@ impl Consumer {
         by_node
     }
 
-    fn mark_asked<Q>(&mut self, partitions: &[AskedPartition<Q>], broker: BrokerId, since: SimTime) {
-        for one in partitions {
-            if let Some(partition) = self.assigned.get_mut(&one.name) {
-                partition.question = Question::Asked { broker, since };
+    fn mark_in_flight<Q>(&mut self, partitions: &[RequestedPartition<Q>], broker: BrokerId, since: SimTime) {
+        for entry in partitions {
+            if let Some(partition) = self.assigned.get_mut(&entry.name) {
+                partition.offset_request = OffsetRequestState::InFlight { broker, since };
             }
         }
     }
 
     /// Source: SubscriptionState.requestFailed; OffsetFetcher retries after `retry.backoff.ms`.
-    pub(super) fn ask_again_later(
+    pub(super) fn retry_later(
         &mut self,
         name: &NamedPartition,
         id: TopicPartition,
@@ -121,9 +123,9 @@ impl Consumer {
     ) {
         self.client.metadata.request_update(false);
         if let Some(partition) = self.assigned.get_mut(name)
-            && matches!(partition.question, Question::Asked { .. })
+            && matches!(partition.offset_request, OffsetRequestState::InFlight { .. })
         {
-            partition.question = Question::NotBefore(at + config.retry_backoff);
+            partition.offset_request = OffsetRequestState::NotBefore(at + config.retry_backoff);
             out.set_timer(Timer::RetryBackoff(id), config.retry_backoff);
         }
     }
@@ -131,34 +133,34 @@ impl Consumer {
     /// Source: OffsetFetcherUtils.handleListOffsetResponse, resetPositionIfNeeded.
     pub(super) fn handle_list_offsets_response(
         &mut self,
-        asked: &[AskedPartition<ResetStrategy>],
+        sent: &[RequestedPartition<ResetStrategy>],
         response: &ListOffsetsResponse,
         at: SimTime,
         config: &ConsumerConfig,
         out: &mut Outbox,
     ) {
-        for one in asked {
-            let answer = response.partitions.iter().find(|answer| answer.partition == one.id);
+        for entry in sent {
+            let answer = response.partitions.iter().find(|answer| answer.partition == entry.id);
             let Some(answer) = answer.filter(|answer| answer.error == ErrorCode::None) else {
-                self.ask_again_later(&one.name, one.id, at, config, out);
+                self.retry_later(&entry.name, entry.id, at, config, out);
                 continue;
             };
-            self.client.metadata.update_last_seen_epoch_if_newer(one.id, answer.leader_epoch);
-            let current_leader = self.client.metadata.current_leader(one.id);
-            let Some(partition) = self.assigned.get_mut(&one.name) else {
+            self.client.metadata.update_last_seen_epoch_if_newer(entry.id, answer.leader_epoch);
+            let current_leader = self.client.metadata.current_leader(entry.id);
+            let Some(partition) = self.assigned.get_mut(&entry.name) else {
                 continue;
             };
-            if partition.state != FetchState::AwaitReset(one.question) {
+            if partition.state != FetchState::AwaitReset(entry.requested) {
                 continue;
             }
             if answer.offset == Offset::UNKNOWN {
-                // No record is recent enough. That is no error, so the question stands until its time-out is over.
+                // No record is recent enough. That is not an error, so the request is repeated only after its timeout.
                 // Source: OffsetFetcher.resetPositionsAsync (setNextAllowedRetry).
-                partition.question = Question::NotBefore(at + config.request_timeout);
-                out.set_timer(Timer::RetryBackoff(one.id), config.request_timeout);
+                partition.offset_request = OffsetRequestState::NotBefore(at + config.request_timeout);
+                out.set_timer(Timer::RetryBackoff(entry.id), config.request_timeout);
             } else {
                 if let Some(from) = partition.reset_from.take() {
-                    out.explain(Why::PositionReset { partition: one.id, from, to: answer.offset });
+                    out.explain(Why::PositionReset { partition: entry.id, from, to: answer.offset });
                 }
                 partition.seek_unvalidated(FetchPosition { offset: answer.offset, offset_epoch: None, current_leader });
             }
@@ -168,36 +170,36 @@ impl Consumer {
     /// Source: OffsetFetcher.validatePositionsAsync; OffsetsForLeaderEpochUtils.handleResponse.
     pub(super) fn handle_validation_response(
         &mut self,
-        asked: &[AskedPartition<FetchPosition>],
+        sent: &[RequestedPartition<FetchPosition>],
         response: &OffsetForLeaderEpochResponse,
         at: SimTime,
         config: &ConsumerConfig,
         out: &mut Outbox,
     ) {
-        for one in asked {
-            let answer = response.partitions.iter().find(|answer| answer.partition == one.id);
+        for entry in sent {
+            let answer = response.partitions.iter().find(|answer| answer.partition == entry.id);
             let Some(answer) = answer.filter(|answer| answer.error == ErrorCode::None) else {
-                self.ask_again_later(&one.name, one.id, at, config, out);
+                self.retry_later(&entry.name, entry.id, at, config, out);
                 continue;
             };
-            let Some(partition) = self.assigned.get_mut(&one.name) else {
+            let Some(partition) = self.assigned.get_mut(&entry.name) else {
                 continue;
             };
-            // An answer about another position, or another leader epoch, is dropped; the question is put again.
-            if partition.state != FetchState::AwaitValidation(one.question) {
+            // A response about another position or leader epoch is ignored, and the request is sent again.
+            if partition.state != FetchState::AwaitValidation(entry.requested) {
                 continue;
             }
-            partition.question = Question::NotAsked;
-            let position = one.question;
+            partition.offset_request = OffsetRequestState::NotSent;
+            let position = entry.requested;
             match validate(position, answer.leader_epoch, answer.end_offset, config.auto_offset_reset) {
                 Validation::Valid => partition.state = FetchState::Fetching(position),
                 Validation::Reset(strategy) => {
-                    out.explain(Why::PositionOutOfRange { partition: one.id, position: position.offset });
+                    out.explain(Why::PositionOutOfRange { partition: entry.id, position: position.offset });
                     partition.request_reset(strategy);
                 }
                 Validation::Truncated { to, epoch } => {
                     out.explain(Why::PositionTruncated {
-                        partition: one.id,
+                        partition: entry.id,
                         position: position.offset,
                         end_offset: to,
                         leader_epoch: epoch,
@@ -205,7 +207,7 @@ impl Consumer {
                     partition.state =
                         FetchState::Fetching(FetchPosition { offset: to, offset_epoch: Some(epoch), ..position });
                 }
-                Validation::Failed(error) => fail(partition, position, one.id, error, out),
+                Validation::Failed(error) => fail(partition, position, entry.id, error, out),
             }
         }
     }

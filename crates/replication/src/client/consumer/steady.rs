@@ -1,12 +1,12 @@
-//! Fetches again without going through all assigned partitions.
+//! An optimisation: the consumer fetches again without scanning all assigned partitions.
 //!
-//! Kafka's consumer builds every Fetch from its whole assignment. While it is *steady*, every partition is in a Fetch that is on
-//! its way, and an answer without errors can only move positions. The next Fetch to that broker is then the last one with
-//! those positions, so it costs what has changed. Any other input ends the steady state.
+//! Kafka's consumer builds every Fetch from its whole assignment. While it is *steady*, every partition is in an
+//! unanswered Fetch, and an answer without errors can only move positions. The next Fetch to that broker is then the
+//! last one with those positions, so its cost is proportional to the changes. Any other input ends the steady state.
 
 use super::fetcher::{fetch_partition, fetch_request};
-use super::subscription::{AskedPartition, FetchState};
-use super::{Asked, Consumer};
+use super::subscription::{FetchState, RequestedPartition};
+use super::{Consumer, SentRequest};
 use crate::base::config::ConsumerConfig;
 use crate::base::id::BrokerId;
 use crate::base::map::Map;
@@ -23,36 +23,36 @@ impl Consumer {
         self.is_steady = false;
     }
 
-    /// Whether the Fetch requests on their way are exactly those that it would send now.
+    /// Whether the Fetch requests in flight are exactly those that it would send now.
     pub(super) fn is_fetching_everything(&self, config: &ConsumerConfig) -> bool {
-        let is_current = |node: BrokerId, one: &AskedPartition<Offset>| {
-            let partition = self.assigned.get(&one.name)?;
+        let is_current = |node: BrokerId, entry: &RequestedPartition<Offset>| {
+            let partition = self.assigned.get(&entry.name)?;
             let FetchState::Fetching(position) = partition.state else { return None };
-            let sent = self.fetch_sessions.get(&node)?.partitions().get(&one.id)?;
+            let sent = self.fetch_sessions.get(&node)?.partitions().get(&entry.id)?;
             Some(
                 !partition.is_paused
                     && partition.preferred_read_replica.is_none()
                     && position.current_leader.leader == Some(node)
-                    && self.id_of(&one.name) == Some(one.id)
-                    && *sent == fetch_partition(one.id, position, config),
+                    && self.id_of(&entry.name) == Some(entry.id)
+                    && *sent == fetch_partition(entry.id, position, config),
             )
         };
         let mut count = 0;
-        for (node, _, asked) in self.client.in_flight() {
-            let Asked::Fetch(asked) = asked else { continue };
-            if !asked.iter().all(|one| is_current(node, one) == Some(true)) {
+        for (node, _, sent) in self.client.in_flight() {
+            let SentRequest::Fetch(sent) = sent else { continue };
+            if !sent.iter().all(|entry| is_current(node, entry) == Some(true)) {
                 return false;
             }
-            count += asked.len();
+            count += sent.len();
         }
         count == self.assigned.len()
     }
 
-    /// Whether a steady consumer has nothing to do about this answer but to take its records and fetch again.
+    /// Whether this response needs no more than taking its records and fetching again.
     pub(super) fn stays_steady(&self, response: &FetchResponse, at: SimTime) -> bool {
         !response.error.is_error()
             && response.session_id != SessionId::NONE
-            && response.partitions.iter().all(|one| !one.error.is_error() && one.preferred_read_replica.is_none())
+            && response.partitions.iter().all(|entry| !entry.error.is_error() && entry.preferred_read_replica.is_none())
             && self.group().is_none_or(|group| group.has_nothing_due(at))
     }
 
@@ -60,7 +60,7 @@ impl Consumer {
     pub(super) fn fetch_again(
         &mut self,
         node: BrokerId,
-        mut asked: Vec<AskedPartition<Offset>>,
+        mut sent: Vec<RequestedPartition<Offset>>,
         response: &FetchResponse,
         at: SimTime,
         config: &ConsumerConfig,
@@ -70,18 +70,18 @@ impl Consumer {
         self.client.maybe_update_metadata(at, settings, out);
         self.is_steady = self.client.ready(node, at, settings, out).is_ok();
         if self.is_steady {
-            // By their place in the request, which is the order of the assignment.
+            // Sorted by index in the request, which is the order of the assignment.
             let mut moved = Map::new();
             for fetched in &response.partitions {
-                if let Some(place) = asked.iter().position(|one| one.id == fetched.partition)
-                    && let Some(position) = self.assigned[&asked[place].name].position()
+                if let Some(place) = sent.iter().position(|entry| entry.id == fetched.partition)
+                    && let Some(position) = self.assigned[&sent[place].name].position()
                 {
-                    asked[place].question = position.offset;
+                    sent[place].requested = position.offset;
                     moved.insert(place, fetch_partition(fetched.partition, position, config));
                 }
             }
             let built = self.fetch_sessions.entry(node).or_default().build(moved.into_values().collect(), Vec::new());
-            self.client.send(node, fetch_request(built, config), Asked::Fetch(asked), at, settings, out);
+            self.client.send(node, fetch_request(built, config), SentRequest::Fetch(sent), at, settings, out);
         }
         self.client.maybe_update_metadata(at, settings, out);
     }

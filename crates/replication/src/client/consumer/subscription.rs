@@ -1,8 +1,8 @@
-//! Where a consumer stands in a partition, and what a new leader does to that.
+//! A consumer's position in each assigned partition, and how a leader change affects it.
 //!
-//! A position is usable in `Fetching` only. After a leader change it is first compared with the new leader's log, if
-//! the consumer knows the epoch of what it read last (KIP-320); a position set by hand or by a reset has no such epoch
-//! and is never compared.
+//! A position is used only in the state `Fetching`. After a leader change it is first compared with the new leader's
+//! log, if the consumer knows the epoch of what it read last (KIP-320); a position set by hand or by a reset has no
+//! such epoch and is never compared.
 //!
 //! Differs: an exception that Kafka throws from every `poll()` until the application seeks is reported once, and the
 //! partition then waits in `Failed`.
@@ -63,11 +63,11 @@ impl ResetStrategy {
     }
 }
 
-/// A question about a partition's position, put to its leader.
+/// The state of a ListOffsets or OffsetForLeaderEpoch request for a partition's position.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Question {
-    NotAsked,
-    Asked {
+pub enum OffsetRequestState {
+    NotSent,
+    InFlight {
         broker: BrokerId,
         since: SimTime,
     },
@@ -75,17 +75,17 @@ pub enum Question {
     NotBefore(SimTime),
 }
 
-impl Question {
-    pub fn may_be_put(self, at: SimTime) -> bool {
+impl OffsetRequestState {
+    pub fn may_send(self, at: SimTime) -> bool {
         match self {
-            Question::NotAsked => true,
-            Question::Asked { .. } => false,
-            Question::NotBefore(time) => time <= at,
+            OffsetRequestState::NotSent => true,
+            OffsetRequestState::InFlight { .. } => false,
+            OffsetRequestState::NotBefore(time) => time <= at,
         }
     }
 }
 
-/// Another replica than the leader, named by the leader, and until when it is used (KIP-392).
+/// The follower that the leader told the consumer to read from, and when that preference expires (KIP-392).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct PreferredReadReplica {
     pub broker: BrokerId,
@@ -96,12 +96,12 @@ pub struct PreferredReadReplica {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AssignedPartition {
     pub state: FetchState,
-    pub question: Question,
+    pub offset_request: OffsetRequestState,
     /// Not fetched: it is being revoked, or the application does not poll.
     pub is_paused: bool,
     /// The position that a pending reset gave up; kept only to explain the jump.
     pub reset_from: Option<Offset>,
-    /// As of the last Fetch answer, like the two after it; none before the first.
+    /// This and the next two are from the last Fetch response, and `None` before the first.
     pub high_watermark: Option<Offset>,
     pub last_stable_offset: Option<Offset>,
     pub log_start_offset: Option<Offset>,
@@ -117,7 +117,7 @@ pub enum Validation {
     Truncated { to: Offset, epoch: LeaderEpoch },
     /// The leader knows nothing of that epoch: start over as `auto.offset.reset` says.
     Reset(ResetStrategy),
-    /// As the two before, with `auto.offset.reset=none`.
+    /// Truncation or an unknown epoch with `auto.offset.reset=none`: `poll()` throws.
     Failed(ReadError),
 }
 
@@ -125,7 +125,7 @@ impl AssignedPartition {
     pub fn new(state: FetchState) -> Self {
         AssignedPartition {
             state,
-            question: Question::NotAsked,
+            offset_request: OffsetRequestState::NotSent,
             is_paused: false,
             reset_from: None,
             high_watermark: None,
@@ -148,7 +148,7 @@ impl AssignedPartition {
     /// Goes to a position, through validation if both it and the leader have an epoch.
     /// Source: SubscriptionState.seekUnvalidated, TopicPartitionState.validatePosition.
     pub fn seek_unvalidated(&mut self, position: FetchPosition) {
-        self.question = Question::NotAsked;
+        self.offset_request = OffsetRequestState::NotSent;
         self.state = match (position.offset_epoch, position.current_leader.epoch) {
             (Some(_), Some(_)) => FetchState::AwaitValidation(position),
             _ => FetchState::Fetching(position),
@@ -156,14 +156,14 @@ impl AssignedPartition {
     }
 
     pub fn request_reset(&mut self, to: ResetStrategy) {
-        self.question = Question::NotAsked;
+        self.offset_request = OffsetRequestState::NotSent;
         self.preferred_read_replica = None;
         self.reset_from = self.position().map(|position| position.offset);
         self.state = FetchState::AwaitReset(to);
     }
 
-    /// Compares the position with the leader now known; true if that changed something.
-    /// Source: SubscriptionState.maybeValidatePositionForCurrentLeader.
+    /// Starts a validation if the leader has changed. Returns whether the state changed. Source:
+    /// SubscriptionState.maybeValidatePositionForCurrentLeader.
     pub fn maybe_validate_position(&mut self, current_leader: LeaderAndEpoch) -> bool {
         let (FetchState::Fetching(position) | FetchState::AwaitValidation(position)) = self.state else {
             return false;
@@ -181,8 +181,8 @@ impl AssignedPartition {
         self.preferred_read_replica.filter(|preferred| at <= preferred.until).map(|preferred| preferred.broker)
     }
 
-    /// The leader named a replica; naming the same one again before it has expired does not prolong its time.
-    /// Source: SubscriptionState.updatePreferredReadReplica.
+    /// Stores the replica that the leader named. Naming the same one again does not extend its expiry. Source:
+    /// SubscriptionState.updatePreferredReadReplica.
     pub fn update_preferred_read_replica(&mut self, broker: BrokerId, at: SimTime, max_age: Millis) {
         if self.preferred_read_replica(at) != Some(broker) {
             let until = at + max_age;
@@ -191,7 +191,7 @@ impl AssignedPartition {
     }
 }
 
-/// Where to go when the position does not exist; none tells the application.
+/// How to reset a position that does not exist. `None` means that `poll()` throws.
 pub fn reset_strategy(policy: AutoOffsetReset) -> Option<ResetStrategy> {
     match policy {
         AutoOffsetReset::Earliest => Some(ResetStrategy::Earliest),
@@ -201,8 +201,8 @@ pub fn reset_strategy(policy: AutoOffsetReset) -> Option<ResetStrategy> {
     }
 }
 
-/// Judges a position by where its epoch ends in the leader's log. Only the end is compared, not the epoch that comes
-/// with it. Source: SubscriptionState.maybeCompleteValidation; KIP-320.
+/// Validates a position against the end offset of its epoch in the leader's log. The epoch in the response is not
+/// compared. Source: SubscriptionState.maybeCompleteValidation; KIP-320.
 pub fn validate(
     position: FetchPosition,
     answer_epoch: LeaderEpoch,
@@ -221,20 +221,20 @@ pub fn validate(
     }
 }
 
-/// A partition in a request: as the application names it, and as the protocol does.
+/// A partition in an unanswered request, by topic name and by topic id.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct AskedPartition<Q> {
+pub struct RequestedPartition<Q> {
     pub name: NamedPartition,
     pub id: TopicPartition,
-    /// What was asked, to tell an answer that still fits from one that came too late.
-    pub question: Q,
+    /// What was requested, to recognise a response that no longer applies.
+    pub requested: Q,
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Valid up to its time, and another replica begins a time of its own.
+    /// A preference lasts until its expiry, and naming another replica starts a new period.
     #[test]
     fn a_preferred_replica_is_used_until_its_time_is_over() {
         let mut partition = AssignedPartition::new(FetchState::AwaitReset(ResetStrategy::Latest));

@@ -1,5 +1,5 @@
-//! A consumer against scripted brokers: the cases of Kafka's FetcherTest and OffsetFetcherTest that apply, and what
-//! they leave out.
+//! A consumer against scripted brokers: the applicable cases of Kafka's FetcherTest and OffsetFetcherTest, and further
+//! ones.
 
 use super::*;
 use crate::base::epoch::LeaderEpoch;
@@ -7,7 +7,7 @@ use crate::base::error_code::ErrorCode;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::timer::Timer;
 use crate::base::why::Why;
-use crate::client::stand::{ME, Stand, cluster, partition};
+use crate::client::harness::{ClientHarness, ME, cluster, partition};
 use crate::log::record::{Payload, Record};
 use crate::log::record_batch::{EndTransactionMarker, RecordBatch, TransactionResult};
 use crate::message::Request;
@@ -16,24 +16,24 @@ use crate::message::fetch::{AbortedTransaction, FetchResponse, FetchedPartition}
 use crate::message::list_offsets::OffsetSpec;
 use crate::message::list_offsets::{ListOffsetsResponse, ListedOffset};
 use crate::message::metadata::CurrentLeader;
-use crate::message::offset_for_leader_epoch::{EpochAnswer, OffsetForLeaderEpochResponse};
+use crate::message::offset_for_leader_epoch::{EpochEndOffsetResult, OffsetForLeaderEpochResponse};
 
-type ConsumerStand = Stand<Consumer>;
+type ConsumerHarness = ClientHarness<Consumer>;
 
 fn name(index: i32) -> NamedPartition {
     named(&"t".into(), index)
 }
 
 /// A consumer that was assigned partition 0 of topic `t`.
-fn reading(settings: &[(&str, &str)], from: StartPosition, partitions: &[(i32, i32)]) -> ConsumerStand {
-    let mut stand = Stand::consumer(settings);
-    stand.cluster = Some(cluster(partitions));
-    assign(&mut stand, 0, from);
-    stand
+fn reading(settings: &[(&str, &str)], from: StartPosition, partitions: &[(i32, i32)]) -> ConsumerHarness {
+    let mut harness = ClientHarness::consumer(settings);
+    harness.cluster = Some(cluster(partitions));
+    assign(&mut harness, 0, from);
+    harness
 }
 
-fn assign(stand: &mut ConsumerStand, index: i32, from: StartPosition) {
-    stand.input(Input::Command(&Command::Assign { topic: "t".into(), partition: index, from }));
+fn assign(harness: &mut ConsumerHarness, index: i32, from: StartPosition) {
+    harness.input(Input::Command(&Command::Assign { topic: "t".into(), partition: index, from }));
 }
 
 fn at(offset: i64) -> StartPosition {
@@ -44,7 +44,7 @@ fn at(offset: i64) -> StartPosition {
 type Fetched = (i32, Vec<(i32, i64, Option<i32>)>);
 
 /// The Fetch requests that wait for an answer, oldest first.
-fn fetches(stand: &ConsumerStand) -> Vec<Fetched> {
+fn fetches(harness: &ConsumerHarness) -> Vec<Fetched> {
     let fetch = |request: &Envelope| match &request.body {
         Body::Request(Request::Fetch(fetch)) => (
             request.connection.to.broker().unwrap().0,
@@ -59,7 +59,7 @@ fn fetches(stand: &ConsumerStand) -> Vec<Fetched> {
         ),
         other => panic!("{other:?}"),
     };
-    stand.requests.iter().map(fetch).collect()
+    harness.requests.iter().map(fetch).collect()
 }
 
 fn empty(index: i32) -> FetchedPartition {
@@ -90,13 +90,13 @@ fn batch(base_offset: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
     })
 }
 
-fn answer_fetch(stand: &mut ConsumerStand, partitions: Vec<FetchedPartition>) {
-    let request = stand.next_request().expect("a Fetch in flight");
-    stand.answer(&request, Response::Fetch(FetchResponse::sessionless(partitions)));
+fn answer_fetch(harness: &mut ConsumerHarness, partitions: Vec<FetchedPartition>) {
+    let request = harness.next_request().expect("a Fetch in flight");
+    harness.answer(&request, Response::Fetch(FetchResponse::sessionless(partitions)));
 }
 
-fn answer_list_offsets(stand: &mut ConsumerStand, error: ErrorCode, offset: i64, epoch: i32) {
-    let request = stand.next_request().expect("ListOffsets in flight");
+fn answer_list_offsets(harness: &mut ConsumerHarness, error: ErrorCode, offset: i64, epoch: i32) {
+    let request = harness.next_request().expect("ListOffsets in flight");
     let listed = ListedOffset {
         partition: partition(0),
         error,
@@ -106,42 +106,42 @@ fn answer_list_offsets(stand: &mut ConsumerStand, error: ErrorCode, offset: i64,
         current_leader: None,
     };
     let response = ListOffsetsResponse { partitions: vec![listed] };
-    stand.answer(&request, Response::ListOffsets(response));
+    harness.answer(&request, Response::ListOffsets(response));
 }
 
-fn answer_validation(stand: &mut ConsumerStand, epoch: i32, end_offset: i64) {
-    let request = stand.next_request().expect("OffsetForLeaderEpoch in flight");
-    let answer = EpochAnswer {
+fn answer_validation(harness: &mut ConsumerHarness, epoch: i32, end_offset: i64) {
+    let request = harness.next_request().expect("OffsetForLeaderEpoch in flight");
+    let answer = EpochEndOffsetResult {
         partition: partition(0),
         error: ErrorCode::None,
         leader_epoch: LeaderEpoch(epoch),
         end_offset: Offset(end_offset),
     };
     let response = OffsetForLeaderEpochResponse { partitions: vec![answer] };
-    stand.answer(&request, Response::OffsetForLeaderEpoch(response));
+    harness.answer(&request, Response::OffsetForLeaderEpoch(response));
 }
 
-fn position(stand: &ConsumerStand, index: i32) -> Option<(i64, Option<i32>)> {
-    let position = stand.client.assigned()[&name(index)].position()?;
+fn position(harness: &ConsumerHarness, index: i32) -> Option<(i64, Option<i32>)> {
+    let position = harness.client.assigned()[&name(index)].position()?;
     Some((position.offset.0, position.offset_epoch.map(|epoch| epoch.0)))
 }
 
-fn is_fetching(stand: &ConsumerStand) -> bool {
-    matches!(stand.client.assigned()[&name(0)].state, FetchState::Fetching(_))
+fn is_fetching(harness: &ConsumerHarness) -> bool {
+    matches!(harness.client.assigned()[&name(0)].state, FetchState::Fetching(_))
 }
 
 /// The known leader epoch goes along; the position takes the epoch of the batch.
 #[test]
 fn reading_moves_the_position_and_its_epoch() {
-    let mut stand = reading(&[], at(0), &[(1, 99)]);
-    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(99))])]);
+    let mut harness = reading(&[], at(0), &[(1, 99)]);
+    assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(99))])]);
     answer_fetch(
-        &mut stand,
+        &mut harness,
         vec![FetchedPartition { records: vec![batch(0, 3, 1)], high_watermark: Offset(3), ..empty(0) }],
     );
-    assert_eq!(position(&stand, 0), Some((3, Some(1))));
+    assert_eq!(position(&harness, 0), Some((3, Some(1))));
     assert_eq!(
-        stand.completed,
+        harness.completed,
         [Completion::Received {
             partition: partition(0),
             batches: vec![batch(0, 3, 1)],
@@ -150,15 +150,15 @@ fn reading_moves_the_position_and_its_epoch() {
             next: Offset(3),
         }]
     );
-    assert_eq!(fetches(&stand), [(1, vec![(0, 3, Some(99))])]);
+    assert_eq!(fetches(&harness), [(1, vec![(0, 3, Some(99))])]);
 }
 
 /// A batch that begins below the position is handed over from the position on.
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
-    let mut stand = reading(&[], at(1), &[(1, 0)]);
-    answer_fetch(&mut stand, vec![FetchedPartition { records: vec![batch(0, 3, 0)], ..empty(0) }]);
-    let Some(Completion::Received { from, next, .. }) = stand.completed.pop() else {
+    let mut harness = reading(&[], at(1), &[(1, 0)]);
+    answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(0, 3, 0)], ..empty(0) }]);
+    let Some(Completion::Received { from, next, .. }) = harness.completed.pop() else {
         panic!();
     };
     assert_eq!((from, next), (Offset(1), Offset(3)));
@@ -166,33 +166,33 @@ fn a_position_inside_a_batch_reads_from_there() {
 
 #[test]
 fn one_fetch_per_broker_carries_all_its_partitions() {
-    let mut stand = reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
-    assign(&mut stand, 1, at(0));
-    assign(&mut stand, 2, at(7));
-    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]);
-    let since = stand.at;
+    let mut harness = reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
+    assign(&mut harness, 1, at(0));
+    assign(&mut harness, 2, at(7));
+    assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]);
+    let since = harness.at;
     assert_eq!(
-        stand.client.why_not_read(&name(2), stand.at, &ConsumerConfig::default()),
+        harness.client.why_not_read(&name(2), harness.at, &ConsumerConfig::default()),
         Some(NotRead::FetchInFlight { broker: BrokerId(1), since })
     );
-    answer_fetch(&mut stand, vec![empty(0)]);
-    assert_eq!(fetches(&stand), [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]);
+    answer_fetch(&mut harness, vec![empty(0)]);
+    assert_eq!(fetches(&harness), [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]);
 }
 
 /// The metrics records-lag and records-lead.
 #[test]
 fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
-    let mut stand = reading(&[], at(0), &[(1, 0)]);
-    let lag = |stand: &ConsumerStand, isolation| stand.client.records_lag(&name(0), isolation);
-    assert_eq!(lag(&stand, Isolation::ReadUncommitted), None);
+    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    let lag = |harness: &ConsumerHarness, isolation| harness.client.records_lag(&name(0), isolation);
+    assert_eq!(lag(&harness, Isolation::ReadUncommitted), None);
     answer_fetch(
-        &mut stand,
+        &mut harness,
         vec![FetchedPartition { high_watermark: Offset(100), last_stable_offset: Offset(50), ..empty(0) }],
     );
-    assert_eq!(lag(&stand, Isolation::ReadUncommitted), Some(100));
-    assert_eq!(lag(&stand, Isolation::ReadCommitted), Some(50));
+    assert_eq!(lag(&harness, Isolation::ReadUncommitted), Some(100));
+    assert_eq!(lag(&harness, Isolation::ReadCommitted), Some(50));
     answer_fetch(
-        &mut stand,
+        &mut harness,
         vec![FetchedPartition {
             records: vec![batch(0, 3, 0)],
             high_watermark: Offset(200),
@@ -201,28 +201,28 @@ fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
             ..empty(0)
         }],
     );
-    assert_eq!(lag(&stand, Isolation::ReadUncommitted), Some(197));
-    assert_eq!(lag(&stand, Isolation::ReadCommitted), Some(147));
-    assert_eq!(stand.client.records_lead(&name(0)), Some(2));
+    assert_eq!(lag(&harness, Isolation::ReadUncommitted), Some(197));
+    assert_eq!(lag(&harness, Isolation::ReadCommitted), Some(147));
+    assert_eq!(harness.client.records_lead(&name(0)), Some(2));
 }
 
-/// Errors leave the reset standing and are tried again after a constant `retry.backoff.ms`.
+/// After an error the reset is retried, with a constant `retry.backoff.ms`.
 #[test]
 fn a_reset_asks_until_the_leader_answers() {
-    let mut stand = reading(&[], StartPosition::Latest, &[(1, 0)]);
+    let mut harness = reading(&[], StartPosition::Latest, &[(1, 0)]);
     let mut asked_at = Vec::new();
     for error in [ErrorCode::OffsetNotAvailable, ErrorCode::LeaderNotAvailable] {
-        asked_at.push(stand.at.as_millis());
-        answer_list_offsets(&mut stand, error, -1, -1);
-        assert_eq!(position(&stand, 0), None);
-        stand.advance(99);
-        assert_eq!(stand.requests.len(), 0);
-        stand.advance(1);
+        asked_at.push(harness.at.as_millis());
+        answer_list_offsets(&mut harness, error, -1, -1);
+        assert_eq!(position(&harness, 0), None);
+        harness.advance(99);
+        assert_eq!(harness.requests.len(), 0);
+        harness.advance(1);
     }
     assert_eq!(asked_at, [0, 100]);
-    answer_list_offsets(&mut stand, ErrorCode::None, 5, 0);
-    assert_eq!(position(&stand, 0), Some((5, None)));
-    assert_eq!(fetches(&stand), [(1, vec![(0, 5, Some(0))])]);
+    answer_list_offsets(&mut harness, ErrorCode::None, 5, 0);
+    assert_eq!(position(&harness, 0), Some((5, None)));
+    assert_eq!(fetches(&harness), [(1, vec![(0, 5, Some(0))])]);
 }
 
 #[test]
@@ -232,11 +232,11 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
         (StartPosition::Saved, OffsetSpec::Earliest),
         (StartPosition::Latest, OffsetSpec::Latest),
     ] {
-        let stand = reading(&[], from, &[(2, 4)]);
-        let Body::Request(Request::ListOffsets(request)) = &stand.requests[0].body else {
+        let harness = reading(&[], from, &[(2, 4)]);
+        let Body::Request(Request::ListOffsets(request)) = &harness.requests[0].body else {
             panic!();
         };
-        assert_eq!(stand.requests[0].connection.to.broker(), Some(BrokerId(2)));
+        assert_eq!(harness.requests[0].connection.to.broker(), Some(BrokerId(2)));
         let asked = &request.partitions[0];
         assert_eq!((asked.spec, asked.current_leader_epoch), (spec, Some(LeaderEpoch(4))));
     }
@@ -245,18 +245,18 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
 /// An epoch newer than the metadata leaves no leader until an answer is as new.
 #[test]
 fn a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
-    let mut stand = reading(&[], StartPosition::Earliest, &[(1, 3)]);
-    answer_list_offsets(&mut stand, ErrorCode::None, 0, 4);
-    stand.advance(1_000);
-    assert_eq!(fetches(&stand), []);
-    let not_read = stand.client.why_not_read(&name(0), stand.at, &ConsumerConfig::default());
+    let mut harness = reading(&[], StartPosition::Earliest, &[(1, 3)]);
+    answer_list_offsets(&mut harness, ErrorCode::None, 0, 4);
+    harness.advance(1_000);
+    assert_eq!(fetches(&harness), []);
+    let not_read = harness.client.why_not_read(&name(0), harness.at, &ConsumerConfig::default());
     assert_eq!(not_read, Some(NotRead::NoLeader));
-    stand.cluster = Some(cluster(&[(2, 4)]));
-    stand.advance(1_000);
-    assert_eq!(fetches(&stand), [(2, vec![(0, 0, Some(4))])]);
+    harness.cluster = Some(cluster(&[(2, 4)]));
+    harness.advance(1_000);
+    assert_eq!(fetches(&harness), [(2, vec![(0, 0, Some(4))])]);
 }
 
-/// Refresh, and at the next turn again.
+/// The consumer refreshes its metadata and fetches again in the next poll.
 #[test]
 fn errors_of_a_wrong_leader_refresh_metadata() {
     for error in [
@@ -269,127 +269,127 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
         ErrorCode::UnknownTopicId,
         ErrorCode::InconsistentTopicId,
     ] {
-        let mut stand = reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
-        answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
-        assert_eq!(fetches(&stand)[0].0, 3);
-        let asked = stand.metadata_requests;
-        answer_fetch(&mut stand, vec![refused(0, error)]);
-        assert_eq!(fetches(&stand)[0].0, 1, "{error:?} goes back to the leader");
-        stand.advance(120);
-        assert_eq!(stand.metadata_requests, asked + 1, "{error:?}");
+        let mut harness = reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
+        answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
+        assert_eq!(fetches(&harness)[0].0, 3);
+        let asked = harness.metadata_requests;
+        answer_fetch(&mut harness, vec![refused(0, error)]);
+        assert_eq!(fetches(&harness)[0].0, 1, "{error:?} goes back to the leader");
+        harness.advance(120);
+        assert_eq!(harness.metadata_requests, asked + 1, "{error:?}");
     }
 }
 
 /// The replica does not have the position; no reset.
 #[test]
 fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
-    let mut stand = reading(&[], at(9), &[(1, 0)]);
-    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
-    answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
-    assert_eq!(position(&stand, 0), Some((9, None)));
-    assert_eq!(fetches(&stand), [(1, vec![(0, 9, Some(0))])]);
+    let mut harness = reading(&[], at(9), &[(1, 0)]);
+    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+    assert_eq!(position(&harness, 0), Some((9, None)));
+    assert_eq!(fetches(&harness), [(1, vec![(0, 9, Some(0))])]);
 }
 
 /// As Kafka's FetchRequestManagerTest.testFetchOffsetOutOfRange.
 #[test]
 fn out_of_range_at_the_leader_resets_as_configured() {
     for (policy, spec) in [("latest", ResetStrategy::Latest), ("earliest", ResetStrategy::Earliest)] {
-        let mut stand = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
-        answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
-        assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
-        assert_eq!(stand.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
+        let mut harness = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
+        answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+        assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
+        assert_eq!(harness.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
     }
 }
 
 /// The application is told once.
 #[test]
 fn without_a_reset_policy_the_application_is_told() {
-    let mut stand = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
-    answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
+    let mut harness = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
+    answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
-    assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
-    stand.advance(10_000);
-    assert_eq!(fetches(&stand), []);
-    assign(&mut stand, 0, at(0));
-    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))])]);
+    assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
+    harness.advance(10_000);
+    assert_eq!(fetches(&harness), []);
+    assign(&mut harness, 0, at(0));
+    assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))])]);
 }
 
 /// As Kafka's FetchCollectorTest.testFetchWithUnknownLeaderEpoch.
 #[test]
 fn a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
-        let mut stand = reading(&[], at(0), &[(1, 3)]);
-        answer_fetch(&mut stand, vec![refused(0, error)]);
-        assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(3))])], "{error:?}");
-        assert!(!stand.client.client().metadata.update_requested());
+        let mut harness = reading(&[], at(0), &[(1, 3)]);
+        answer_fetch(&mut harness, vec![refused(0, error)]);
+        assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(3))])], "{error:?}");
+        assert!(!harness.client.client().metadata.update_requested());
     }
     for error in [ErrorCode::CorruptMessage, ErrorCode::InvalidRequest] {
-        let mut stand = reading(&[], at(0), &[(1, 3)]);
-        answer_fetch(&mut stand, vec![refused(0, error)]);
+        let mut harness = reading(&[], at(0), &[(1, 3)]);
+        answer_fetch(&mut harness, vec![refused(0, error)]);
         let error = ReadError::Broker(error);
-        assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
+        assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     }
 }
 
 /// A replica that metadata does not have is not used.
 #[test]
 fn a_preferred_replica_must_be_known() {
-    let mut stand = reading(&[], at(0), &[(1, 0)]);
-    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
-    assert_eq!(fetches(&stand)[0].0, 2);
-    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
-    assert_eq!(fetches(&stand)[0].0, 1);
-    assert!(stand.client.client().metadata.update_requested());
+    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    assert_eq!(fetches(&harness)[0].0, 2);
+    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
+    assert_eq!(fetches(&harness)[0].0, 1);
+    assert!(harness.client.client().metadata.update_requested());
 }
 
 /// As Kafka's FetchRequestManagerTest.testFetchDisconnectedShouldClearPreferredReadReplica.
 #[test]
 fn a_lost_fetch_ends_the_preference() {
-    let mut stand = reading(&[], at(0), &[(1, 0)]);
-    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
-    stand.disconnect(2);
-    assert_eq!(stand.client.assigned()[&name(0)].preferred_read_replica, None);
-    stand.advance(200);
-    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))])]);
+    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
+    harness.disconnect(2);
+    assert_eq!(harness.client.assigned()[&name(0)].preferred_read_replica, None);
+    harness.advance(200);
+    assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))])]);
 }
 
 /// A consumer at 10, having read up to there in epoch 5, whose leader becomes broker 2 in epoch 6.
-fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerStand {
-    let mut stand = reading(settings, at(9), &[(1, 5)]);
-    stand.cluster = Some(cluster(&[(2, 6)]));
-    answer_fetch(&mut stand, vec![FetchedPartition { records: vec![batch(9, 1, 5)], ..empty(0) }]);
-    stand.completed.clear();
-    answer_fetch(&mut stand, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
-    stand.requests.clear();
-    stand.advance(1_000);
-    stand
+fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
+    let mut harness = reading(settings, at(9), &[(1, 5)]);
+    harness.cluster = Some(cluster(&[(2, 6)]));
+    answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(9, 1, 5)], ..empty(0) }]);
+    harness.completed.clear();
+    answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
+    harness.requests.clear();
+    harness.advance(1_000);
+    harness
 }
 
 /// As Kafka's SubscriptionStateTest.testSeekUnvalidatedWithOffsetEpoch, SubscriptionStateTest.testMaybeCompleteValidation.
 #[test]
 fn a_new_leader_is_asked_whether_it_has_the_position() {
-    let mut stand = after_leader_change(&[]);
-    let Body::Request(Request::OffsetForLeaderEpoch(request)) = &stand.requests[0].body else {
-        panic!("{:?}", stand.requests);
+    let mut harness = after_leader_change(&[]);
+    let Body::Request(Request::OffsetForLeaderEpoch(request)) = &harness.requests[0].body else {
+        panic!("{:?}", harness.requests);
     };
     let asked = &request.partitions[0];
     assert_eq!((asked.leader_epoch, asked.current_leader_epoch), (LeaderEpoch(5), Some(LeaderEpoch(6))));
-    assert!(!is_fetching(&stand));
-    answer_validation(&mut stand, 5, 15);
-    assert_eq!(position(&stand, 0), Some((10, Some(5))));
-    assert_eq!(fetches(&stand), [(2, vec![(0, 10, Some(6))])]);
+    assert!(!is_fetching(&harness));
+    answer_validation(&mut harness, 5, 15);
+    assert_eq!(position(&harness, 0), Some((10, Some(5))));
+    assert_eq!(fetches(&harness), [(2, vec![(0, 10, Some(6))])]);
 }
 
 /// As Kafka's SubscriptionStateTest.testTruncationDetectionWithResetPolicy.
 #[test]
 fn a_truncated_position_goes_back_silently() {
-    let mut stand = after_leader_change(&[]);
-    answer_validation(&mut stand, 7, 5);
-    assert_eq!(position(&stand, 0), Some((5, Some(7))));
-    assert!(is_fetching(&stand));
-    assert_eq!(stand.completed, []);
+    let mut harness = after_leader_change(&[]);
+    answer_validation(&mut harness, 7, 5);
+    assert_eq!(position(&harness, 0), Some((5, Some(7))));
+    assert!(is_fetching(&harness));
+    assert_eq!(harness.completed, []);
     assert_eq!(
-        stand.explained,
+        harness.explained,
         [Why::PositionTruncated {
             partition: partition(0),
             position: Offset(10),
@@ -403,94 +403,94 @@ fn a_truncated_position_goes_back_silently() {
 #[test]
 fn truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() {
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
-        let mut stand = after_leader_change(&[("auto.offset.reset", "none")]);
-        answer_validation(&mut stand, epoch, end);
+        let mut harness = after_leader_change(&[("auto.offset.reset", "none")]);
+        answer_validation(&mut harness, epoch, end);
         let error = ReadError::LogTruncation { position: Offset(10), divergent_offset };
-        assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
-        assert_eq!(position(&stand, 0), Some((10, Some(5))));
+        assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
+        assert_eq!(position(&harness, 0), Some((10, Some(5))));
     }
-    let mut stand = after_leader_change(&[("auto.offset.reset", "earliest")]);
-    answer_validation(&mut stand, -1, -1);
-    assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(ResetStrategy::Earliest));
+    let mut harness = after_leader_change(&[("auto.offset.reset", "earliest")]);
+    answer_validation(&mut harness, -1, -1);
+    assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(ResetStrategy::Earliest));
 }
 
 /// The position moved while it was asked about.
 #[test]
 fn an_answer_about_another_position_is_ignored() {
-    let mut stand = after_leader_change(&[]);
-    stand.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
-    assign(&mut stand, 0, at(20));
-    answer_validation(&mut stand, 5, 5);
-    assert_eq!(position(&stand, 0), Some((20, None)));
+    let mut harness = after_leader_change(&[]);
+    harness.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
+    assign(&mut harness, 0, at(20));
+    answer_validation(&mut harness, 5, 5);
+    assert_eq!(position(&harness, 0), Some((20, None)));
     // What was saved has an epoch, so going back there is checked.
-    assign(&mut stand, 0, StartPosition::Saved);
-    assert!(!is_fetching(&stand));
-    assert_eq!(position(&stand, 0), Some((10, Some(5))));
+    assign(&mut harness, 0, StartPosition::Saved);
+    assert!(!is_fetching(&harness));
+    assert_eq!(position(&harness, 0), Some((10, Some(5))));
 }
 
 /// The leader changed again meanwhile.
 #[test]
 fn an_answer_in_an_older_leader_epoch_is_ignored() {
-    let mut stand = after_leader_change(&[]);
-    let request = stand.next_request().unwrap();
-    stand.cluster = Some(cluster(&[(3, 7)]));
-    stand.input(Input::Timer(Timer::MetadataMaxAge));
-    stand.advance(2_000);
-    stand.requests.insert(0, request);
-    answer_validation(&mut stand, 5, 3);
-    assert!(!is_fetching(&stand));
-    assert_eq!(stand.requests[0].connection.to.broker(), Some(BrokerId(3)));
-    answer_validation(&mut stand, 5, 12);
-    assert_eq!(position(&stand, 0), Some((10, Some(5))));
-    assert!(is_fetching(&stand));
+    let mut harness = after_leader_change(&[]);
+    let request = harness.next_request().unwrap();
+    harness.cluster = Some(cluster(&[(3, 7)]));
+    harness.input(Input::Timer(Timer::MetadataMaxAge));
+    harness.advance(2_000);
+    harness.requests.insert(0, request);
+    answer_validation(&mut harness, 5, 3);
+    assert!(!is_fetching(&harness));
+    assert_eq!(harness.requests[0].connection.to.broker(), Some(BrokerId(3)));
+    answer_validation(&mut harness, 5, 12);
+    assert_eq!(position(&harness, 0), Some((10, Some(5))));
+    assert!(is_fetching(&harness));
 }
 
 /// A position without an epoch is never checked.
 #[test]
 fn a_position_set_by_hand_follows_the_leader_unchecked() {
-    let mut stand = reading(&[], at(9), &[(1, 5)]);
-    stand.cluster = Some(cluster(&[(2, 6)]));
-    answer_fetch(&mut stand, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
-    stand.requests.clear();
-    stand.advance(1_000);
-    assert_eq!(fetches(&stand), [(2, vec![(0, 9, Some(6))])]);
+    let mut harness = reading(&[], at(9), &[(1, 5)]);
+    harness.cluster = Some(cluster(&[(2, 6)]));
+    answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
+    harness.requests.clear();
+    harness.advance(1_000);
+    assert_eq!(fetches(&harness), [(2, vec![(0, 9, Some(6))])]);
 }
 
 /// The hint is used at once, metadata is asked for all the same, and the other partition is left alone.
 #[test]
 fn a_leader_hint_redirects_the_partition_it_names() {
-    let mut stand = reading(&[], at(0), &[(1, 5), (1, 5)]);
-    answer_fetch(&mut stand, vec![empty(0)]);
-    assign(&mut stand, 1, at(0));
-    answer_fetch(&mut stand, vec![empty(0)]);
+    let mut harness = reading(&[], at(0), &[(1, 5), (1, 5)]);
+    answer_fetch(&mut harness, vec![empty(0)]);
+    assign(&mut harness, 1, at(0));
+    answer_fetch(&mut harness, vec![empty(0)]);
     let hint = CurrentLeader { leader: Some(BrokerId(3)), leader_epoch: LeaderEpoch(105) };
     answer_fetch(
-        &mut stand,
+        &mut harness,
         vec![
             FetchedPartition { current_leader: Some(hint), ..refused(0, ErrorCode::NotLeaderOrFollower) },
             FetchedPartition { records: vec![batch(0, 2, 5)], ..empty(1) },
         ],
     );
-    assert!(stand.client.client().metadata.update_requested());
-    assert_eq!(fetches(&stand), [(1, vec![(1, 2, Some(5))]), (3, vec![(0, 0, Some(105))])]);
+    assert!(harness.client.client().metadata.update_requested());
+    assert_eq!(fetches(&harness), [(1, vec![(1, 2, Some(5))]), (3, vec![(0, 0, Some(105))])]);
 }
 
 #[test]
 fn an_unanswered_fetch_closes_the_connection_and_the_next_follows() {
-    let mut stand = reading(&[], at(0), &[(1, 0)]);
-    stand.advance(30_000);
-    assert_eq!(stand.closed, [crate::client::stand::to(1)]);
-    stand.requests.clear();
-    stand.advance(60);
-    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))])]);
+    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    harness.advance(30_000);
+    assert_eq!(harness.closed, [crate::client::harness::to(1)]);
+    harness.requests.clear();
+    harness.advance(60);
+    assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))])]);
 }
 
 #[test]
 fn a_consumer_without_an_assignment_contacts_nobody() {
-    let mut stand = Stand::consumer(&[]);
-    stand.advance(600_000);
-    assert_eq!(stand.metadata_requests, 0);
-    assert!(stand.timers.is_empty());
+    let mut harness = ClientHarness::consumer(&[]);
+    harness.advance(600_000);
+    assert_eq!(harness.metadata_requests, 0);
+    assert!(harness.timers.is_empty());
 }
 
 /// A transaction that was aborted, one that was committed, and a batch outside; the next read begins within the
@@ -525,10 +525,10 @@ fn markers_and_aborted_records_are_gone_past_unseen() {
         ("read_committed", 2, vec![2, 5, 7, 8]),
         ("read_uncommitted", 0, vec![5, 7, 8]),
     ] {
-        let mut stand = reading(&[("isolation.level", isolation)], at(from), &[(1, 1)]);
+        let mut harness = reading(&[("isolation.level", isolation)], at(from), &[(1, 1)]);
         let is_read_committed = isolation == "read_committed";
         answer_fetch(
-            &mut stand,
+            &mut harness,
             vec![FetchedPartition {
                 high_watermark: Offset(9),
                 last_stable_offset: Offset(9),
@@ -537,7 +537,7 @@ fn markers_and_aborted_records_are_gone_past_unseen() {
                 ..empty(0)
             }],
         );
-        let Some(Completion::Received { left_out, next, .. }) = stand.completed.pop() else {
+        let Some(Completion::Received { left_out, next, .. }) = harness.completed.pop() else {
             panic!("nothing was read");
         };
         let left_out: Vec<i64> = left_out.iter().map(|offset| offset.0).collect();

@@ -49,7 +49,7 @@ pub struct RecordAccumulator {
     next_batch: u64,
 }
 
-/// What a look over all queues found. Source: RecordAccumulator.ready.
+/// The result of scanning all queues. Source: RecordAccumulator.ready.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ReadyCheck {
     pub nodes: Set<BrokerId>,
@@ -62,7 +62,7 @@ impl RecordAccumulator {
         &self.queues
     }
 
-    /// Files everything under the partition that `moved` gives for its present one.
+    /// Re-keys all state with `moved`, which maps a partition to its new id.
     pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
         for (old, mut queue) in std::mem::take(&mut self.queues) {
             let new = moved(old);
@@ -82,8 +82,8 @@ impl RecordAccumulator {
         !self.queues.is_empty()
     }
 
-    /// Adds the record to the last batch of its partition, or opens a new one; the bytes by which the queue grew.
-    /// Source: RecordAccumulator.append.
+    /// Adds the record to the last batch of its partition, or opens a new one. Returns the bytes by which the queue
+    /// grew. Source: RecordAccumulator.append.
     pub fn append(&mut self, partition: TopicPartition, record: Record, at: SimTime, config: &ProducerConfig) -> i64 {
         let size = record.size_in_bytes();
         let batches = &mut self.queues.entry(partition).or_default().batches;
@@ -107,8 +107,8 @@ impl RecordAccumulator {
         BATCH_OVERHEAD + size
     }
 
-    /// The partition for the next record without a key; a switch that was held back is made now, if it may.
-    /// Source: RecordAccumulator.partitionChanged; BuiltInPartitioner.peekCurrentPartitionInfo.
+    /// The partition for the next record without a key; a postponed switch is made now if it is allowed. Source:
+    /// RecordAccumulator.partitionChanged; BuiltInPartitioner.peekCurrentPartitionInfo.
     pub fn sticky_partition(&mut self, topic: TopicId, snapshot: &Snapshot, config: &ProducerConfig) -> i32 {
         self.maybe_switch_sticky(topic, snapshot, config);
         match self.sticky.get(&topic) {
@@ -159,8 +159,8 @@ impl RecordAccumulator {
         }
     }
 
-    /// Whether the first batch of a partition would be sent now, and to whom; whether that node takes a request is
-    /// another question. `closing` makes everything sendable. Source: RecordAccumulator.partitionReady, batchReady.
+    /// Whether the first batch of a partition would be sent now, and to whom; it does not check whether that node is
+    /// ready for a request. `closing` makes everything sendable. Source: RecordAccumulator.partitionReady, batchReady.
     pub fn readiness(
         &self,
         partition: TopicPartition,
@@ -222,8 +222,8 @@ impl RecordAccumulator {
     }
 
     /// At most one batch of each partition the node leads, beginning where the last request ended, up to
-    /// `max.request.size`. An idempotent producer's batch that may not go yet ends the round: what comes after it waits as well,
-    /// and the next round begins with it. Source: RecordAccumulator.drainBatchesForOneNode.
+    /// `max.request.size`. Draining stops at an idempotent producer's batch that must wait, so later partitions wait
+    /// too, and the next drain starts there. Source: RecordAccumulator.drainBatchesForOneNode.
     pub fn drain(
         &mut self,
         node: BrokerId,
@@ -304,8 +304,8 @@ impl RecordAccumulator {
         self.put_back(batch);
     }
 
-    /// Numbered batches stand in the order of their numbers, before those that were never sent.
-    /// Source: RecordAccumulator.insertInSequenceOrder.
+    /// Inserts a batch in sequence order, before those that were never sent. Source:
+    /// RecordAccumulator.insertInSequenceOrder.
     fn put_back(&mut self, batch: ProducerBatch) {
         let sequence = |batch: &ProducerBatch| batch.producer_state().map(|state| state.base_sequence);
         let batches = &mut self.queues.entry(batch.partition).or_default().batches;
@@ -327,7 +327,7 @@ impl RecordAccumulator {
         }
     }
 
-    /// Everything that waits; nothing will be sent any more. Source: RecordAccumulator.abortBatches.
+    /// Removes and returns all queued batches. Source: RecordAccumulator.abortBatches.
     pub fn abort(&mut self) -> Vec<ProducerBatch> {
         let queues = self.queues.values_mut();
         queues.flat_map(|queue| std::mem::take(&mut queue.batches)).collect()
@@ -357,8 +357,8 @@ impl RecordAccumulator {
         }
     }
 
-    /// Takes out what has waited for `delivery.timeout.ms`, looking from the front of each queue.
-    /// Source: RecordAccumulator.expiredBatches.
+    /// Removes the batches older than `delivery.timeout.ms`, from the front of each queue. Source:
+    /// RecordAccumulator.expiredBatches.
     pub fn expired(&mut self, at: SimTime, config: &ProducerConfig) -> Vec<ProducerBatch> {
         let mut expired = Vec::new();
         for queue in self.queues.values_mut() {
@@ -395,8 +395,8 @@ impl RecordAccumulator {
         }
     }
 
-    /// Lets one timer run for the first batch of each queue that waits for time to pass, and forgets empty queues. True
-    /// if a wait turned out to be over already.
+    /// Sets a timer for the first batch of each queue that is lingering or backing off, and removes empty queues.
+    /// Returns whether a wait was already over.
     pub fn set_timers(&mut self, at: SimTime, config: &ProducerConfig, closing: bool, out: &mut Outbox) -> bool {
         let mut over = false;
         self.queues.retain(|partition, queue| {

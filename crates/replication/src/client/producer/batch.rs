@@ -1,4 +1,4 @@
-//! A batch while its producer has it: filled, sent, put back, sent again, done.
+//! A batch in the producer, from its first record through retries to its result.
 //!
 //! Source: ProducerBatch, MemoryRecordsBuilder; KIP-951 for the leader epoch.
 
@@ -17,7 +17,7 @@ enum Records {
     Closed(Arc<[Record]>),
 }
 
-/// How an idempotent producer has numbered a batch.
+/// The producer id, epoch and first sequence number of an idempotent producer's batch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ProducerState {
     pub producer: ProducerIdAndEpoch,
@@ -26,7 +26,7 @@ pub struct ProducerState {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ProducerBatch {
-    /// Names the batch within its producer; given in the order of creation.
+    /// Identifies the batch within its producer, in order of creation.
     pub number: u64,
     pub partition: TopicPartition,
     records: Records,
@@ -38,17 +38,17 @@ pub struct ProducerBatch {
     pub created: SimTime,
     /// Times it was put back into the queue.
     pub attempts: u32,
-    /// When it was put back last; when it was created before that.
+    /// When it was last re-enqueued; initially its creation time.
     pub last_attempt: SimTime,
     /// When it was sent last.
     pub drained: Option<SimTime>,
-    /// Put back, and `retry.backoff.ms` is not over.
+    /// It was re-enqueued, and `retry.backoff.ms` is not over yet.
     pub backing_off: bool,
     /// Its outcome was reported while its request was in flight; the answer changes nothing any more.
     pub is_done: bool,
     /// From the first time it is drained, if its producer is idempotent.
     producer_state: Option<ProducerState>,
-    /// It was numbered anew since it was sent last.
+    /// Its sequence was reassigned since it was last sent.
     pub sequence_has_been_reset: bool,
     /// Came out of a split of a batch that was too large for the broker.
     pub is_split: bool,
@@ -80,8 +80,8 @@ impl ProducerBatch {
         }
     }
 
-    /// Takes the record if the batch is open and has room; the first record always has. Gives it back otherwise.
-    /// Source: ProducerBatch.tryAppend; MemoryRecordsBuilder.hasRoomFor.
+    /// Appends the record if the batch is open and has space, which an empty one always has. Otherwise returns the
+    /// record. Source: ProducerBatch.tryAppend; MemoryRecordsBuilder.hasRoomFor.
     pub fn try_append(&mut self, record: Record) -> Result<(), Record> {
         let size = record.size_in_bytes();
         match &mut self.records {
@@ -185,10 +185,9 @@ impl ProducerBatch {
         }
     }
 
-    /// Batches of at most `batch_size` bytes with the same records in the same order; they count as new, but as old as
-    /// this one. What came out of a split before is halved, so that splitting ends. `number` is that of the first. Sequence
-    /// numbers are those the records had.
-    /// Source: ProducerBatch.split; RecordAccumulator.splitAndReenqueue.
+    /// Splits into batches of at most `batch_size` bytes, keeping the records' order, sequence numbers and creation
+    /// time. Their attempts start at 0. A batch that came from a split is halved, so that splitting terminates.
+    /// `number` is the first new batch's number. Source: ProducerBatch.split; RecordAccumulator.splitAndReenqueue.
     pub fn split(&self, batch_size: i64, mut number: u64) -> Vec<ProducerBatch> {
         let largest = self.records().iter().map(|record| BATCH_OVERHEAD + record.size_in_bytes()).max();
         let target = match self.is_split {
@@ -272,7 +271,7 @@ mod tests {
         let parts = batch.split(105, 10);
         assert_eq!(values(&parts), [2, 2]);
         assert_eq!(parts.iter().map(|part| part.number).collect::<Vec<_>>(), [10, 11]);
-        // A batch size that splits nothing: what is a part already is halved.
+        // With a batch size that would not split it, a batch from an earlier split is halved.
         let whole = batch.split(16_384, 10);
         assert_eq!(values(&whole), [4]);
         assert_eq!(values(&whole[0].split(16_384, 20)), [1, 1, 1, 1]);

@@ -1,7 +1,7 @@
-//! What a producer's settings become together: which combinations are refused, and what is settled silently.
+//! Producer settings that depend on each other: which combinations are rejected, and which are adjusted silently.
 //!
-//! A default gives way where a written value would be refused, so the rules need to know what was written. Texts are
-//! those Kafka throws.
+//! A default is adjusted where an explicit value would be rejected, so the rules need to know which settings are
+//! explicit. The error texts are Kafka's.
 //!
 //! Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs;
 //! CommonClientConfigs.postProcessReconnectBackoffConfigs; KafkaProducer.configureDeliveryTimeout.
@@ -14,15 +14,15 @@ use crate::base::time::Millis;
 /// A `ConfigException`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConfigException {
-    /// `enable.idempotence=true` is written, and so are other acks.
+    /// `enable.idempotence=true` is set explicitly, with acks other than all.
     IdempotenceNeedsAcksAll,
-    /// `enable.idempotence=true` is written, and so is `retries=0`.
+    /// `enable.idempotence=true` is set explicitly, with `retries=0`.
     IdempotenceNeedsRetries,
-    /// Idempotence was not written off.
+    /// More than five requests in flight, without `enable.idempotence=false`.
     IdempotenceNeedsFewInFlight {
         max_in_flight: i32,
     },
-    /// `delivery.timeout.ms` is written.
+    /// An explicit `delivery.timeout.ms` is below `linger.ms` plus `request.timeout.ms`.
     DeliveryTimeoutTooShort,
     TransactionsNeedIdempotence,
     EmptyTransactionalId,
@@ -54,8 +54,8 @@ ConfigException::DeliveryTimeoutTooShort => {
 /// Most requests in flight with which idempotence keeps order. Source: ProducerConfig.
 const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
-/// Settles the settings that depend on each other; `is_written` says whether a setting was given by its name.
-/// Afterwards `enable_idempotence` is what the producer does.
+/// Resolves the settings that depend on each other. `is_written` tells whether a setting was given explicitly.
+/// Afterwards `enable_idempotence` is the effective value.
 pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) -> Result<(), ConfigException> {
     if is_written("reconnect.backoff.ms") && !is_written("reconnect.backoff.max.ms") {
         config.reconnect_backoff_max = config.reconnect_backoff;
@@ -76,9 +76,9 @@ pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) ->
     Ok(())
 }
 
-/// Whether the producer is idempotent. acks 0 or 1 and `retries=0` switch the default off, and contradict a written
-/// `true`; more than five requests in flight are refused unless it is written `false`, even where it would have been
-/// switched off.
+/// Whether the producer is idempotent. acks 0 or 1 and `retries=0` switch the default off, and conflict with an
+/// explicit `true`. More than five requests in flight are rejected unless it is explicitly `false`, even if it would
+/// have been switched off.
 pub fn effective_idempotence(config: &ProducerConfig, is_written: bool) -> Result<bool, ConfigException> {
     if !config.enable_idempotence {
         return Ok(false);

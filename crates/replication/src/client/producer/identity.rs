@@ -11,7 +11,7 @@
 use super::batch::ProducerState;
 use super::sender::{failed, report};
 use super::transaction_manager::{IdState, TransactionManager};
-use super::{Asked, Producer};
+use super::{Producer, SentRequest};
 use crate::base::config::ProducerConfig;
 use crate::base::error_code::ErrorCode;
 use crate::base::time::SimTime;
@@ -24,13 +24,8 @@ use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 
 impl Producer {
-    /// Whether the pass may go on to its batches. Source: Sender.runOnce, maybeSendAndPollTransactionalRequest.
-    pub(super) fn has_what_it_needs_to_send(
-        &mut self,
-        at: SimTime,
-        settings: &ClientSettings,
-        out: &mut Outbox,
-    ) -> bool {
+    /// Whether the sender loop may go on to send batches. Source: Sender.runOnce, maybeSendAndPollTransactionalRequest.
+    pub(super) fn ensure_producer_id(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) -> bool {
         let Some(transactions) = &mut self.transactions else {
             return true;
         };
@@ -44,24 +39,24 @@ impl Producer {
             self.renumber(bump.rewritten);
         }
         match self.transactions.as_ref().map(TransactionManager::id_state) {
-            Some(IdState::Wanted) => self.ask_for_id(at, settings, out),
-            Some(IdState::Asked | IdState::BacksOff) => self.client.maybe_update_metadata(at, settings, out),
+            Some(IdState::Wanted) => self.request_producer_id(at, settings, out),
+            Some(IdState::Requested | IdState::BackingOff) => self.client.maybe_update_metadata(at, settings, out),
             Some(IdState::Known(_)) | None => return true,
         }
         false
     }
 
     /// Source: TransactionManager.InitProducerIdHandler; NetworkClientUtils.awaitReady.
-    fn ask_for_id(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
+    fn request_producer_id(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
         self.client.maybe_update_metadata(at, settings, out);
         let (Some(node), Some(transactions)) =
             (self.client.ready_least_loaded(at, settings, out), &mut self.transactions)
         else {
             return;
         };
-        transactions.id_asked();
+        transactions.id_requested();
         let request = Request::InitProducerId(InitProducerIdRequest { transaction: None });
-        self.client.send(node, request, Asked::InitProducerId, at, settings, out);
+        self.client.send(node, request, SentRequest::InitProducerId, at, settings, out);
     }
 
     /// Source: TransactionManager.InitProducerIdHandler.handleResponse.
@@ -78,11 +73,11 @@ impl Producer {
         };
         match response.producer {
             Some(producer) => {
-                let renumbered = transactions.id_given(producer);
+                let renumbered = transactions.id_received(producer);
                 self.renumber(renumbered);
             }
             None if response.error.is_retriable() => self.producer_id_failed(config, out),
-            None => transactions.failed_for_good(response.error),
+            None => transactions.set_fatal_error(response.error),
         }
     }
 
@@ -93,11 +88,11 @@ impl Producer {
         }
     }
 
-    /// Wherever the batches are at present.
+    /// Assigns new sequences to these batches, whether they are queued or in flight.
     pub(super) fn renumber(&mut self, renumbered: Vec<(u64, ProducerState)>) {
         for (number, state) in renumbered {
             self.accumulator.renumber(number, state);
-            for batch in self.client.in_flight_mut().flat_map(Asked::batches_mut) {
+            for batch in self.client.in_flight_mut().flat_map(SentRequest::batches_mut) {
                 if batch.number == number {
                     batch.reset_producer_state(state);
                 }
@@ -111,7 +106,7 @@ impl Producer {
         for batch in self.accumulator.abort() {
             report(&batch, outcome(), out);
         }
-        for batch in self.client.in_flight_mut().flat_map(Asked::batches_mut) {
+        for batch in self.client.in_flight_mut().flat_map(SentRequest::batches_mut) {
             if !std::mem::replace(&mut batch.is_done, true) {
                 report(batch, outcome(), out);
             }

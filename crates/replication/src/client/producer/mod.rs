@@ -3,11 +3,11 @@
 //! A record waits for its topic's metadata (`max.block.ms`), is given a partition, joins a batch (`batch.size`,
 //! `linger.ms`), travels with one batch of each ready partition of the same leader, and is retried after retriable
 //! errors until `delivery.timeout.ms` is over. One input runs the application's thread as far as it gets and then as
-//! many passes of the sender's loop as find something to do. An idempotent producer first gets itself an id, under which it
-//! numbers its batches (`transaction_manager.rs`).
+//! many passes of the sender's loop as find something to do. An idempotent producer first gets a producer id, and then
+//! gives its batches sequence numbers (`transaction_manager.rs`).
 //!
-//! Simplified: one application thread, so a `send()` that waits holds back the calls after it; records of one call meet
-//! in the accumulator before the sender looks. Transactions are in `txn`.
+//! Simplified: one application thread, so a `send()` that waits holds back the calls after it; all records of one call
+//! are in the accumulator before the sender runs. Transactions are in `txn`.
 //!
 //! Source: KafkaProducer, Sender.
 
@@ -47,7 +47,7 @@ use crate::log::record::Record;
 use crate::message::application::{Command, Completion, FailedRecord, RecordToSend, SendError, SendOutcome};
 use crate::outbox::{Delay, Outbox};
 
-/// A `send()` that the application's thread has not got through yet.
+/// A `send()` that the application's thread has not completed yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Call {
     pub topic: Arc<str>,
@@ -58,24 +58,24 @@ pub struct Call {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct MetadataWait {
     pub since: SimTime,
-    /// An answer after this one ends the wait, or makes the thread ask again.
+    /// The metadata version when the wait began. A newer one ends the wait, or causes another request.
     update_version: u32,
 }
 
-/// What an unanswered request was for.
+/// An unanswered request, with the state needed to handle its response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Asked {
+pub enum SentRequest {
     Produce(Vec<ProducerBatch>),
     InitProducerId,
     /// A request of a transactional producer to a coordinator, or to find one.
     Txn,
 }
 
-impl Asked {
+impl SentRequest {
     fn batches_mut(&mut self) -> impl Iterator<Item = &mut ProducerBatch> {
         let batches = match self {
-            Asked::Produce(batches) => batches.as_mut_slice(),
-            Asked::InitProducerId | Asked::Txn => &mut [],
+            SentRequest::Produce(batches) => batches.as_mut_slice(),
+            SentRequest::InitProducerId | SentRequest::Txn => &mut [],
         };
         batches.iter_mut()
     }
@@ -83,13 +83,13 @@ impl Asked {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Producer {
-    pub(crate) client: NetworkClient<Asked>,
+    pub(crate) client: NetworkClient<SentRequest>,
     accumulator: RecordAccumulator,
     /// Every topic id it has seen in metadata.
     topic_names: Map<TopicId, Arc<str>>,
-    /// Of an idempotent producer.
+    /// Sequence numbers and epochs. `None` without idempotence.
     transactions: Option<TransactionManager>,
-    /// Of a producer with a `transactional.id`.
+    /// The transaction state. `None` without a `transactional.id`.
     txn: Option<Box<TxnSession>>,
     /// In the order called; only the first can be waiting for metadata.
     calls: SharedQueue<Call>,
@@ -100,7 +100,7 @@ pub struct Producer {
     closing: bool,
 }
 
-/// Where a record is on its way; a record that is not here has its outcome.
+/// Where a record is in the producer, until its result is known.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RecordState {
     /// Its `send()` waits for an earlier one to return.
@@ -164,10 +164,12 @@ impl Producer {
         match input {
             Input::Message(envelope) => {
                 if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
-                    match answered.asked {
-                        Asked::Produce(batches) => self.handle_produce_response(batches, envelope, at, config, out),
-                        Asked::InitProducerId => self.handle_init_producer_id_response(envelope, config, out),
-                        Asked::Txn => self.handle_txn_answer(Some(&envelope.body), config, out),
+                    match answered.kind {
+                        SentRequest::Produce(batches) => {
+                            self.handle_produce_response(batches, envelope, at, config, out)
+                        }
+                        SentRequest::InitProducerId => self.handle_init_producer_id_response(envelope, config, out),
+                        SentRequest::Txn => self.handle_txn_answer(Some(&envelope.body), config, out),
                     }
                 } else {
                     self.follow_recreated_topics();
@@ -208,7 +210,7 @@ impl Producer {
                 }
             }
             Timer::MaxBlock if self.metadata_wait.take().is_some() => {
-                self.spoil_transaction(ErrorCode::RequestTimedOut);
+                self.fail_transaction(ErrorCode::RequestTimedOut);
                 self.fail_call(SendError::Timeout { ever_sent: false }, at, out);
             }
             _ => {
@@ -219,7 +221,7 @@ impl Producer {
         }
     }
 
-    /// The application's thread as far as it gets, then the sender's loop until it has nothing to do.
+    /// Runs the application's thread until it blocks, then the sender loop until it has nothing to do.
     fn run(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         if self.txn.is_some() {
             return self.run_txn(at, config, out);
@@ -235,7 +237,7 @@ impl Producer {
         self.accumulator.has_undrained() || self.client.in_flight().next().is_some()
     }
 
-    /// The first `send()` as far as it gets: false if it waits for metadata. Source: KafkaProducer.doSend,
+    /// Runs the first pending `send()`. Returns false if it has to wait for metadata. Source: KafkaProducer.doSend,
     /// waitOnMetadata.
     fn send_first(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         let Some(call) = self.calls.front() else { return false };
@@ -247,7 +249,7 @@ impl Producer {
         self.client.metadata.add_topic(&call.topic, at);
         if self.client.metadata.topic_error(&call.topic) == Some(ErrorCode::InvalidTopicException) {
             self.end_metadata_wait(out);
-            self.spoil_transaction(ErrorCode::InvalidTopicException);
+            self.fail_transaction(ErrorCode::InvalidTopicException);
             self.fail_call(SendError::Broker(ErrorCode::InvalidTopicException), at, out);
             return true;
         }
@@ -317,7 +319,7 @@ impl Producer {
             return;
         }
         if record.batch_size_upper_bound() > i64::from(config.max_request_size) {
-            self.spoil_transaction(ErrorCode::MessageTooLarge);
+            self.fail_transaction(ErrorCode::MessageTooLarge);
             fail_record(name, &record, SendError::Broker(ErrorCode::MessageTooLarge), at, out);
             return;
         }
@@ -334,7 +336,7 @@ impl Producer {
     }
 
     /// A record that fails in `send()` keeps its transaction from committing, like one that fails later.
-    fn spoil_transaction(&mut self, error: ErrorCode) {
+    fn fail_transaction(&mut self, error: ErrorCode) {
         if let Some(txn) = &mut self.txn {
             txn.record_failed(error);
         }
@@ -345,7 +347,7 @@ impl Producer {
         self.closing || self.txn.as_ref().is_some_and(|txn| txn.state.is_completing())
     }
 
-    /// The first call ends without having reached the accumulator.
+    /// Fails the first `send()` before its record reaches the accumulator.
     fn fail_call(&mut self, error: SendError, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.pop_front() {
             let record = Record::new(call.record.id, at.as_millis(), call.record.payload);
@@ -368,7 +370,7 @@ fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> 
     FailedRecord { topic, key, value, serialized: record.batch_size_upper_bound(), created }
 }
 
-/// What the outside may see.
+/// Read-only accessors for the view and the invariants.
 impl Producer {
     /// Calls that have not returned; the first may be waiting for metadata.
     pub fn calls(&self) -> &SharedQueue<Call> {
@@ -387,8 +389,8 @@ impl Producer {
     /// Batches sent and not answered: the leader asked, since when, and the batches of the request.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &Vec<ProducerBatch>)> {
         self.client.in_flight().filter_map(|(broker, since, asked)| match asked {
-            Asked::Produce(batches) => Some((broker, since, batches)),
-            Asked::InitProducerId | Asked::Txn => None,
+            SentRequest::Produce(batches) => Some((broker, since, batches)),
+            SentRequest::InitProducerId | SentRequest::Txn => None,
         })
     }
 
@@ -402,7 +404,7 @@ impl Producer {
     }
 
     /// Connections and metadata.
-    pub fn client(&self) -> &NetworkClient<Asked> {
+    pub fn client(&self) -> &NetworkClient<SentRequest> {
         &self.client
     }
 

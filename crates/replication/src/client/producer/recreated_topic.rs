@@ -6,7 +6,7 @@
 //!
 //! Source: Sender.sendProduceRequest, handleProduceResponse; KIP-516.
 
-use super::{Asked, Producer};
+use super::{Producer, SentRequest};
 use crate::base::id::TopicPartition;
 
 impl Producer {
@@ -24,7 +24,7 @@ impl Producer {
             if let Some(transactions) = &mut self.transactions {
                 transactions.move_partitions(&moved);
             }
-            for batch in self.client.in_flight_mut().flat_map(Asked::batches_mut) {
+            for batch in self.client.in_flight_mut().flat_map(SentRequest::batches_mut) {
                 batch.partition = moved(batch.partition);
             }
         }

@@ -1,21 +1,21 @@
 //! The sender's loop, and what becomes of batches whose request is answered or lost.
 //!
-//! Order of one pass: look which nodes have something ready, ask for metadata where a leader is not known, drain,
-//! expire, send. A batch drained in the very pass in which it expires is reported as timed out and still transmitted. Before all
-//! that an idempotent producer sees to its id (`identity.rs`).
+//! One pass finds the nodes with ready batches, requests metadata for unknown leaders, drains, expires and sends, in
+//! that order. A batch that is drained in the pass in which it expires is reported as timed out and still sent. Before
+//! all that, an idempotent producer makes sure that it has an id (`identity.rs`).
 //!
 //! Source: Sender.runOnce, sendProducerData, handleProduceResponse, completeBatch.
 
 use super::batch::ProducerBatch;
 use super::transaction_manager::{Retry, TransactionManager};
-use super::{Asked, Producer, failed_record};
+use super::{Producer, SentRequest, failed_record};
 use crate::base::config::{Acks, ProducerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, CorrelationId};
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::base::why::Why;
-use crate::client::network::Lost;
+use crate::client::network::LostRequests;
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::RecordBatch;
 use crate::message::application::{Completion, SendError, SendOutcome};
@@ -25,21 +25,21 @@ use crate::outbox::Outbox;
 
 /// What to do with a batch after its request completed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Verdict {
-    /// Its outcome was reported before; nothing.
+pub enum BatchAction {
+    /// Its result was already reported, so the response is ignored.
     AlreadyDone,
     /// Too large for the broker, and not a single record: sent again in parts.
     Split,
     Succeed,
     /// Sent again after a back-off.
     Retry {
-        /// Under another epoch.
+        /// The retry uses a new producer epoch.
         bump_epoch: bool,
     },
     Fail(SendError),
 }
 
-/// A partition's entry in a Produce answer, or what stands for it where none came.
+/// A partition's entry in a Produce response, or a substitute if there was no response.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Answer {
     pub error: ErrorCode,
@@ -49,9 +49,9 @@ pub struct Answer {
 
 /// The request in which a batch travelled.
 #[derive(Clone, Copy)]
-struct Carrier {
+struct RequestInfo {
     correlation: CorrelationId,
-    /// Whom its connection was lost to.
+    /// The broker, if the connection to it was lost.
     disconnected_from: Option<BrokerId>,
 }
 
@@ -63,22 +63,22 @@ impl Answer {
 
 /// Source: Sender.completeBatch, canRetry. `DUPLICATE_SEQUENCE_NUMBER` counts as success, at an offset that is not
 /// known.
-pub fn verdict(
+pub fn batch_action(
     batch: &ProducerBatch,
     answer: Answer,
     at: SimTime,
     config: &ProducerConfig,
     transactions: Option<&TransactionManager>,
-) -> Verdict {
+) -> BatchAction {
     let error = answer.error;
     if batch.is_done {
-        return Verdict::AlreadyDone;
+        return BatchAction::AlreadyDone;
     }
     if error == ErrorCode::MessageTooLarge && batch.records().len() > 1 {
-        return Verdict::Split;
+        return BatchAction::Split;
     }
     if error == ErrorCode::None {
-        return Verdict::Succeed;
+        return BatchAction::Succeed;
     }
     let is_late = batch.has_reached_delivery_timeout(config.delivery_timeout, at);
     let retry = match transactions {
@@ -88,10 +88,10 @@ pub fn verdict(
         None => Retry::No,
     };
     match (retry, error) {
-        (Retry::Yes, _) => Verdict::Retry { bump_epoch: false },
-        (Retry::YesAndBumpEpoch, _) => Verdict::Retry { bump_epoch: true },
-        (Retry::No, ErrorCode::DuplicateSequenceNumber) => Verdict::Succeed,
-        (Retry::No, error) => Verdict::Fail(SendError::Broker(error)),
+        (Retry::Yes, _) => BatchAction::Retry { bump_epoch: false },
+        (Retry::YesAndBumpEpoch, _) => BatchAction::Retry { bump_epoch: true },
+        (Retry::No, ErrorCode::DuplicateSequenceNumber) => BatchAction::Succeed,
+        (Retry::No, error) => BatchAction::Fail(SendError::Broker(error)),
     }
 }
 
@@ -100,17 +100,17 @@ fn retries_used_up(batch: &ProducerBatch, config: &ProducerConfig) -> bool {
 }
 
 impl Producer {
-    /// Passes of the loop until one sends nothing. Source: Sender.runOnce.
+    /// Runs the sender loop until a pass sends nothing. Source: Sender.runOnce.
     pub(super) fn run_sender(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         let settings = ClientSettings::from(config);
         loop {
             let may_send = match self.txn {
                 Some(_) => self.serve_transaction(at, config, out),
-                None => self.has_what_it_needs_to_send(at, &settings, out),
+                None => self.ensure_producer_id(at, &settings, out),
             };
             let sent = may_send && self.send_producer_data(at, config, &settings, out);
             let over = self.accumulator.set_timers(at, config, self.is_flushing(), out);
-            let concludes = self.transactions.as_ref().is_some_and(TransactionManager::has_conclusions);
+            let concludes = self.transactions.as_ref().is_some_and(TransactionManager::has_pending_work);
             if !sent && !over && !concludes {
                 break;
             }
@@ -172,7 +172,7 @@ impl Producer {
                 }
             }
         };
-        let in_flight = self.client.in_flight_mut().flat_map(Asked::batches_mut);
+        let in_flight = self.client.in_flight_mut().flat_map(SentRequest::batches_mut);
         for batch in in_flight.chain(drained.iter_mut().flat_map(|(_, batches)| batches)) {
             if !batch.is_done && batch.has_reached_delivery_timeout(config.delivery_timeout, at) {
                 batch.is_done = true;
@@ -205,13 +205,13 @@ impl Producer {
                 .collect(),
         });
         if config.acks != Acks::None {
-            self.client.send(node, request, Asked::Produce(batches), at, settings, out);
+            self.client.send(node, request, SentRequest::Produce(batches), at, settings, out);
             return;
         }
         // With acks=0 a batch is complete once it is sent.
         self.client.send_unanswered(node, request, out);
         for batch in batches {
-            let nobody_asks = Carrier { correlation: CorrelationId(0), disconnected_from: None };
+            let nobody_asks = RequestInfo { correlation: CorrelationId(0), disconnected_from: None };
             let done = Answer::without_offsets(ErrorCode::None);
             self.complete_batch(batch, done, nobody_asks, at, config, out);
         }
@@ -242,8 +242,8 @@ impl Producer {
                     log_start_offset: answer.log_start_offset,
                 },
             };
-            let carrier = Carrier { correlation: envelope.correlation, disconnected_from: None };
-            self.complete_batch(batch, answer, carrier, at, config, out);
+            let request_info = RequestInfo { correlation: envelope.correlation, disconnected_from: None };
+            self.complete_batch(batch, answer, request_info, at, config, out);
         }
         for answer in answers {
             let refused = matches!(answer.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
@@ -253,10 +253,10 @@ impl Producer {
         }
     }
 
-    /// The connection is gone, and with it what was unanswered, oldest first. Source: Sender.handleProduceResponse.
+    /// Fails the unanswered requests of a lost connection, oldest first. Source: Sender.handleProduceResponse.
     pub(super) fn handle_lost_requests(
         &mut self,
-        lost: Lost<Asked>,
+        lost: LostRequests<SentRequest>,
         at: SimTime,
         config: &ProducerConfig,
         out: &mut Outbox,
@@ -266,13 +266,13 @@ impl Producer {
             false => ErrorCode::NetworkException,
         };
         for (correlation, asked) in lost.requests {
-            let carrier = Carrier { correlation, disconnected_from: Some(lost.broker) };
+            let request_info = RequestInfo { correlation, disconnected_from: Some(lost.broker) };
             match asked {
-                Asked::InitProducerId => self.producer_id_failed(config, out),
-                Asked::Txn => self.handle_txn_answer(None, config, out),
-                Asked::Produce(batches) => {
+                SentRequest::InitProducerId => self.producer_id_failed(config, out),
+                SentRequest::Txn => self.handle_txn_answer(None, config, out),
+                SentRequest::Produce(batches) => {
                     for batch in batches {
-                        self.complete_batch(batch, Answer::without_offsets(error), carrier, at, config, out);
+                        self.complete_batch(batch, Answer::without_offsets(error), request_info, at, config, out);
                     }
                 }
             }
@@ -284,35 +284,39 @@ impl Producer {
         &mut self,
         batch: ProducerBatch,
         answer: Answer,
-        carrier: Carrier,
+        request_info: RequestInfo,
         at: SimTime,
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
         let (partition, error) = (batch.partition, answer.error);
-        let verdict = verdict(&batch, answer, at, config, self.transactions.as_ref());
-        self.note_verdict(&batch, verdict, answer, config);
-        match verdict {
-            Verdict::AlreadyDone => {}
-            Verdict::Split => {
-                out.explain(Why::BatchSplit { partition, attempts: batch.attempts, correlation: carrier.correlation });
+        let action = batch_action(&batch, answer, at, config, self.transactions.as_ref());
+        self.update_sequences(&batch, action, answer, config);
+        match action {
+            BatchAction::AlreadyDone => {}
+            BatchAction::Split => {
+                out.explain(Why::BatchSplit {
+                    partition,
+                    attempts: batch.attempts,
+                    correlation: request_info.correlation,
+                });
                 self.accumulator.split_and_reenqueue(&batch, config, self.transactions.as_mut());
             }
-            Verdict::Succeed => {
+            BatchAction::Succeed => {
                 let base_offset = Some(answer.base_offset).filter(|offset| *offset >= Offset::ZERO);
                 report(&batch, SendOutcome::Acknowledged { base_offset }, out);
             }
-            Verdict::Retry { .. } => {
+            BatchAction::Retry { .. } => {
                 out.explain(Why::BatchRetried {
                     partition,
                     error,
                     attempts: batch.attempts + 1,
-                    correlation: carrier.correlation,
-                    disconnected_from: carrier.disconnected_from,
+                    correlation: request_info.correlation,
+                    disconnected_from: request_info.disconnected_from,
                 });
                 self.accumulator.reenqueue(batch, at);
             }
-            Verdict::Fail(error) => report(&batch, failed(error, at), out),
+            BatchAction::Fail(error) => report(&batch, failed(error, at), out),
         }
         if error.is_invalid_metadata() {
             self.client.metadata.request_update(false);
@@ -320,19 +324,25 @@ impl Producer {
         self.accumulator.unmute(partition);
     }
 
-    /// What an idempotent producer learns about its numbers. A batch given up before may still turn out to be stored.
-    fn note_verdict(&mut self, batch: &ProducerBatch, verdict: Verdict, answer: Answer, config: &ProducerConfig) {
+    /// Updates an idempotent producer's sequences. A batch that already expired may still turn out to be stored.
+    fn update_sequences(
+        &mut self,
+        batch: &ProducerBatch,
+        action: BatchAction,
+        answer: Answer,
+        config: &ProducerConfig,
+    ) {
         let Some(transactions) = &mut self.transactions else {
             return;
         };
         let is_stored = matches!(answer.error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
-        match verdict {
-            Verdict::AlreadyDone if !is_stored => {}
-            Verdict::AlreadyDone | Verdict::Succeed => transactions.completed(batch, answer.base_offset),
-            Verdict::Split => transactions.remove_in_flight(batch),
-            Verdict::Retry { bump_epoch: true } => transactions.request_epoch_bump(batch.partition),
-            Verdict::Retry { bump_epoch: false } => {}
-            Verdict::Fail(_) => {
+        match action {
+            BatchAction::AlreadyDone if !is_stored => {}
+            BatchAction::AlreadyDone | BatchAction::Succeed => transactions.completed(batch, answer.base_offset),
+            BatchAction::Split => transactions.remove_in_flight(batch),
+            BatchAction::Retry { bump_epoch: true } => transactions.request_epoch_bump(batch.partition),
+            BatchAction::Retry { bump_epoch: false } => {}
+            BatchAction::Fail(_) => {
                 let was_refused = !retries_used_up(batch, config);
                 transactions.failed(batch, Some(answer.error), was_refused);
                 if was_refused && self.txn.is_some() {
@@ -348,7 +358,7 @@ pub(super) fn failed(error: SendError, at: SimTime) -> SendOutcome {
     SendOutcome::Failed { error, at }
 }
 
-/// Tells the application; the records of a batch share their fate.
+/// Reports the batch's result to the application, for all its records.
 pub(super) fn report(batch: &ProducerBatch, outcome: SendOutcome, out: &mut Outbox) {
     out.complete(Completion::Sent {
         records: batch.record_ids(),

@@ -24,11 +24,11 @@ use crate::log::record_batch::increment_sequence;
 /// The state of the request for a producer id.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum IdState {
-    /// It is asked for as soon as a broker takes the request.
+    /// An id is requested as soon as a broker is ready.
     Wanted,
-    Asked,
+    Requested,
     /// `Timer::ProducerIdRetry` is running.
-    BacksOff,
+    BackingOff,
     Known(ProducerIdAndEpoch),
 }
 
@@ -37,20 +37,21 @@ pub enum IdState {
 struct InFlight {
     producer: ProducerIdAndEpoch,
     base_sequence: i32,
-    /// Of the batch within its producer.
+    /// The batch's `number`.
     number: u64,
     records: i32,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct PartitionEntry {
-    /// Under which its batches are numbered; it changes only when none is in flight, or by rewriting those that are.
+    /// The producer id and epoch of the partition's batches. It changes only when none is in flight, or when those in
+    /// flight are rewritten.
     producer: Option<ProducerIdAndEpoch>,
-    /// Of the next batch.
+    /// The sequence number of the next batch.
     next_sequence: i32,
     last_acked_sequence: Option<i32>,
     last_acked_offset: Option<Offset>,
-    /// By id, epoch and sequence.
+    /// Sorted by producer id, epoch and sequence.
     in_flight: Vec<InFlight>,
 }
 
@@ -58,34 +59,34 @@ struct PartitionEntry {
 pub struct TransactionManager {
     id: IdState,
     partitions: Map<TopicPartition, PartitionEntry>,
-    /// Partitions with a batch that was given up after it had been sent more than once: the sequence number after it.
+    /// Partitions where a retried batch has expired, with the sequence number that follows that batch.
     unresolved: Map<TopicPartition, i32>,
     /// Partitions whose batches are to be numbered anew under the next epoch.
     to_rewrite: Set<TopicPartition>,
-    /// Nothing can be sent any more.
+    /// The fatal error, after which nothing is sent.
     fatal: Option<ErrorCode>,
     is_transactional: bool,
     /// The error of a transactional batch that has failed since `take_failure`.
     failure: Option<ErrorCode>,
 }
 
-/// What an idempotent producer makes of a batch's error.
+/// Whether an idempotent producer retries a batch after an error.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Retry {
     No,
     Yes,
-    /// And number the partition's batches anew under the next epoch.
+    /// Retry, and restart the partition's sequences under the next epoch.
     YesAndBumpEpoch,
 }
 
-/// An epoch came to its end.
+/// The result of an epoch bump.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Bump {
+pub struct EpochBump {
     /// `None` when the id's epochs are used up.
     pub producer: Option<ProducerIdAndEpoch>,
     /// The partitions that required the bump.
     pub partitions: Vec<TopicPartition>,
-    /// Batches by their number, and how they are numbered now.
+    /// Each rewritten batch's number, with its new epoch and sequence.
     pub rewritten: Vec<(u64, ProducerState)>,
 }
 
@@ -103,7 +104,7 @@ impl TransactionManager {
     }
 }
 
-/// The id.
+/// Getting a producer id.
 impl TransactionManager {
     pub fn id_state(&self) -> IdState {
         self.id
@@ -112,7 +113,7 @@ impl TransactionManager {
     pub fn producer(&self) -> Option<ProducerIdAndEpoch> {
         match self.id {
             IdState::Known(producer) => Some(producer),
-            IdState::Wanted | IdState::Asked | IdState::BacksOff => None,
+            IdState::Wanted | IdState::Requested | IdState::BackingOff => None,
         }
     }
 
@@ -120,33 +121,33 @@ impl TransactionManager {
         self.fatal
     }
 
-    pub(super) fn id_asked(&mut self) {
-        self.id = IdState::Asked;
+    pub(super) fn id_requested(&mut self) {
+        self.id = IdState::Requested;
     }
 
     pub(super) fn id_failed(&mut self) {
-        self.id = IdState::BacksOff;
+        self.id = IdState::BackingOff;
     }
 
     pub(super) fn id_backoff_is_over(&mut self) {
-        if self.id == IdState::BacksOff {
+        if self.id == IdState::BackingOff {
             self.id = IdState::Wanted;
         }
     }
 
-    /// Batches that were to be numbered under the next epoch of the id before are numbered under this one.
-    pub(super) fn id_given(&mut self, producer: ProducerIdAndEpoch) -> Vec<(u64, ProducerState)> {
+    /// Stores a new producer id. Batches that waited for an epoch bump get their sequences under this id.
+    pub(super) fn id_received(&mut self, producer: ProducerIdAndEpoch) -> Vec<(u64, ProducerState)> {
         self.id = IdState::Known(producer);
         self.rewrite(producer)
     }
 
     /// Source: TransactionManager.transitionToFatalError.
-    pub(super) fn failed_for_good(&mut self, error: ErrorCode) {
+    pub(super) fn set_fatal_error(&mut self, error: ErrorCode) {
         self.fatal = Some(error);
     }
 }
 
-/// Numbering.
+/// Assigning sequence numbers.
 impl TransactionManager {
     fn entry(&mut self, partition: TopicPartition) -> &mut PartitionEntry {
         self.partitions.entry(partition).or_default()
@@ -160,8 +161,8 @@ impl TransactionManager {
         self.partitions.get(&partition)?.in_flight.first()
     }
 
-    /// Why the first batch of a partition's queue, and whatever else is for the same broker, is not drained now.
-    /// Source: RecordAccumulator.shouldStopDrainBatchesForPartition.
+    /// Why draining must stop at this batch, if it must. That also delays the broker's other partitions. Source:
+    /// RecordAccumulator.shouldStopDrainBatchesForPartition.
     pub fn stops(&self, batch: &ProducerBatch) -> Option<BatchWaits> {
         let partition = batch.partition;
         let Some(producer) = self.producer() else {
@@ -184,8 +185,9 @@ impl TransactionManager {
             .map(|first| BatchWaits::EarlierSequenceInFlight { first })
     }
 
-    /// Numbers a batch that is about to be sent for the first time. A partition comes under a new epoch only now, when none of
-    /// its batches is in flight. Source: RecordAccumulator.drainBatchesForOneNode, TransactionManager.maybeUpdateProducerIdAndEpoch.
+    /// Numbers a batch that is about to be sent for the first time. Only here does a partition move to a new epoch, and
+    /// only if none of its batches is in flight. Source: RecordAccumulator.drainBatchesForOneNode,
+    /// TransactionManager.maybeUpdateProducerIdAndEpoch.
     pub(super) fn number(&mut self, batch: &mut ProducerBatch) {
         let Some(producer) = self.producer() else { return };
         let entry = self.entry(batch.partition);
@@ -226,7 +228,7 @@ impl TransactionManager {
     }
 }
 
-/// What answers mean.
+/// Handling responses.
 impl TransactionManager {
     /// Source: TransactionManager.canRetry.
     pub fn can_retry(&self, batch: &ProducerBatch, error: ErrorCode, log_start_offset: Offset) -> Retry {
@@ -244,7 +246,7 @@ impl TransactionManager {
                     false => Retry::YesAndBumpEpoch,
                 }
             }
-            // It directly follows what was given up: there is a gap. Otherwise that may still show.
+            // If it directly follows an expired batch, there is a gap. Otherwise a later response may still reveal one.
             (ErrorCode::OutOfOrderSequenceNumber, Some(after)) => match sequence == *after {
                 true => Retry::YesAndBumpEpoch,
                 false => Retry::Yes,
@@ -262,7 +264,7 @@ impl TransactionManager {
         }
     }
 
-    /// Also of a batch that was given up before. Source: TransactionManager.handleCompletedBatch.
+    /// Records a successful batch, even one that had already expired. Source: TransactionManager.handleCompletedBatch.
     pub(super) fn completed(&mut self, batch: &ProducerBatch, base_offset: Offset) {
         let records = batch.records().len() as i64;
         let entry = self.entry(batch.partition);
@@ -276,15 +278,15 @@ impl TransactionManager {
         self.remove_in_flight(batch);
     }
 
-    /// A batch is given up. With `adjust` the broker has refused its number, so that later ones would be refused as well; a batch
-    /// that ran out of retries or time may have been accepted. Source: TransactionManager.handleFailedBatch.
+    /// Records a failed batch. `adjust` means that the broker rejected it, so later sequences must be shifted; a batch
+    /// that ran out of retries or time may have been stored. Source: TransactionManager.handleFailedBatch.
     pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, adjust: bool) {
         self.remove_in_flight(batch);
         if self.is_transactional {
             self.failure = Some(error.unwrap_or(ErrorCode::RequestTimedOut));
         }
         if let Some(error) = error.filter(|error| is_fatal(*error)) {
-            return self.failed_for_good(error);
+            return self.set_fatal_error(error);
         }
         if error == Some(ErrorCode::UnknownProducerId) {
             // The broker knows nothing of the producer: it will take a batch that begins at 0.
@@ -328,15 +330,15 @@ impl TransactionManager {
         is_unknown
     }
 
-    /// Whether the next pass of the loop has something to conclude.
-    pub(super) fn has_conclusions(&self) -> bool {
+    /// Whether the next pass of the sender loop has sequences to resolve or an epoch to bump.
+    pub(super) fn has_pending_work(&self) -> bool {
         let bumps = !self.to_rewrite.is_empty() && self.producer().is_some();
         bumps || self.failure.is_some() || self.unresolved.keys().any(|partition| !self.has_in_flight(*partition))
     }
 
-    /// Ends the epoch if that was asked for. Batches in flight of the partitions for which it was are numbered anew; others keep
-    /// their numbers. Source: TransactionManager.bumpIdempotentEpochAndResetIdIfNeeded, bumpIdempotentProducerEpoch.
-    pub(super) fn maybe_bump_epoch(&mut self) -> Option<Bump> {
+    /// Bumps the epoch if a partition requested it. In-flight batches of those partitions get new sequences; others
+    /// keep theirs. Source: TransactionManager.bumpIdempotentEpochAndResetIdIfNeeded, bumpIdempotentProducerEpoch.
+    pub(super) fn maybe_bump_epoch(&mut self) -> Option<EpochBump> {
         let IdState::Known(old) = self.id else { return None };
         if self.to_rewrite.is_empty() {
             return None;
@@ -346,7 +348,7 @@ impl TransactionManager {
         let producer = epoch.map(|epoch| ProducerIdAndEpoch { epoch, ..old });
         self.id = producer.map_or(IdState::Wanted, IdState::Known);
         let rewritten = producer.map_or(Vec::new(), |producer| self.rewrite(producer));
-        Some(Bump { producer, partitions, rewritten })
+        Some(EpochBump { producer, partitions, rewritten })
     }
 
     /// Source: TxnPartitionMap.startSequencesAtBeginning.
@@ -412,7 +414,7 @@ fn is_fatal(error: ErrorCode) -> bool {
     matches!(error, ErrorCode::UnsupportedVersion | ErrorCode::ProducerFenced | ErrorCode::InvalidProducerIdMapping)
 }
 
-/// What the outside may see of one partition.
+/// One partition's sequence state, for the view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Numbering {
     pub producer: Option<ProducerIdAndEpoch>,
@@ -425,7 +427,7 @@ pub struct Numbering {
 }
 
 impl TransactionManager {
-    /// Files everything under the partition that `moved` gives for its present one.
+    /// Re-keys all state with `moved`, which maps a partition to its new id.
     pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
         self.partitions = self.partitions.iter().map(|(id, entry)| (moved(*id), entry.clone())).collect();
         self.unresolved = self.unresolved.iter().map(|(id, sequence)| (moved(*id), *sequence)).collect();

@@ -13,7 +13,7 @@ mod refusal;
 
 use std::sync::Arc;
 
-use super::{Batch, Controller, Turn};
+use super::{Batch, Controller, ControllerContext};
 use crate::base::id::{ControllerId, CorrelationId, NodeId};
 use crate::base::raft::{RaftEvent, RaftTimer};
 use crate::base::time::Millis;
@@ -47,9 +47,9 @@ pub struct DeferredAnswer {
     response: Response,
 }
 
-impl Turn<'_> {
+impl ControllerContext<'_> {
     fn raft(&mut self, id: ControllerId) -> RaftContext<'_> {
-        let Turn { disk, at, config, rules, out } = self;
+        let ControllerContext { disk, at, config, rules, out } = self;
         RaftContext { node: NodeId::Controller(id), disk, at: *at, config, rules, out }
     }
 
@@ -66,43 +66,43 @@ impl Controller {
     }
 
     #[inline(never)]
-    pub(super) fn join_quorum(&mut self, turn: &mut Turn<'_>) {
+    pub(super) fn join_quorum(&mut self, context: &mut ControllerContext<'_>) {
         self.quorum = Some(Box::new(Member {
-            client: RaftClient::start(&mut turn.raft(self.id)),
+            client: RaftClient::start(&mut context.raft(self.id)),
             is_active: false,
             deferred: Vec::new(),
             serves_unclean_election: false,
             local_fetch: None,
             told_leader: None,
         }));
-        self.follow_quorum(turn);
+        self.follow_quorum(context);
     }
 
     #[inline(never)]
-    pub(super) fn handle_as_member(&mut self, input: Input<'_>, turn: &mut Turn<'_>) {
+    pub(super) fn handle_as_member(&mut self, input: Input<'_>, context: &mut ControllerContext<'_>) {
         let id = self.id;
-        if !self.member().client.handle(input, &mut turn.raft(id)) {
+        if !self.member().client.handle(input, &mut context.raft(id)) {
             match input {
-                Input::Stop => self.member().client.stop(&mut turn.raft(id)),
-                Input::Timer(Timer::Raft(RaftTimer::Shutdown)) => return turn.out.exit(),
-                Input::Message(envelope) => self.serve_as_member(envelope, turn),
+                Input::Stop => self.member().client.stop(&mut context.raft(id)),
+                Input::Timer(Timer::Raft(RaftTimer::Shutdown)) => return context.out.exit(),
+                Input::Message(envelope) => self.serve_as_member(envelope, context),
                 _ if !self.member().is_active => {}
                 Input::Timer(Timer::Raft(RaftTimer::NoOp)) => {
-                    self.write(Batch::of(vec![MetadataRecord::NoOp]), turn);
-                    turn.schedule_no_op();
+                    self.write(Batch::of(vec![MetadataRecord::NoOp]), context);
+                    context.schedule_no_op();
                 }
-                Input::Timer(timer) => self.fire(timer, turn),
-                Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), turn),
+                Input::Timer(timer) => self.fire(timer, context),
+                Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), context),
                 _ => {}
             }
         }
-        self.follow_quorum(turn);
-        if self.member().client.is_finished(&turn.raft(id)) {
-            turn.out.exit();
+        self.follow_quorum(context);
+        if self.member().client.is_finished(&context.raft(id)) {
+            context.out.exit();
         }
     }
 
-    fn serve_as_member(&mut self, envelope: &Envelope, turn: &mut Turn<'_>) {
+    fn serve_as_member(&mut self, envelope: &Envelope, context: &mut ControllerContext<'_>) {
         let Body::Request(request) = &envelope.body else { return };
         let member = self.member();
         match request {
@@ -112,67 +112,72 @@ impl Controller {
             _ if member.is_active || matches!(request, Request::ApiVersions(_)) => {
                 member.serves_unclean_election =
                     matches!(request, Request::ElectLeaders(elect) if elect.election == ElectionType::Unclean);
-                self.serve(envelope, turn);
+                self.serve(envelope, context);
                 self.member().serves_unclean_election = false;
             }
-            _ => refusal::not_controller(envelope, turn.out),
+            _ => refusal::not_controller(envelope, context.out),
         }
     }
 
     /// Even an answer that wrote nothing waits, because it may rest on records that are not committed.
     #[inline(never)]
-    pub(super) fn answer_when_committed(&mut self, request: &Envelope, response: Response, turn: &mut Turn<'_>) {
+    pub(super) fn answer_when_committed(
+        &mut self,
+        request: &Envelope,
+        response: Response,
+        context: &mut ControllerContext<'_>,
+    ) {
         let offset = self.image.end_offset;
         let member = self.member();
         if offset <= member.client.high_watermark || !member.is_active {
-            return turn.out.reply(request.connection, request.correlation, response);
+            return context.out.reply(request.connection, request.correlation, response);
         }
         member.deferred.push(Arc::new(DeferredAnswer { offset, request: request.clone(), response }));
     }
 
     #[inline(never)]
-    pub(super) fn propose(&mut self, batch: Batch, turn: &mut Turn<'_>) {
+    pub(super) fn propose(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         for record in &batch.records {
             self.count_election(record);
             self.replay(record);
         }
-        let context = &mut turn.raft(self.id);
+        let raft = &mut context.raft(self.id);
         let member = self.member();
         let origin = Origin { reasons: batch.reasons, is_requested_unclean_election: member.serves_unclean_election };
-        member.client.append(batch.records, origin, context);
+        member.client.append(batch.records, origin, raft);
     }
 
-    /// Brings the controller in line with what its raft client has come to know.
-    fn follow_quorum(&mut self, turn: &mut Turn<'_>) {
+    /// Updates the controller from its raft client: applies committed records, and becomes active or standby.
+    fn follow_quorum(&mut self, context: &mut ControllerContext<'_>) {
         let id = self.id;
         let member = self.member();
         let committed = member.deferred.partition_point(|answer| answer.offset <= member.client.high_watermark);
         for answer in member.deferred.drain(..committed) {
-            turn.out.reply(answer.request.connection, answer.request.correlation, answer.response.clone());
+            context.out.reply(answer.request.connection, answer.request.correlation, answer.response.clone());
         }
         let is_active = member.client.as_leader().is_some_and(|leader| leader.high_watermark.is_some());
         let was_active = std::mem::replace(&mut member.is_active, is_active);
         if was_active && !is_active {
-            self.renounce(turn);
+            self.renounce(context);
         }
-        let context = &mut turn.raft(id);
+        let raft = &mut context.raft(id);
         // The raft client writes control records by itself, and the active controller has to count their offsets too.
-        let end = if is_active { i64::MAX } else { self.member().client.applicable_end(context) };
-        for record in context.stored().log.records(self.image.end_offset, end) {
+        let end = if is_active { i64::MAX } else { self.member().client.applicable_end(raft) };
+        for record in raft.stored().log.records(self.image.end_offset, end) {
             self.replay(&record);
         }
-        self.member().feed_local_broker(context);
+        self.member().feed_local_broker(raft);
         if is_active && !was_active {
-            context.report(RaftEvent::Activated { controller: context.node, epoch: context.stored().election.epoch });
-            self.activate(turn);
-            turn.schedule_no_op();
+            raft.report(RaftEvent::Activated { controller: raft.node, epoch: raft.stored().election.epoch });
+            self.activate(context);
+            context.schedule_no_op();
         }
     }
 
-    /// Forgets all that it has applied; the committed part is then replayed.
-    fn renounce(&mut self, turn: &mut Turn<'_>) {
+    /// Discards the applied state. The committed records are then replayed.
+    fn renounce(&mut self, context: &mut ControllerContext<'_>) {
         for answer in self.member().deferred.drain(..) {
-            refusal::not_controller(&answer.request, turn.out);
+            refusal::not_controller(&answer.request, context.out);
         }
         for timer in [
             Timer::FenceStaleBroker,
@@ -180,7 +185,7 @@ impl Controller {
             Timer::UncleanElectionCheck,
             Timer::Raft(RaftTimer::NoOp),
         ] {
-            turn.out.cancel_timer(timer);
+            context.out.cancel_timer(timer);
         }
         *self = Controller { quorum: self.quorum.take(), meters: self.meters, ..Controller::blank(self.id) };
     }

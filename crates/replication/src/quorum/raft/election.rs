@@ -1,7 +1,8 @@
 //! Roles and elections.
 //!
-//! A voter that misses its leader first asks for pre-votes, in the old epoch. Only when a majority would vote for it does it raise
-//! the epoch and stand, so a voter that is cut off cannot unseat a healthy leader when it returns (KIP-996).
+//! A voter that misses its leader first asks for pre-votes, in the old epoch. Only when a majority would vote for it
+//! does it raise the epoch and become a candidate, so a voter that is cut off cannot unseat a healthy leader when it
+//! returns (KIP-996).
 //!
 //! Source: QuorumState and its states; KafkaRaftClient.handleVoteRequest, maybeTransition.
 
@@ -37,7 +38,7 @@ impl Votes {
 }
 
 impl RaftContext<'_> {
-    /// Brokers never stand, so they need neither this timer nor the next.
+    /// Brokers never become candidates, so they need neither this timer nor the next.
     fn restart_election_timeout(&mut self) {
         let least = self.config.quorum_election_timeout.micros();
         if self.node.controller().is_some() {
@@ -62,7 +63,7 @@ impl RaftClient {
             Some(leader) if NodeId::Controller(leader) == context.node => self.become_resigned(Vec::new(), context),
             _ if voted_for.is_some_and(|voted| context.is_me(&voted)) && context.is_voter() => {
                 context.store().election.leader = None;
-                self.stand(Role::Candidate(Votes::default()), context);
+                self.become_candidate(Role::Candidate(Votes::default()), context);
             }
             Some(_) => self.become_follower(context),
             None => context.restart_election_timeout(),
@@ -77,7 +78,7 @@ impl RaftClient {
         self.role = role;
         self.peers.ignore_outstanding();
         self.search = LeaderSearch::default();
-        if !self.has_canvassed {
+        if !self.has_requested_pre_votes {
             self.report_role(context);
         }
     }
@@ -91,7 +92,7 @@ impl RaftClient {
 
     fn store_election(&mut self, election: Election, context: &mut RaftContext<'_>) {
         context.store().election = election;
-        self.has_canvassed = false;
+        self.has_requested_pre_votes = false;
     }
 
     fn become_follower(&mut self, context: &mut RaftContext<'_>) {
@@ -103,18 +104,18 @@ impl RaftClient {
         if !context.is_voter() {
             return context.restart_election_timeout();
         }
-        self.stand(Role::Prospective(Votes::default()), context);
-        self.has_canvassed = matches!(self.role, Role::Prospective(_));
+        self.become_candidate(Role::Prospective(Votes::default()), context);
+        self.has_requested_pre_votes = matches!(self.role, Role::Prospective(_));
     }
 
-    fn stand(&mut self, role: Role, context: &mut RaftContext<'_>) {
+    fn become_candidate(&mut self, role: Role, context: &mut RaftContext<'_>) {
         self.enter(role, context);
         context.restart_election_timeout();
         self.count_vote(context.me().id, true, context);
     }
 
     fn become_resigned(&mut self, successors: Vec<Voter>, context: &mut RaftContext<'_>) {
-        self.enter(Role::Resigned { successors, untold: context.other_voters() }, context);
+        self.enter(Role::Resigned { successors, voters_to_notify: context.other_voters() }, context);
         context.restart_election_timeout();
     }
 
@@ -142,7 +143,7 @@ impl RaftClient {
         }
     }
 
-    /// Takes note of the epoch and leader that a message names.
+    /// Moves to the epoch and leader that a message names, if they are new.
     pub(super) fn learn(&mut self, epoch: LeaderEpoch, leader: Option<ControllerId>, context: &mut RaftContext<'_>) {
         let known = context.stored().election;
         let is_newer = epoch > known.epoch;
@@ -157,7 +158,8 @@ impl RaftClient {
         if leader.is_some() {
             return self.become_follower(context);
         }
-        // A running election time-out is kept. Otherwise a candidate that cannot win could keep the others from standing.
+        // A running election time-out is kept. Otherwise a candidate that cannot win could keep the others from
+        // becoming candidates.
         if matches!(self.role, Role::Leader(_) | Role::Follower { .. }) {
             context.restart_election_timeout();
         }
@@ -190,7 +192,7 @@ impl RaftClient {
             Role::Prospective(_) if is_won => {
                 let next = Election { epoch: election.epoch.next(), leader: None, voted_for: Some(context.me()) };
                 self.store_election(next, context);
-                self.stand(Role::Candidate(Votes::default()), context);
+                self.become_candidate(Role::Candidate(Votes::default()), context);
             }
             Role::Prospective(_) if is_lost && election.leader.is_some() => self.become_follower(context),
             Role::Prospective(_) if is_lost => {
@@ -274,7 +276,7 @@ impl RaftClient {
         self.accept_epoch(request.epoch, Some(request.leader), Some(&request.voter), context)
     }
 
-    /// The preferred successor stands at once, and the others the later the further down the list they are.
+    /// The preferred successor starts an election at once; the others wait longer the further down the list they are.
     /// Source: KafkaRaftClient.strictExponentialElectionBackoffMs.
     pub(super) fn handle_end_epoch(
         &mut self,
@@ -295,9 +297,9 @@ impl RaftClient {
     }
 
     pub(super) fn send_resignation(&mut self, context: &mut RaftContext<'_>) {
-        let Role::Resigned { successors, untold } = &self.role else { return };
+        let Role::Resigned { successors, voters_to_notify } = &self.role else { return };
         let (epoch, leader) = (context.stored().election.epoch, context.me().id);
-        for voter in untold {
+        for voter in voters_to_notify {
             let request = EndQuorumEpochRequest { epoch, leader, successors: successors.clone() };
             self.peers.maybe_send(voter.id, Request::EndQuorumEpoch(request), context);
         }

@@ -85,7 +85,7 @@ impl RaftClient {
         self.role = Role::Follower { has_fetched: true };
         self.search = LeaderSearch::default();
         context.restart_fetch_timeout();
-        if std::mem::take(&mut self.has_canvassed) {
+        if std::mem::take(&mut self.has_requested_pre_votes) {
             self.report_role(context);
         }
         match response.diverging {

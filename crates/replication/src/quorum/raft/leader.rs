@@ -33,8 +33,8 @@ pub struct Leader {
     pub lingering: Vec<Arc<RaftBatch>>,
     /// Voters that have fetched since the check-quorum time-out was restarted.
     heard: Set<NodeId>,
-    /// Voters that are due a BeginQuorumEpoch.
-    untold: Vec<Voter>,
+    /// Voters that still need a BeginQuorumEpoch request.
+    voters_to_notify: Vec<Voter>,
     parked: Map<NodeId, ParkedFetch>,
     pub(super) voter_change: Option<VoterChange>,
 }
@@ -176,13 +176,13 @@ impl RaftClient {
         let period = Millis((context.config.quorum_fetch_timeout.0 / 2).max(1));
         let is_silent =
             |voter: &Voter| leader.progress_of(voter).is_none_or(|known| known.last_fetch + period <= context.at);
-        leader.untold = context.other_voters().into_iter().filter(is_silent).collect();
+        leader.voters_to_notify = context.other_voters().into_iter().filter(is_silent).collect();
         context.set_timer(RaftTimer::BeginQuorumEpoch, period);
     }
 
     pub(super) fn send_announcements(&mut self, context: &mut RaftContext<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
-        leader.untold.retain(|&voter| {
+        leader.voters_to_notify.retain(|&voter| {
             let request =
                 BeginQuorumEpochRequest { epoch: context.stored().election.epoch, leader: context.me().id, voter };
             !self.peers.maybe_send(voter.id, Request::BeginQuorumEpoch(request), context)

@@ -13,14 +13,14 @@
 //!
 //! Source: KafkaRaftClient, QuorumState; KIP-595, KIP-853, KIP-996.
 
-#[cfg(test)]
-mod bench;
 mod election;
 mod follower;
+#[cfg(test)]
+mod harness;
 mod leader;
 mod peers;
 #[cfg(test)]
-mod vectors;
+mod tests;
 mod voter_change;
 
 use std::sync::{Arc, LazyLock};
@@ -53,10 +53,10 @@ pub struct RaftClient {
     /// Records below it are known to be committed. It starts at 0 with the process and never falls.
     pub high_watermark: i64,
     pub is_stopping: bool,
-    /// It met something that the protocol rules out. Kafka throws, and its fault handler ends the process.
+    /// It has detected a protocol violation. Kafka throws, and its fault handler ends the process.
     is_halted: bool,
     /// It has asked for pre-votes since it last heard of a leader or a new epoch. Further rounds are not reported.
-    has_canvassed: bool,
+    has_requested_pre_votes: bool,
     peers: Peers,
     search: LeaderSearch,
 }
@@ -72,10 +72,10 @@ pub enum Role {
         has_fetched: bool,
     },
     Leader(Leader),
-    /// Led this epoch and never will again.
+    /// It led this epoch and has given up the leadership.
     Resigned {
         successors: Vec<Voter>,
-        untold: Vec<Voter>,
+        voters_to_notify: Vec<Voter>,
     },
 }
 
@@ -164,7 +164,7 @@ impl RaftClient {
             high_watermark: 0,
             is_stopping: false,
             is_halted: false,
-            has_canvassed: false,
+            has_requested_pre_votes: false,
             peers: Peers::new(context.at),
             search: LeaderSearch::default(),
         };
@@ -275,7 +275,9 @@ impl RaftClient {
         match (response, &mut self.role) {
             _ if status.error == ErrorCode::InvalidVoterKey => self.peers.back_off(peer, context),
             (Response::Vote(vote), _) => self.count_vote(peer, vote.granted, context),
-            (Response::EndQuorumEpoch(_), Role::Resigned { untold, .. }) => untold.retain(|voter| voter.id != peer),
+            (Response::EndQuorumEpoch(_), Role::Resigned { voters_to_notify, .. }) => {
+                voters_to_notify.retain(|voter| voter.id != peer)
+            }
             _ => {}
         }
     }

@@ -4,22 +4,22 @@ use replication::message::Request;
 use replication::message::admin::{ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest};
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
 
-use super::arguments::{ANSWER_NAME, OF_PARTITION, ask_controller, broker_ids, given, plan};
+use super::arguments::{ANSWER_NAME, PARTITION_ARG, ask_controller, broker_ids, plan, unwrap_required};
 use crate::language::command::{Group, Lab};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, repeated, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required};
 use crate::language::value::{Kind, PartitionName};
 
 pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
 
 const ELECTION: Arg = required("election", Kind::Word(&["preferred", "unclean"]), "");
 const REPLICAS: Arg = required("replicas", Kind::Replicas, "the target replicas, the preferred leader first");
-const ADDITIONAL: Arg =
-    optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; default: true");
-const FACTOR_CHANGE: Arg = optional(
-    "allow-replication-factor-change",
+const ADDITIONAL: Arg = optional(
+    "additional",
     Kind::Bool,
-    "whether it may have more or fewer replicas than before; default: true",
+    "if false, the line is refused while another reassignment is running; default: true",
 );
+const FACTOR_CHANGE: Arg =
+    optional("allow-replication-factor-change", Kind::Bool, "whether the number of replicas may change; default: true");
 
 const ELECT: Spec = Spec {
     name: "elect",
@@ -30,7 +30,7 @@ const ELECT: Spec = Spec {
     help: "Asks the controller for an election, like kafka-leader-election. `preferred` elects the first replica of the \
            assignment; `unclean` elects any live replica of a partition without a leader.",
     example: "elect preferred orders-0",
-    menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect all leaders")],
+    menu: &[(MenuTarget::Partition, "Elect a leader"), (MenuTarget::Cluster, "Elect all leaders")],
     lab: Lab::Runs,
     build: elect,
 };
@@ -38,15 +38,15 @@ const ELECT: Spec = Spec {
 const ELECT_EACH: Spec = Spec {
     name: "elect each",
     words: &[ELECTION, repeated("partition", Kind::Partition, "")],
-    help: "kafka-leader-election --path-to-json-file: several partitions in one request.",
+    help: "Asks for elections in several partitions with one request, like kafka-leader-election --path-to-json-file.",
     example: "elect each preferred orders-0 orders-1",
     menu: &[],
     lab: Lab::Refuses("the lab writes no file of partitions; use one elect line for each"),
     ..ELECT
 };
 
-fn elect(args: &mut Args<'_>) -> Built {
-    let election = match given(args.text("election")).as_str() {
+fn elect(args: &mut Args<'_>) -> BuildResult {
+    let election = match unwrap_required(args.text("election")).as_str() {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
@@ -58,20 +58,20 @@ fn elect(args: &mut Args<'_>) -> Built {
 const REASSIGN: Spec = Spec {
     name: "reassign",
     group: Group::Administration,
-    words: &[OF_PARTITION],
+    words: &[PARTITION_ARG],
     keys: &[REPLICAS, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Changes which brokers hold the partition. As with kafka-reassign-partitions --execute, added replicas copy \
-           the log before removed ones are deleted. With as= the tool is modelled, which refuses a broker that is down; \
-           without it the Admin client, which does not.",
+           the log before removed ones are deleted. With as= it also refuses a target broker that is down, as the tool \
+           does; without as= it behaves like the Admin client, which accepts one.",
     example: "reassign orders-0 replicas=2,3",
-    menu: &[(MenuOf::Partition, "Move to other brokers")],
+    menu: &[(MenuTarget::Partition, "Move to other brokers")],
     lab: Lab::Runs,
     build: reassign,
 };
 
-fn reassign(args: &mut Args<'_>) -> Built {
-    let plan = vec![(given(args.partition("partition")), args.replicas("replicas"))];
+fn reassign(args: &mut Args<'_>) -> BuildResult {
+    let plan = vec![(unwrap_required(args.partition("partition")), args.replicas("replicas"))];
     alter_reassignments(args, plan)
 }
 
@@ -88,7 +88,7 @@ const REASSIGN_PLAN: Spec = Spec {
     build: reassign_plan,
 };
 
-fn reassign_plan(args: &mut Args<'_>) -> Built {
+fn reassign_plan(args: &mut Args<'_>) -> BuildResult {
     let plan = plan(args)?;
     let plan = plan.into_iter().map(|(name, replicas)| (name, Some(replicas)));
     alter_reassignments(args, plan.collect())
@@ -102,12 +102,12 @@ const REASSIGN_CANCEL: Spec = Spec {
     extra: Extra::Nothing,
     help: "Returns to the previous replicas. It is kafka-reassign-partitions --cancel.",
     example: "reassign cancel orders-0",
-    menu: &[(MenuOf::Partition, "Cancel the move")],
+    menu: &[(MenuTarget::Partition, "Cancel the move")],
     lab: Lab::Runs,
     build: reassign_cancel,
 };
 
-fn reassign_cancel(args: &mut Args<'_>) -> Built {
+fn reassign_cancel(args: &mut Args<'_>) -> BuildResult {
     let plan = std::iter::from_fn(|| args.partition("partition"));
     let plan = plan.map(|name| (name, None)).collect();
     alter_reassignments(args, plan)
@@ -122,18 +122,18 @@ const UNREGISTER: Spec = Spec {
     help: "Removes the broker from the cluster's metadata. As after kafka-cluster unregister, a broker that still runs \
            has its heartbeats refused until it restarts.",
     example: "unregister b3",
-    menu: &[(MenuOf::Broker, "Unregister")],
+    menu: &[(MenuTarget::Broker, "Unregister")],
     lab: Lab::Runs,
     build: unregister,
 };
 
-fn unregister(args: &mut Args<'_>) -> Built {
-    let broker = given(args.broker("broker"));
+fn unregister(args: &mut Args<'_>) -> BuildResult {
+    let broker = unwrap_required(args.broker("broker"));
     ask_controller(args, "unregister the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
 }
 
 /// A partition without replicas cancels its reassignment.
-fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec<i32>>)>) -> Built {
+fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec<i32>>)>) -> BuildResult {
     let partitions = plan.into_iter().map(|(name, replicas)| ReassignablePartition {
         partition: named(name),
         replicas: replicas.as_deref().map(broker_ids),

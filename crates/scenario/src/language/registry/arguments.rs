@@ -9,23 +9,26 @@ use replication::message::Request;
 use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, Built, count, optional, repeated, required};
+use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
 
-pub const ANSWER_NAME: Arg =
-    optional("as", Kind::Name, "names the answer for `expect` and `print`; a named request may be refused");
+pub const ANSWER_NAME: Arg = optional(
+    "as",
+    Kind::Name,
+    "names the answer for `expect` and `print`; if a named request is refused, the story continues",
+);
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
-pub const OF_PARTITION: Arg = required("partition", Kind::Partition, "");
-pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; default: one minute");
+pub const PARTITION_ARG: Arg = required("partition", Kind::Partition, "");
+pub const WAIT: Arg = optional("max", Kind::Duration, "the line fails if a wait takes longer; default: 1min");
 pub const RECORD_COUNT: Arg = optional(
     "count",
     count(1, limits::RECORDS_AT_ONCE),
-    "how many records; `{n}` in key and value is the number of each",
+    "how many records; `{n}` in key and value is each one's number; default: 1",
 );
 pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; default: 0");
 
 /// Unwraps a required argument, which the parser has already checked.
-pub fn given<T>(value: Option<T>) -> T {
+pub fn unwrap_required<T>(value: Option<T>) -> T {
     value.expect("the parser has refused a line without a needed argument")
 }
 
@@ -44,7 +47,7 @@ pub fn apply_settings(
 }
 
 /// The command that sends `request` to the controller. `action` names it in error messages.
-pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> Built {
+pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> BuildResult {
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     let additional = args.bool("additional").unwrap_or(true);
     Ok(Command::Admin(AdminRequest { request, action, name, additional }))
@@ -60,7 +63,7 @@ pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryEr
         || args.declared.topics.contains_key(&name)
         || args.declared.is_role(&name);
     if taken {
-        return Err(StoryError::new(Code::NameTaken, args.at, name, "a request has a name of its own"));
+        return Err(StoryError::new(Code::NameTaken, args.at, name, "choose another name for the request"));
     }
     args.declared.requests.insert(name.clone());
     Ok(name)
@@ -93,7 +96,7 @@ pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
     StoryError::new(Code::ConfigConflict, written.map_or(args.at, |(_, _, at, _)| *at), name, message)
 }
 
-/// Key, value, headers and number of the records a line asks for.
+/// Reads the key, value, headers and count of the records that a line sends.
 pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     let key = args.text("key");
     let records = Records {
@@ -105,7 +108,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
         digits: args.number("digits").unwrap_or(1) as u8,
     };
     if records.value.is_none() {
-        let expected = "a record has a key or a value, such as k1 or value=v1";
+        let expected = "expected a key or a value, such as k1 or value=v1";
         return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
     }
     if records.first.checked_add(records.count).is_none() {
@@ -133,7 +136,7 @@ pub fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, Story
         }
     }
     if plan.is_empty() {
-        let expected = "partitions with their replicas follow, such as orders-0=4,2,3";
+        let expected = "expected partitions with their replicas, such as orders-0=4,2,3";
         return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
     }
     Ok(plan)

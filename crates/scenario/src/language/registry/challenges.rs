@@ -1,12 +1,12 @@
 //! Challenges: the moves that a player may make, and the goal by which the run is judged.
 
-use super::arguments::given;
+use super::arguments::unwrap_required;
 use super::questions::misplaced;
 use crate::language::command::{Command, Group, Lab, Line};
 use crate::language::error::StoryError;
 use crate::language::lesson::{Goal, GoalKind, LessonCommand, Lines, Move, quoted_formula, quoted_lines};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, Built, Extra, Spec, count, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] =
@@ -18,7 +18,7 @@ const CHALLENGE: Spec = Spec {
     name: "challenge",
     group: Group::Challenges,
     words: &[required("task", Kind::Text, "in one sentence"), optional("text", Kind::Text, "the situation")],
-    keys: &[optional("shortest", Kind::Bool, "true has `check` search for a solution with fewer moves")],
+    keys: &[optional("shortest", Kind::Bool, "if true, `check` searches for a solution with fewer moves")],
     extra: Extra::Nothing,
     help: "Makes the story a challenge. From here on only its moves can change the cluster.",
     example: "challenge \"Make broker 2 the leader.\"",
@@ -27,16 +27,16 @@ const CHALLENGE: Spec = Spec {
     build: challenge,
 };
 
-fn challenge(args: &mut Args<'_>) -> Built {
+fn challenge(args: &mut Args<'_>) -> BuildResult {
     let lesson = &mut args.declared.lesson;
     if lesson.is_quoted || lesson.challenge.replace((0, 0)).is_some() || !args.declared.begun {
         return Err(misplaced(args, "a story has one challenge, which comes after `begin`"));
     }
-    let (title, text) = (given(args.text("task")), args.text("text").unwrap_or_default());
+    let (title, text) = (unwrap_required(args.text("task")), args.text("text").unwrap_or_default());
     Ok(LessonCommand::Challenge { title, text, is_shortest: args.bool("shortest") == Some(true) }.into())
 }
 
-/// Fails outside a challenge. Counts so many more moves and goals.
+/// Fails outside a challenge. `more` is the number of moves and of goals that this line adds.
 fn in_challenge(args: &mut Args<'_>, more: (usize, usize)) -> Result<(), StoryError> {
     let Some((moves, goals)) = args.declared.lesson.challenge else {
         let is_quoted = args.declared.lesson.is_quoted;
@@ -60,7 +60,7 @@ const MOVE: Spec = Spec {
     name: "move",
     words: &[
         required("line", Kind::Text, "one line that changes the cluster"),
-        optional("label", Kind::Text, "of its button; default: the line"),
+        optional("label", Kind::Text, "the text of its button; default: the line"),
     ],
     keys: &[optional("limit", count(1, 100), "how often it may be made; default: any number of times")],
     help: "A move that the player may make. Waiting and looking are always allowed.",
@@ -69,7 +69,7 @@ const MOVE: Spec = Spec {
     ..CHALLENGE
 };
 
-fn allowed_move(args: &mut Args<'_>) -> Built {
+fn allowed_move(args: &mut Args<'_>) -> BuildResult {
     const ALLOWED: &str = "a move is one line that changes the cluster, such as crash b1";
     in_challenge(args, (1, 0))?;
     let lines = quoted_lines(args, "line", |line| line.group.acts(), ALLOWED)?;
@@ -109,9 +109,9 @@ const GOAL_NEVER: Spec = Spec {
     ..GOAL_ONCE
 };
 
-fn goal(args: &mut Args<'_>, kind: GoalKind) -> Built {
+fn goal(args: &mut Args<'_>, kind: GoalKind) -> BuildResult {
     in_challenge(args, (0, 1))?;
-    let text = given(args.text("text"));
+    let text = unwrap_required(args.text("text"));
     Ok(LessonCommand::Goal(Goal { text, condition: quoted_formula(args, "condition")?, kind }).into())
 }
 
@@ -121,7 +121,7 @@ const HINT: Spec = Spec {
     keys: &[],
     help: "A hint. The player asks for them one by one.",
     example: "hint \"Who is next in the assignment?\"",
-    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Hint(given(args.text("text"))).into()),
+    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into()),
     ..CHALLENGE
 };
 
@@ -129,7 +129,9 @@ const CLOSING: Spec = Spec {
     name: "closing",
     help: "The explanation shown when the challenge is solved.",
     example: "closing \"The next in-sync replica takes over.\"",
-    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Closing(given(args.text("text"))).into()),
+    build: |args| {
+        in_challenge(args, (0, 0)).map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
+    },
     ..HINT
 };
 

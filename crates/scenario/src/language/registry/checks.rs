@@ -4,7 +4,7 @@ use simulation::invariant::INVARIANTS;
 
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Args, Built, Extra, Spec, repeated, required};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, repeated, required};
 use crate::language::value::{Kind, Value, quoted};
 
 pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, EXPECT_PRINTED_LINE, TRACE_ALL];
@@ -35,7 +35,7 @@ const EXPECT_FINDING: Spec = Spec {
     build: expect_finding,
 };
 
-fn expect_finding(args: &mut Args<'_>) -> Built {
+fn expect_finding(args: &mut Args<'_>) -> BuildResult {
     let mut expected = Vec::new();
     while let Some((Value::Text(code), at)) = args.take("invariant") {
         let Some(invariant) = INVARIANTS.iter().find(|invariant| invariant.code == code) else {
@@ -61,7 +61,7 @@ const EXPECT_PRINTED: Spec = Spec {
     build: expect_printed,
 };
 
-fn expect_printed(args: &mut Args<'_>) -> Built {
+fn expect_printed(args: &mut Args<'_>) -> BuildResult {
     let mut lines: Vec<String> = std::iter::from_fn(|| args.text("line")).collect();
     if lines == [""] {
         lines.clear();

@@ -6,15 +6,15 @@ use replication::base::coordinator::CoordinatorType;
 use replication::message::application::StartPosition;
 
 use super::arguments::{
-    OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, conflict, given, records, resolve_producer,
+    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, apply_settings, conflict, records, resolve_producer, unwrap_required,
 };
 use super::groups::no_group_id;
-use crate::language::command::{Command, Group, Implicit, Lab, Produce};
+use crate::language::command::{ClientRef, Command, Group, Lab, Produce};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::group::GroupCommand;
 use crate::language::limits;
-use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
 use crate::language::value::{Kind, NodeName, Value};
 
 pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT, CLOSE];
@@ -27,13 +27,13 @@ const PRODUCER: Spec = Spec {
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false. With a transactional.id it calls initTransactions().",
     example: "producer billing acks=1",
-    menu: &[(MenuOf::Cluster, "Add a producer")],
+    menu: &[(MenuTarget::Cluster, "Add a producer")],
     lab: Lab::Runs,
     build: producer,
 };
 
-fn producer(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("name"));
+fn producer(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("name"));
     let mut config = ProducerConfig::default();
     apply_settings(args, |name, text| config.set(name, text))?;
     let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
@@ -53,13 +53,13 @@ const CONSOLE_PRODUCER: Spec = Spec {
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Starts kafka-console-producer. Its defaults are retries=3, request.timeout.ms=1500 and linger.ms=1000.",
     example: "console-producer shell",
-    menu: &[(MenuOf::Cluster, "Add a console producer")],
+    menu: &[(MenuTarget::Cluster, "Add a console producer")],
     lab: Lab::Runs,
     build: console_producer,
 };
 
-/// What the tool sets unless it is told otherwise. Source: ConsoleProducerOptions.
-fn console_producer(args: &mut Args<'_>) -> Built {
+/// Adds the tool's own defaults for the settings that the line leaves out. Source: ConsoleProducerOptions.
+fn console_producer(args: &mut Args<'_>) -> BuildResult {
     for (name, value) in [("retries", "3"), ("request.timeout.ms", "1500"), ("linger.ms", "1000")] {
         if args.extra.iter().all(|(given, ..)| given != name) {
             args.extra.push((name.into(), value.into(), args.at, args.at));
@@ -76,13 +76,13 @@ const CONSUMER: Spec = Spec {
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
     help: "Starts a Java consumer. `consume` assigns it partitions; with a group.id it can `subscribe` instead.",
     example: "consumer audit isolation.level=read_committed",
-    menu: &[(MenuOf::Cluster, "Add a consumer")],
+    menu: &[(MenuTarget::Cluster, "Add a consumer")],
     lab: Lab::Runs,
     build: consumer,
 };
 
-fn consumer(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("name"));
+fn consumer(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("name"));
     let config = configure_consumer(args, &name)?;
     args.declared.clients.insert(name.clone(), Client::Consumer);
     Ok(Command::Consumer { name, config: Box::new(config) })
@@ -113,9 +113,9 @@ const PRODUCE: Spec = Spec {
         optional(
             "acks",
             Kind::Acks,
-            "if it differs from the producer's own, a copy of the producer sends, named like shop-acks-1",
+            "if it differs from the producer's setting, a second producer named like shop-acks-1 sends the records",
         ),
-        optional("enable.idempotence", Kind::Bool, "of the producer"),
+        optional("enable.idempotence", Kind::Bool, "applies to a producer that this line starts"),
         RECORD_COUNT,
         RECORD_FIRST,
         optional("digits", count(1, 18), "pads `{n}` with leading zeros to this width"),
@@ -126,13 +126,13 @@ const PRODUCE: Spec = Spec {
     help: "Passes records to a producer's send(). The Java client does the rest: metadata, partitioning, batching, \
            retries.",
     example: "produce orders key=order-{n} count=3 from=shop",
-    menu: &[(MenuOf::Partition, "Produce"), (MenuOf::Producer, "Send records")],
+    menu: &[(MenuTarget::Partition, "Produce"), (MenuTarget::Producer, "Send records")],
     lab: Lab::Runs,
     build: produce,
 };
 
-fn produce(args: &mut Args<'_>) -> Built {
-    let topic = given(args.text("topic"));
+fn produce(args: &mut Args<'_>) -> BuildResult {
+    let topic = unwrap_required(args.text("topic"));
     let partition = args.take("partition");
     let partition = match partition {
         Some((Value::Number(partition), at)) => {
@@ -147,7 +147,7 @@ fn produce(args: &mut Args<'_>) -> Built {
     };
     let (from, config) = sender(args)?;
     let records = records(args)?;
-    let every = args.number("rate").map(between_records);
+    let every = args.number("rate").map(record_interval);
     Ok(Command::Produce(Produce { every, topic, from, config, records, partition }))
 }
 
@@ -162,20 +162,23 @@ const RATE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Changes how many records it sends per second. It applies to a running `produce … rate=`.",
     example: "rate shop 50",
-    menu: &[(MenuOf::Producer, "Change its rate")],
+    menu: &[(MenuTarget::Producer, "Change its rate")],
     lab: Lab::Refuses("records per second are real time, which is not compared"),
     build: rate,
 };
 
-fn rate(args: &mut Args<'_>) -> Built {
-    let rate = given(args.number("per-second"));
-    Ok(Command::Rate { producer: given(args.text("producer")), every: (rate > 0).then(|| between_records(rate)) })
+fn rate(args: &mut Args<'_>) -> BuildResult {
+    let rate = unwrap_required(args.number("per-second"));
+    Ok(Command::Rate {
+        producer: unwrap_required(args.text("producer")),
+        every: (rate > 0).then(|| record_interval(rate)),
+    })
 }
 
 const CONSUME: Spec = Spec {
     name: "consume",
     group: Group::Clients,
-    words: &[OF_PARTITION],
+    words: &[PARTITION_ARG],
     keys: &[
         optional(
             "from",
@@ -187,33 +190,33 @@ const CONSUME: Spec = Spec {
     extra: Extra::Nothing,
     help: "Assigns a partition to a consumer, which keeps reading it.",
     example: "consume orders-0 from=earliest by=reporting",
-    menu: &[(MenuOf::Partition, "Consume"), (MenuOf::Consumer, "Read a partition")],
+    menu: &[(MenuTarget::Partition, "Consume"), (MenuTarget::Consumer, "Read a partition")],
     lab: Lab::Runs,
     build: consume,
 };
 
-fn consume(args: &mut Args<'_>) -> Built {
+fn consume(args: &mut Args<'_>) -> BuildResult {
     let by = match args.take("by") {
         Some((Value::Text(name), at)) => {
             args.declared.consumer(&name, at)?;
-            Implicit { name, new: false }
+            ClientRef { name, new: false }
         }
         _ => match args.declared.clients.get("consumer") {
-            Some(Client::Consumer) => Implicit { name: "consumer".into(), new: false },
+            Some(Client::Consumer) => ClientRef { name: "consumer".into(), new: false },
             Some(_) => {
                 return Err(StoryError::new(Code::NameTaken, args.at, "consumer", "write by= and a consumer's name"));
             }
             None => {
                 args.declared.client_name_is_free("consumer", args.at)?;
                 args.declared.clients.insert("consumer".into(), Client::Consumer);
-                Implicit { name: "consumer".into(), new: true }
+                ClientRef { name: "consumer".into(), new: true }
             }
         },
     };
     let default =
         if args.declared.members.contains_key(&by.name) { StartPosition::Saved } else { StartPosition::Earliest };
     Ok(Command::Consume {
-        partition: given(args.partition("partition")),
+        partition: unwrap_required(args.partition("partition")),
         by,
         from: args.start_position("from").unwrap_or(default),
     })
@@ -232,12 +235,12 @@ const COMMIT: Spec = Spec {
     help: "Saves the consumer's position. With a group.id it commits to the group, otherwise to the consumer's own \
            store. It returns at once.",
     example: "commit orders-0 by=reporting",
-    menu: &[(MenuOf::Consumer, "Commit its offset")],
+    menu: &[(MenuTarget::Consumer, "Commit its offset")],
     lab: Lab::Runs,
     build: commit,
 };
 
-fn commit(args: &mut Args<'_>) -> Built {
+fn commit(args: &mut Args<'_>) -> BuildResult {
     let by = args.text("by").unwrap_or_else(|| "consumer".into());
     args.declared.consumer(&by, args.at)?;
     let (partition, offset, mode) = (args.partition("partition"), args.number("offset"), args.text("mode"));
@@ -257,12 +260,13 @@ fn commit(args: &mut Args<'_>) -> Built {
 }
 
 /// Converts records per second to an interval in µs.
-fn between_records(rate: i64) -> u64 {
+fn record_interval(rate: i64) -> u64 {
     1_000_000 / rate as u64
 }
 
-/// Which producer sends, and its settings. A Java producer has one `acks`; with another one it is another producer.
-fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryError> {
+/// The producer that sends a `produce` line's records, and its settings. `acks` is fixed for a Java producer, so a line
+/// with a different value uses a second producer.
+fn sender(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
     let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
     let base = match args.take("from") {
         Some((Value::Text(name), at)) => {
@@ -282,10 +286,10 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
     if let Some(config) = declared.as_ref().filter(|config| config.acks == wanted) {
         if let Some(wanted) = idempotence.filter(|wanted| *wanted != config.enable_idempotence) {
             let found = format!("enable.idempotence={wanted}");
-            let expected = format!("{base} is idempotent from its start or not at all; add another producer");
+            let expected = format!("{base} cannot change idempotence after it has started; add another producer");
             return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
         }
-        return Ok((Implicit { name: base, new: false }, Box::new(config.clone())));
+        return Ok((ClientRef { name: base, new: false }, Box::new(config.clone())));
     }
     let name = match (&declared, wanted) {
         (None, _) => base,
@@ -294,7 +298,7 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
         (Some(_), _) => format!("{base}-acks-all"),
     };
     if let Some(Client::Producer(config)) = args.declared.clients.get(&name) {
-        return Ok((Implicit { name, new: false }, Box::new(config.clone())));
+        return Ok((ClientRef { name, new: false }, Box::new(config.clone())));
     }
     args.declared.client_name_is_free(&name, args.at)?;
     let implied_off = |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence;
@@ -305,7 +309,7 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
     let written: &[&str] = if idempotence.is_some() { &["acks", "enable.idempotence"] } else { &["acks"] };
     let config = resolve_producer(config, written, args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
-    Ok((Implicit { name, new: true }, config))
+    Ok((ClientRef { name, new: true }, config))
 }
 
 const CLOSE: Spec = Spec {
@@ -321,8 +325,8 @@ const CLOSE: Spec = Spec {
     build: close,
 };
 
-fn close(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("client"));
+fn close(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("client"));
     if !args.declared.clients.contains_key(&name) {
         let expected = format!("clients are {}", choices(args.declared.clients.keys()));
         return Err(StoryError::new(Code::UnknownClient, args.at, name, expected));

@@ -11,7 +11,7 @@ use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
 use crate::language::raft::DeclaredQuorum;
-use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional};
+use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional};
 use crate::language::value::{Kind, Value, quoted};
 
 pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
@@ -21,19 +21,23 @@ const CLUSTER: Spec = Spec {
     group: Group::SetUp,
     words: &[],
     keys: &[
-        optional("brokers", count(1, limits::BROKERS), "broker processes, b1 onwards"),
-        optional("ids", Kind::Ids, "instead of brokers=: any numbers from 0"),
-        optional("racks", Kind::Racks, "rack of each broker"),
+        optional(
+            "brokers",
+            count(1, limits::BROKERS),
+            "the number of brokers, named b1 onwards; required unless ids= is given",
+        ),
+        optional("ids", Kind::Ids, "the brokers' ids, instead of 1 onwards"),
+        optional("racks", Kind::Racks, "the rack of each broker, in order, such as a,b,c"),
         optional(
             "controllers",
             count(1, limits::CONTROLLERS),
-            "voters of a KRaft quorum, c1 onwards; default: a single c1 that commits at once",
+            "the number of voters in a KRaft quorum, named c1 onwards; default: a single c1 that commits at once",
         ),
-        optional("controller-ids", Kind::Ids, "instead of controllers=: any numbers from 0"),
+        optional("controller-ids", Kind::Ids, "the controllers' ids, instead of 1 onwards"),
         optional(
             "process.roles",
             Kind::Word(&["controller", "broker,controller", "controller,broker"]),
-            "of the controllers; with both roles, c1 and b1 are one process",
+            "the controllers' roles; with both roles, c1 and b1 are one process",
         ),
         optional("kraft.version", count(0, 1), "1 lets voters be added and removed; default: 0"),
         optional("active", Kind::Text, "the controller that wins the first election; default: the first"),
@@ -48,9 +52,9 @@ const CLUSTER: Spec = Spec {
     build: cluster,
 };
 
-fn cluster(args: &mut Args<'_>) -> Built {
+fn cluster(args: &mut Args<'_>) -> BuildResult {
     if args.declared.cluster.is_some() {
-        return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has one, on its first line"));
+        return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has only one cluster line"));
     }
     let brokers = broker_ids(args)?;
     let racks_at = args.take("racks");
@@ -111,17 +115,17 @@ const ADD_BROKER: Spec = Spec {
     name: "add-broker",
     group: Group::Processes,
     words: &[optional("id", Kind::Text, "such as b4 or 1004; default: one above the highest")],
-    keys: &[optional("rack", Kind::Racks, "the name of one rack")],
+    keys: &[optional("rack", Kind::Racks, "the broker's rack")],
     extra: Extra::Nothing,
     help: "Starts an empty broker. It has the cluster's settings, and gets replicas only from new partitions and \
            reassignments.",
     example: "add-broker b4 rack=a",
-    menu: &[(MenuOf::Cluster, "Add a broker")],
+    menu: &[(MenuTarget::Cluster, "Add a broker")],
     lab: Lab::Refuses("the lab sets up all its brokers at the start"),
     build: add_broker,
 };
 
-fn add_broker(args: &mut Args<'_>) -> Built {
+fn add_broker(args: &mut Args<'_>) -> BuildResult {
     let (id, at) = match args.take("id") {
         Some((Value::Text(text), at)) => match text.trim_start_matches(['b', 'B']).parse() {
             Ok(id @ 0..) => (id, at),
@@ -140,7 +144,7 @@ fn add_broker(args: &mut Args<'_>) -> Built {
     let is_controller =
         args.declared.quorum.as_ref().is_some_and(|quorum| quorum.combined && quorum.controllers.contains(&id));
     if cluster.brokers.contains(&id) || is_controller {
-        return Err(StoryError::new(Code::NameTaken, at, format!("b{id}"), "every broker has an id of its own"));
+        return Err(StoryError::new(Code::NameTaken, at, format!("b{id}"), "another node has this id"));
     }
     if cluster.brokers.len() as i64 >= limits::BROKERS {
         let expected = format!("a cluster has at most {} brokers", limits::BROKERS);

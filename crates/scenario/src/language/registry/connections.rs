@@ -1,8 +1,8 @@
 //! Network faults.
 
-use super::arguments::{SERVERS, given, nodes, run_duration};
+use super::arguments::{SERVERS, nodes, run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[ISOLATE, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
@@ -17,7 +17,7 @@ const ISOLATE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Cuts it off from all brokers and controllers. Clients still reach it.",
     example: "isolate b1",
-    menu: &[(MenuOf::Broker, "Isolate"), (MenuOf::Controller, "Isolate")],
+    menu: &[(MenuTarget::Broker, "Isolate"), (MenuTarget::Controller, "Isolate")],
     lab: Lab::Runs,
     build: |args| Ok(Command::Isolate(nodes(args, "process"))),
 };
@@ -31,9 +31,9 @@ const CUT: Spec = Spec {
     help: "Blocks all traffic, without telling either side. Messages wait until the cut is healed or the connection is \
            closed.",
     example: "cut b3-b1",
-    menu: &[(MenuOf::Connection, "Cut")],
+    menu: &[(MenuTarget::Connection, "Cut")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Cut(given(args.links("connection")))),
+    build: |args| Ok(Command::Cut(unwrap_required(args.links("connection")))),
 };
 
 const HEAL: Spec = Spec {
@@ -44,22 +44,26 @@ const HEAL: Spec = Spec {
     extra: Extra::Nothing,
     help: "Removes cuts and added latency. It undoes `cut`, `isolate` and `slow`.",
     example: "heal all",
-    menu: &[(MenuOf::Connection, "Heal")],
+    menu: &[(MenuTarget::Connection, "Heal")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Heal(given(args.links("connection")))),
+    build: |args| Ok(Command::Heal(unwrap_required(args.links("connection")))),
 };
 
 const SLOW: Spec = Spec {
     name: "slow",
     group: Group::Connections,
     words: LINKS,
-    keys: &[required("by", Kind::Duration, "extra latency per message, each way; 0ms removes it")],
+    keys: &[required(
+        "by",
+        Kind::Duration,
+        "extra latency per message, in each direction that the line names; 0ms removes it",
+    )],
     extra: Extra::Nothing,
     help: "Adds latency to every message.",
     example: "slow b2>b1 by=5ms",
-    menu: &[(MenuOf::Connection, "Slow")],
+    menu: &[(MenuTarget::Connection, "Slow")],
     lab: Lab::Refuses("the lab holds or passes a message; a latency would be real time, which is not compared"),
-    build: |args| Ok(Command::Slow { links: given(args.links("connection")), by: run_duration(args, "by")? }),
+    build: |args| Ok(Command::Slow { links: unwrap_required(args.links("connection")), by: run_duration(args, "by")? }),
 };
 
 const HOLD: Spec = Spec {
@@ -74,13 +78,13 @@ const HOLD: Spec = Spec {
     extra: Extra::Nothing,
     help: "Holds messages just before delivery. `step` lets one through, and `release` all of them.",
     example: "hold b1>c1:alter-partition",
-    menu: &[(MenuOf::Connection, "Hold")],
+    menu: &[(MenuTarget::Connection, "Hold")],
     lab: Lab::Runs,
     build: hold,
 };
 
-fn hold(args: &mut Args<'_>) -> Built {
-    let links = given(args.links("connection"));
+fn hold(args: &mut Args<'_>) -> BuildResult {
+    let links = unwrap_required(args.links("connection"));
     Ok(if args.text("only").is_some() { Command::HoldRequests(links) } else { Command::Hold(links) })
 }
 
@@ -92,26 +96,26 @@ const RELEASE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Delivers held messages and stops holding.",
     example: "release all",
-    menu: &[(MenuOf::Connection, "Release")],
+    menu: &[(MenuTarget::Connection, "Release")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Release(given(args.links("connection")))),
+    build: |args| Ok(Command::Release(unwrap_required(args.links("connection")))),
 };
 
 const STEP: Spec = Spec {
     name: "step",
     group: Group::Connections,
     words: LINKS,
-    keys: &[optional("count", count(1, 1_000), "default: 1")],
+    keys: &[optional("count", count(1, 1_000), "how many messages in each direction; default: 1")],
     extra: Extra::Nothing,
     help: "Lets held messages through, one in each held direction.",
     example: "step b2>b1:fetch",
-    menu: &[(MenuOf::Connection, "Let one through")],
+    menu: &[(MenuTarget::Connection, "Let one through")],
     lab: Lab::Runs,
     build: step,
 };
 
-fn step(args: &mut Args<'_>) -> Built {
-    Ok(Command::Step { links: given(args.links("connection")), count: args.number("count").unwrap_or(1) })
+fn step(args: &mut Args<'_>) -> BuildResult {
+    Ok(Command::Step { links: unwrap_required(args.links("connection")), count: args.number("count").unwrap_or(1) })
 }
 
 const LOSE: Spec = Spec {
@@ -122,9 +126,9 @@ const LOSE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Drops the next message and closes its connection.",
     example: "lose b1>shop",
-    menu: &[(MenuOf::Connection, "Lose the next message")],
+    menu: &[(MenuTarget::Connection, "Lose the next message")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Lose(given(args.links("connection")))),
+    build: |args| Ok(Command::Lose(unwrap_required(args.links("connection")))),
 };
 
 const RESET: Spec = Spec {
@@ -136,7 +140,7 @@ const RESET: Spec = Spec {
     help: "Closes the connection and drops messages in flight. Both sides are notified, and the next message \
            reconnects.",
     example: "reset b2-b1",
-    menu: &[(MenuOf::Connection, "Reset")],
+    menu: &[(MenuTarget::Connection, "Reset")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Reset(given(args.links("connection")))),
+    build: |args| Ok(Command::Reset(unwrap_required(args.links("connection")))),
 };

@@ -4,18 +4,18 @@ use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 use simulation::restore::{GivenPartition, GivenTopic, WRITER};
 
-use super::arguments::{apply_settings, broker_ids, given};
+use super::arguments::{apply_settings, broker_ids, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
 use crate::language::value::{At, Kind, Value, check_new_topic, quoted};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
 
-const NOT_DICTATED: Lab = Lab::Refuses("a real controller cannot be told its leaders and ISRs");
-const NOT_HELD: Lab = Lab::Refuses("the lab holds connections, not single replicas");
+const LAB_CANNOT_RESTORE: Lab = Lab::Refuses("a real controller cannot be told its leaders and ISRs");
+const LAB_CANNOT_HOLD: Lab = Lab::Refuses("the lab holds connections, not single replicas");
 
 const GIVEN_TOPIC: Spec = Spec {
     name: "given topic",
@@ -26,11 +26,11 @@ const GIVEN_TOPIC: Spec = Spec {
     help: "Describes a topic that exists already. Its `given partition` lines follow, and `restore` ends the description.",
     example: "given topic payments min.insync.replicas=2",
     menu: &[],
-    lab: NOT_DICTATED,
+    lab: LAB_CANNOT_RESTORE,
     build: given_topic,
 };
 
-fn given_topic(args: &mut Args<'_>) -> Built {
+fn given_topic(args: &mut Args<'_>) -> BuildResult {
     let (name, at) = word(args, "name");
     apply_settings(args, |name, text| TopicConfig::default().set(name, text))?;
     let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone()));
@@ -48,7 +48,7 @@ const GIVEN_PARTITION: Spec = Spec {
         optional("leader", Kind::Text, "a broker id or none; default: the first of the ISR"),
         optional("isr", Kind::Ids, "default: all replicas"),
         optional("elr", Kind::Ids, "eligible leader replicas"),
-        optional("last-known-elr", Kind::Ids, "the last leader of a partition that has none"),
+        optional("last-known-elr", Kind::Ids, "for a partition without a leader: its last known leader"),
         optional("adding", Kind::Ids, "replicas that a running reassignment adds"),
         optional("removing", Kind::Ids, "replicas that a running reassignment removes"),
     ],
@@ -56,18 +56,18 @@ const GIVEN_PARTITION: Spec = Spec {
     help: "Describes a partition that exists already, like a row of kafka-topics --describe.",
     example: "given partition payments-0 leader=2 replicas=1,2,3 isr=2,3",
     menu: &[],
-    lab: NOT_DICTATED,
+    lab: LAB_CANNOT_RESTORE,
     build: given_partition,
 };
 
-fn given_partition(args: &mut Args<'_>) -> Built {
+fn given_partition(args: &mut Args<'_>) -> BuildResult {
     let (name, at) = word(args, "name");
     let parts = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse::<u16>().ok()?.into())));
     let Some((topic, number)) = parts else {
         let expected = format!("expected a partition such as payments-0, numbered up to {}", u16::MAX);
         return Err(StoryError::new(Code::BadValue, at, quoted(&name), expected));
     };
-    let replicas = broker_ids(&given(args.replicas("replicas")));
+    let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
     let isr = among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
     let outside: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
     let partition = GivenPartition {
@@ -87,7 +87,7 @@ fn given_partition(args: &mut Args<'_>) -> Built {
     }
     let partitions = &mut topic_named(args, topic, at)?.partitions;
     let Err(place) = partitions.binary_search_by_key(&number, |partition| partition.number) else {
-        return Err(StoryError::new(Code::NameTaken, at, quoted(&name), "every partition is given once"));
+        return Err(StoryError::new(Code::NameTaken, at, quoted(&name), "this partition has a given line already"));
     };
     partitions.insert(place, partition);
     let count = args.declared.topics.entry(topic.into()).or_default();
@@ -115,12 +115,12 @@ fn topic_named<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut
 /// A list of ids, each of which has to be one of `allowed`.
 fn among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<Vec<BrokerId>>, StoryError> {
     let Some((Value::Replicas(ids), at)) = args.take(key) else { return Ok(None) };
-    let Some(stranger) = ids.iter().find(|id| !allowed.contains(&BrokerId(**id))) else {
+    let Some(invalid) = ids.iter().find(|id| !allowed.contains(&BrokerId(**id))) else {
         return Ok(Some(broker_ids(&ids)));
     };
     let expected =
         if key == "elr" { "expected replicas outside the ISR" } else { "expected replicas of this partition" };
-    Err(StoryError::new(Code::BadValue, at, stranger.to_string(), expected))
+    Err(StoryError::new(Code::BadValue, at, invalid.to_string(), expected))
 }
 
 fn leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>, StoryError> {
@@ -142,11 +142,11 @@ const RESTORE: Spec = Spec {
            last one. Replicas outside the ISR whose broker runs are held back until `release-replica`.",
     example: "restore down=3",
     menu: &[],
-    lab: NOT_DICTATED,
+    lab: LAB_CANNOT_RESTORE,
     build: restore,
 };
 
-fn restore(args: &mut Args<'_>) -> Built {
+fn restore(args: &mut Args<'_>) -> BuildResult {
     let topics = std::mem::take(&mut args.declared.given);
     if let Some(empty) = topics.iter().find(|topic| topic.partitions.is_empty()) {
         let expected = "a given topic needs at least one given partition";
@@ -170,8 +170,8 @@ const HOLD_REPLICA: Spec = Spec {
     help: "Stops one follower from fetching. Its broker continues with other partitions. This models a backlog or a \
            throttle: it outlasts a restart, and ends if the replica becomes the leader.",
     example: "hold-replica b3 orders-0",
-    menu: &[(MenuOf::Partition, "Hold a replica back")],
-    lab: NOT_HELD,
+    menu: &[(MenuTarget::Partition, "Hold a replica back")],
+    lab: LAB_CANNOT_HOLD,
     build: |args| hold(args, true),
 };
 
@@ -179,11 +179,15 @@ const RELEASE_REPLICA: Spec = Spec {
     name: "release-replica",
     help: "Lets a held follower fetch again.",
     example: "release-replica b3 orders-0",
-    menu: &[(MenuOf::Partition, "Let a replica catch up")],
+    menu: &[(MenuTarget::Partition, "Let a replica catch up")],
     build: |args| hold(args, false),
     ..HOLD_REPLICA
 };
 
-fn hold(args: &mut Args<'_>, held: bool) -> Built {
-    Ok(Command::HoldReplica { broker: given(args.broker("broker")), partition: args.partition("partition"), held })
+fn hold(args: &mut Args<'_>, held: bool) -> BuildResult {
+    Ok(Command::HoldReplica {
+        broker: unwrap_required(args.broker("broker")),
+        partition: args.partition("partition"),
+        held,
+    })
 }

@@ -1,10 +1,10 @@
 //! Members of consumer groups, and kafka-consumer-groups.
 
-use super::arguments::given;
+use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::group::GroupCommand;
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
 use crate::language::value::{At, Kind, Value, partition, quoted};
 use crate::printed::Tool;
 use crate::printed::groups::{GroupsTool, Reset, ResetTo, Show};
@@ -34,7 +34,7 @@ const SUBSCRIBE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Joins the group and reads the assigned partitions. It replaces an earlier subscription.",
     example: "subscribe orders by=worker",
-    menu: &[(MenuOf::Consumer, "Subscribe")],
+    menu: &[(MenuTarget::Consumer, "Subscribe")],
     lab: Lab::Runs,
     build: |args| {
         let topics = std::iter::from_fn(|| args.text("topic")).collect();
@@ -47,7 +47,7 @@ const UNSUBSCRIBE: Spec = Spec {
     words: &[],
     help: "Gives up its partitions and leaves the group, without a commit.",
     example: "unsubscribe by=worker",
-    menu: &[(MenuOf::Consumer, "Leave its group")],
+    menu: &[(MenuTarget::Consumer, "Leave its group")],
     build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: member(args, "by")? })),
     ..SUBSCRIBE
 };
@@ -58,7 +58,7 @@ const STOP_POLLING: Spec = Spec {
     keys: &[],
     help: "Simulates a busy application. Heartbeats continue until max.poll.interval.ms has passed.",
     example: "stop-polling worker",
-    menu: &[(MenuOf::Consumer, "Stop calling poll()")],
+    menu: &[(MenuTarget::Consumer, "Stop calling poll()")],
     build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: false })),
     ..SUBSCRIBE
 };
@@ -67,7 +67,7 @@ const RESUME_POLLING: Spec = Spec {
     name: "resume-polling",
     help: "The application calls poll() again.",
     example: "resume-polling worker",
-    menu: &[(MenuOf::Consumer, "Call poll() again")],
+    menu: &[(MenuTarget::Consumer, "Call poll() again")],
     build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: true })),
     ..STOP_POLLING
 };
@@ -85,8 +85,8 @@ const GIVEN_OFFSETS: Spec = Spec {
     build: given_offsets,
 };
 
-fn given_offsets(args: &mut Args<'_>) -> Built {
-    let group = given(args.text("group"));
+fn given_offsets(args: &mut Args<'_>) -> BuildResult {
+    let group = unwrap_required(args.text("group"));
     if !args.declared.given.is_empty() {
         return Err(StoryError::new(Code::UnexpectedWord, args.at, "given offsets", "expected restore before it"));
     }
@@ -112,7 +112,7 @@ const LIST: Spec = Spec {
     words: &[],
     keys: &[
         optional("state", Kind::Bool, "adds each group's state"),
-        optional("type", Kind::Bool, "adds its protocol"),
+        optional("type", Kind::Bool, "adds each group's protocol"),
     ],
     extra: Extra::Nothing,
     help: "Prints what kafka-consumer-groups --list prints.",
@@ -134,7 +134,7 @@ const DESCRIBE: Spec = Spec {
     ],
     help: "Prints what kafka-consumer-groups --describe prints.",
     example: "groups describe billing show=members",
-    menu: &[(MenuOf::Group, "Describe")],
+    menu: &[(MenuTarget::Group, "Describe")],
     build: |args| {
         let show = match args.text("show").as_deref() {
             Some("members") => Show::Members,
@@ -167,12 +167,12 @@ const RESET_OFFSETS: Spec = Spec {
     help: "Moves the group's committed offsets. As with kafka-consumer-groups --reset-offsets, the group must have no \
            members.",
     example: "groups reset-offsets billing orders to=earliest execute=true",
-    menu: &[(MenuOf::Group, "Reset its offsets")],
+    menu: &[(MenuTarget::Group, "Reset its offsets")],
     build: reset_offsets,
     ..LIST
 };
 
-fn reset_offsets(args: &mut Args<'_>) -> Built {
+fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
     let mut scope = Vec::new();
     if let Some((Value::Text(list), at)) = args.take("of") {
         for name in list.split(',').map(str::trim) {
@@ -209,7 +209,8 @@ fn reset_offsets(args: &mut Args<'_>) -> Built {
             ));
         }
     };
-    let reset = Reset { group: given(args.text("group")), scope, to, execute: args.bool("execute") == Some(true) };
+    let reset =
+        Reset { group: unwrap_required(args.text("group")), scope, to, execute: args.bool("execute") == Some(true) };
     if !reset.execute {
         return Ok(Command::Print(Tool::Groups(GroupsTool::DryRun(reset))));
     }
@@ -221,9 +222,9 @@ const DELETE: Spec = Spec {
     name: "groups delete",
     words: &[GROUP],
     keys: &[],
-    help: "kafka-consumer-groups --delete: deletes a group that has no members, with its offsets, and waits for that.",
+    help: "Deletes a group that has no members, with its offsets. Like kafka-consumer-groups --delete, it waits for the answer.",
     example: "groups delete billing",
-    menu: &[(MenuOf::Group, "Delete the group")],
-    build: |args| Ok(Command::Group(GroupCommand::Delete { group: given(args.text("group")) })),
+    menu: &[(MenuTarget::Group, "Delete the group")],
+    build: |args| Ok(Command::Group(GroupCommand::Delete { group: unwrap_required(args.text("group")) })),
     ..RESET_OFFSETS
 };

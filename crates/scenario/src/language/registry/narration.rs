@@ -1,10 +1,10 @@
 //! How the page presents a story: its beginning, captions, where their steps stop, and pace.
 
-use super::arguments::{given, run_duration};
+use super::arguments::{run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
 use crate::language::sign::Focus;
-use crate::language::spec::{Args, Built, Extra, Spec, optional, repeated, required};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, optional, repeated, required};
 use crate::language::value::{Kind, Value};
 
 pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, SHOW_UNTIL, SHOW_FOR, PACE, LABEL];
@@ -22,7 +22,7 @@ const BEGIN: Spec = Spec {
     build: begin,
 };
 
-fn begin(args: &mut Args<'_>) -> Built {
+fn begin(args: &mut Args<'_>) -> BuildResult {
     if std::mem::replace(&mut args.declared.begun, true) {
         return Err(StoryError::new(Code::NotPossible, args.at, "begin again", "a story has only one begin"));
     }
@@ -46,23 +46,27 @@ const SAY: Spec = Spec {
     build: say,
 };
 
-fn say(args: &mut Args<'_>) -> Built {
+fn say(args: &mut Args<'_>) -> BuildResult {
     let Some((Value::Text(id), at)) = args.take("id") else {
         unreachable!("an id is a word");
     };
     if !args.declared.captions.insert(id.clone()) {
-        return Err(StoryError::new(Code::NameTaken, at, id, "every caption has an id of its own"));
+        return Err(StoryError::new(Code::NameTaken, at, id, "another caption has this id"));
     }
-    Ok(Command::Say { id, headline: given(args.text("headline")), text: args.text("text").unwrap_or_default() })
+    Ok(Command::Say {
+        id,
+        headline: unwrap_required(args.text("headline")),
+        text: args.text("text").unwrap_or_default(),
+    })
 }
 
 const FOCUS: Spec = Spec {
     name: "focus",
     group: Group::Narration,
-    words: &[repeated("thing", Kind::Focus, "")],
+    words: &[repeated("target", Kind::Focus, "")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Highlights or shows things while the preceding caption is shown.",
+    help: "Highlights or reveals parts of the stage while the preceding caption is shown.",
     example: "focus b2 orders-0@1 isr epochs",
     menu: &[],
     lab: Lab::Runs,
@@ -76,14 +80,14 @@ fn require_caption(args: &Args<'_>, command: &str) -> Result<(), StoryError> {
     Ok(())
 }
 
-fn focus(args: &mut Args<'_>) -> Built {
+fn focus(args: &mut Args<'_>) -> BuildResult {
     require_caption(args, "focus")?;
     let mut focus = Focus::default();
-    while let Some((value, _)) = args.take("thing") {
+    while let Some((value, _)) = args.take("target") {
         match value {
-            Value::Text(thing) => focus.add(thing),
+            Value::Text(entity) => focus.add(entity),
             Value::Sign(sign) => focus.signs.push(sign),
-            _ => unreachable!("it was read as a thing or a sign"),
+            _ => unreachable!("it was parsed as an entity or a sign"),
         }
     }
     Ok(Command::Focus(focus))
@@ -126,7 +130,7 @@ const PACE: Spec = Spec {
     name: "pace",
     group: Group::Narration,
     words: &[required("pace", Kind::Word(&["event", "steady"]), "")],
-    keys: &[optional("per-second", Kind::Duration, "of steady pace: model time per second; default: 1s")],
+    keys: &[optional("per-second", Kind::Duration, "with `steady`: the model time played per second; default: 1s")],
     extra: Extra::Nothing,
     help: "How fast the page plays from here on: by events, or at a steady rate.",
     example: "pace steady per-second=5ms",
@@ -135,9 +139,9 @@ const PACE: Spec = Spec {
     build: pace,
 };
 
-fn pace(args: &mut Args<'_>) -> Built {
+fn pace(args: &mut Args<'_>) -> BuildResult {
     let rate = args.take("per-second");
-    match (given(args.text("pace")).as_str(), rate) {
+    match (unwrap_required(args.text("pace")).as_str(), rate) {
         ("steady", rate) => Ok(Command::Pace(Pace::Steady(match rate {
             Some((Value::Duration(micros), _)) => micros.max(1),
             _ => 1_000_000,
@@ -155,15 +159,15 @@ const LABEL: Spec = Spec {
     words: &[required("name", Kind::NewLabel, "")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Names this moment.",
+    help: "Names this point in time, for `expect time at=… since=NAME`.",
     example: "label crashed",
     menu: &[],
     lab: Lab::Runs,
     build: label,
 };
 
-fn label(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("name"));
+fn label(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("name"));
     args.declared.labels.insert(name.clone());
     Ok(Command::Label(name))
 }

@@ -1,8 +1,8 @@
 //! Stopping, starting and disturbing processes and their disks.
 
-use super::arguments::{OF_PARTITION, SERVERS, WAIT, given, nodes, run_duration};
+use super::arguments::{PARTITION_ARG, SERVERS, WAIT, nodes, run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab, RollWait};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[CRASH, STOP, START, ROLL, PAUSE, RESUME, POWER_LOSS, LOSE_DISK, SLOW_DISK, RETENTION];
@@ -18,10 +18,10 @@ const CRASH: Spec = Spec {
     help: "Ends the process at once. Its files and the page cache survive, as after kill -9.",
     example: "crash b1",
     menu: &[
-        (MenuOf::Broker, "Crash (kill -9)"),
-        (MenuOf::Controller, "Crash (kill -9)"),
-        (MenuOf::Producer, "Crash (kill -9)"),
-        (MenuOf::Consumer, "Crash (kill -9)"),
+        (MenuTarget::Broker, "Crash (kill -9)"),
+        (MenuTarget::Controller, "Crash (kill -9)"),
+        (MenuTarget::Producer, "Crash (kill -9)"),
+        (MenuTarget::Consumer, "Crash (kill -9)"),
     ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Crash(nodes(args, "process"))),
@@ -36,7 +36,7 @@ const STOP: Spec = Spec {
     help: "Hands over leadership, then exits. This is the controlled shutdown after SIGTERM; the command returns at \
            once.",
     example: "stop b1",
-    menu: &[(MenuOf::Broker, "Stop (controlled)"), (MenuOf::Controller, "Stop (controlled)")],
+    menu: &[(MenuTarget::Broker, "Stop (controlled)"), (MenuTarget::Controller, "Stop (controlled)")],
     lab: Lab::Runs,
     build: |args| Ok(Command::Stop(nodes(args, "process"))),
 };
@@ -50,10 +50,10 @@ const START: Spec = Spec {
     help: "Starts the process with its old disk. The command returns at once. A consumer subscribes again.",
     example: "start b1",
     menu: &[
-        (MenuOf::Broker, "Start"),
-        (MenuOf::Controller, "Start"),
-        (MenuOf::Producer, "Start"),
-        (MenuOf::Consumer, "Start"),
+        (MenuTarget::Broker, "Start"),
+        (MenuTarget::Controller, "Start"),
+        (MenuTarget::Producer, "Start"),
+        (MenuTarget::Consumer, "Start"),
     ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Start(nodes(args, "process"))),
@@ -74,12 +74,12 @@ const ROLL: Spec = Spec {
     extra: Extra::Nothing,
     help: "Stops, starts, and waits until it is back. Several brokers or controllers are restarted one after another.",
     example: "roll b1 b2 b3",
-    menu: &[(MenuOf::Broker, "Restart (controlled)"), (MenuOf::Controller, "Restart (controlled)")],
+    menu: &[(MenuTarget::Broker, "Restart (controlled)"), (MenuTarget::Controller, "Restart (controlled)")],
     lab: Lab::Runs,
     build: roll,
 };
 
-fn roll(args: &mut Args<'_>) -> Built {
+fn roll(args: &mut Args<'_>) -> BuildResult {
     let wait = match args.text("wait").as_deref() {
         Some("unfenced") => RollWait::Unfenced,
         _ => RollWait::Isr,
@@ -99,10 +99,10 @@ const PAUSE: Spec = Spec {
            SIGSTOP.",
     example: "pause b1",
     menu: &[
-        (MenuOf::Broker, "Pause (long GC)"),
-        (MenuOf::Controller, "Pause (long GC)"),
-        (MenuOf::Producer, "Pause (long GC)"),
-        (MenuOf::Consumer, "Pause (long GC)"),
+        (MenuTarget::Broker, "Pause (long GC)"),
+        (MenuTarget::Controller, "Pause (long GC)"),
+        (MenuTarget::Producer, "Pause (long GC)"),
+        (MenuTarget::Consumer, "Pause (long GC)"),
     ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Pause(nodes(args, "process"))),
@@ -117,10 +117,10 @@ const RESUME: Spec = Spec {
     help: "Lets the paused process continue. It reads its sockets first, then fires overdue timers.",
     example: "resume b1",
     menu: &[
-        (MenuOf::Broker, "Resume"),
-        (MenuOf::Controller, "Resume"),
-        (MenuOf::Producer, "Resume"),
-        (MenuOf::Consumer, "Resume"),
+        (MenuTarget::Broker, "Resume"),
+        (MenuTarget::Controller, "Resume"),
+        (MenuTarget::Producer, "Resume"),
+        (MenuTarget::Consumer, "Resume"),
     ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Resume(nodes(args, "process"))),
@@ -134,7 +134,7 @@ const POWER_LOSS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Crashes and loses unflushed records.",
     example: "power-loss b1 b2",
-    menu: &[(MenuOf::Broker, "Power loss"), (MenuOf::Controller, "Power loss")],
+    menu: &[(MenuTarget::Broker, "Power loss"), (MenuTarget::Controller, "Power loss")],
     lab: Lab::Refuses("a process can be killed, but what the page cache holds survives it"),
     build: |args| Ok(Command::PowerLoss(nodes(args, "process"))),
 };
@@ -147,7 +147,7 @@ const LOSE_DISK: Spec = Spec {
     extra: Extra::Nothing,
     help: "Crashes and wipes the disk.",
     example: "lose-disk b3",
-    menu: &[(MenuOf::Broker, "Wipe its disk"), (MenuOf::Controller, "Wipe its disk")],
+    menu: &[(MenuTarget::Broker, "Wipe its disk"), (MenuTarget::Controller, "Wipe its disk")],
     lab: Lab::Runs,
     build: |args| Ok(Command::LoseDisk(nodes(args, "process"))),
 };
@@ -160,7 +160,7 @@ const SLOW_DISK: Spec = Spec {
     extra: Extra::Nothing,
     help: "Adds latency to every append.",
     example: "slow-disk b3 by=20ms",
-    menu: &[(MenuOf::Broker, "Slow its disk"), (MenuOf::Controller, "Slow its disk")],
+    menu: &[(MenuTarget::Broker, "Slow its disk"), (MenuTarget::Controller, "Slow its disk")],
     lab: Lab::Refuses("the lab has no disk that it could slow down"),
     build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "process"), per_append: run_duration(args, "by")? }),
 };
@@ -168,24 +168,24 @@ const SLOW_DISK: Spec = Spec {
 const RETENTION: Spec = Spec {
     name: "retention",
     group: Group::Processes,
-    words: &[required("broker", Kind::Broker, "the broker that has the replica"), OF_PARTITION],
+    words: &[required("broker", Kind::Broker, "the broker that has the replica"), PARTITION_ARG],
     keys: &[required(
         "below",
         count(0, i64::MAX),
-        "the end of the last expired segment; never above the high watermark",
+        "records below this offset are deleted, but none at or above the high watermark",
     )],
     extra: Extra::Nothing,
     help: "Deletes one replica's oldest records, as retention would.",
     example: "retention b1 orders-0 below=2",
-    menu: &[(MenuOf::Partition, "Delete old records")],
+    menu: &[(MenuTarget::Partition, "Delete old records")],
     lab: Lab::Refuses("Kafka deletes by age and size, not at a named offset"),
     build: retention,
 };
 
-fn retention(args: &mut Args<'_>) -> Built {
+fn retention(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Retention {
-        broker: given(args.node("broker")),
-        partition: given(args.partition("partition")),
-        below: given(args.number("below")),
+        broker: unwrap_required(args.node("broker")),
+        partition: unwrap_required(args.partition("partition")),
+        below: unwrap_required(args.number("below")),
     })
 }

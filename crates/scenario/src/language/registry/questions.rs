@@ -1,11 +1,11 @@
 //! Questions that ask for a prediction before the story shows the outcome.
 
-use super::arguments::given;
+use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, quoted_formula};
 use crate::language::limits;
-use crate::language::spec::{Args, Built, Extra, Spec, optional, required};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, optional, required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[ASK, ANSWER_RIGHT, ANSWER_WRONG, REVEAL];
@@ -27,18 +27,18 @@ pub(super) fn misplaced(args: &Args<'_>, why: &str) -> StoryError {
     StoryError::new(Code::NotPossible, args.at, format!("use {} here", args.command.name), why)
 }
 
-fn ask(args: &mut Args<'_>) -> Built {
+fn ask(args: &mut Args<'_>) -> BuildResult {
     if !args.declared.begun || args.declared.lesson.challenge.is_some() {
         return Err(misplaced(args, "a question comes after `begin`, in a story that is no challenge"));
     }
     if args.declared.lesson.answers.replace(0).is_some() {
         return Err(misplaced(args, "the question before it has no `reveal`"));
     }
-    let id = given(args.text("id"));
+    let id = unwrap_required(args.text("id"));
     if !args.declared.questions.insert(id.clone()) {
-        return Err(StoryError::new(Code::NameTaken, args.at, id, "every question has an id of its own"));
+        return Err(StoryError::new(Code::NameTaken, args.at, id, "another question has this id"));
     }
-    Ok(LessonCommand::Ask { id, question: given(args.text("question")) }.into())
+    Ok(LessonCommand::Ask { id, question: unwrap_required(args.text("question")) }.into())
 }
 
 const ANSWER_RIGHT: Spec = Spec {
@@ -57,7 +57,11 @@ const ANSWER_RIGHT: Spec = Spec {
 const ANSWER_WRONG: Spec = Spec {
     name: "answer wrong",
     keys: &[
-        optional("replace", Kind::Text, "a text of the story; `check` proves the answer in a run with it replaced"),
+        optional(
+            "replace",
+            Kind::Text,
+            "a piece of the story's text; `check` verifies that replacing it makes this answer right",
+        ),
         optional("with", Kind::Text, "what replaces it; `;` separates lines"),
     ],
     help: "An answer that the run refutes.",
@@ -66,7 +70,7 @@ const ANSWER_WRONG: Spec = Spec {
     ..ANSWER_RIGHT
 };
 
-fn answer(args: &mut Args<'_>, is_right: bool) -> Built {
+fn answer(args: &mut Args<'_>, is_right: bool) -> BuildResult {
     match &mut args.declared.lesson.answers {
         Some(count @ ..limits::ANSWERS) => *count += 1,
         Some(_) => return Err(misplaced(args, &format!("a question has at most {} answers", limits::ANSWERS))),
@@ -75,9 +79,9 @@ fn answer(args: &mut Args<'_>, is_right: bool) -> Built {
     let replacement = match (args.text("replace"), args.text("with")) {
         (Some(old), Some(new)) if !old.is_empty() => Some((old, new)),
         (None, None) => None,
-        _ => return Err(misplaced(args, "replace= needs a text, and comes together with with=")),
+        _ => return Err(misplaced(args, "replace= and with= must be given together, and replace= must not be empty")),
     };
-    let (text, explanation) = (given(args.text("text")), given(args.text("explanation")));
+    let (text, explanation) = (unwrap_required(args.text("text")), unwrap_required(args.text("explanation")));
     let condition = quoted_formula(args, "condition")?;
     Ok(LessonCommand::Answer(Answer { at: args.at, text, is_right, condition, explanation, replacement }).into())
 }

@@ -4,12 +4,12 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::ControllerId;
 use simulation::raft::Setup;
 
-use super::arguments::{ANSWER_NAME, given, request_name};
+use super::arguments::{ANSWER_NAME, request_name, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
 use crate::language::raft::{DeclaredQuorum, QuorumCommand};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
 use crate::language::value::{At, Kind, NodeName, Value, quoted};
 use crate::printed::Tool;
 use crate::printed::raft::Report;
@@ -85,7 +85,7 @@ const CONTROLLER: Arg = required("controller", Kind::Server, "a controller, by i
 
 fn controller(args: &mut Args<'_>) -> Result<NodeName, StoryError> {
     quorum(args)?;
-    match given(args.node("controller")) {
+    match unwrap_required(args.node("controller")) {
         broker @ NodeName::Broker(_) => Err(StoryError::new(
             Code::BadValue,
             args.at,
@@ -110,10 +110,10 @@ const ALIAS: Spec = Spec {
     build: alias,
 };
 
-fn alias(args: &mut Args<'_>) -> Built {
-    let (name, of) = (given(args.text("name")), controller(args)?);
+fn alias(args: &mut Args<'_>) -> BuildResult {
+    let (name, of) = (unwrap_required(args.text("name")), controller(args)?);
     if args.declared.is_taken(&name) || args.declared.requests.contains(&name) {
-        return Err(StoryError::new(Code::NameTaken, args.at, name, "an alias needs a name of its own"));
+        return Err(StoryError::new(Code::NameTaken, args.at, name, "choose another name for the alias"));
     }
     quorum(args)?.aliases.insert(name.clone());
     Ok(Command::Quorum(QuorumCommand::Alias { name, of }))
@@ -127,12 +127,12 @@ const ADD_CONTROLLER: Spec = Spec {
     extra: Extra::Nothing,
     help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
     example: "add-controller c4",
-    menu: &[(MenuOf::Controller, "Start another controller")],
+    menu: &[(MenuTarget::Controller, "Start another controller")],
     lab: Lab::Runs,
     build: add_controller,
 };
 
-fn add_controller(args: &mut Args<'_>) -> Built {
+fn add_controller(args: &mut Args<'_>) -> BuildResult {
     let (named, at, brokers) = (controller_id(args, "id")?, args.at, args.declared.brokers().to_vec());
     let quorum = quorum(args)?;
     let taken = || quorum.controllers.iter().chain(brokers.iter().filter(|_| quorum.combined));
@@ -143,7 +143,7 @@ fn add_controller(args: &mut Args<'_>) -> Built {
         return Err(StoryError::new(Code::NotPossible, at, format!("add c{id}"), cause));
     }
     if taken().any(|other| *other == id) {
-        return refusal(Code::NameTaken, "every node has an id of its own");
+        return refusal(Code::NameTaken, "another node has this id");
     }
     if quorum.controllers.len() as i64 >= limits::CONTROLLERS {
         return refusal(Code::OutOfBounds, &format!("a cluster has at most {} controllers", limits::CONTROLLERS));
@@ -160,7 +160,7 @@ const ADD_VOTER: Spec = Spec {
     extra: Extra::Nothing,
     help: "Makes a controller that has caught up a voter. It is kafka-metadata-quorum add-controller.",
     example: "add-voter c3",
-    menu: &[(MenuOf::Controller, "Add to the voters")],
+    menu: &[(MenuTarget::Controller, "Add to the voters")],
     lab: Lab::Runs,
     build: |args| change_voter(args, true),
 };
@@ -170,12 +170,12 @@ const REMOVE_VOTER: Spec = Spec {
     help: "Turns a voter into an observer. As with kafka-metadata-quorum remove-controller, a leader resigns once that \
            is committed.",
     example: "remove-voter c3",
-    menu: &[(MenuOf::Controller, "Remove from the voters")],
+    menu: &[(MenuTarget::Controller, "Remove from the voters")],
     build: |args| change_voter(args, false),
     ..ADD_VOTER
 };
 
-fn change_voter(args: &mut Args<'_>, add: bool) -> Built {
+fn change_voter(args: &mut Args<'_>, add: bool) -> BuildResult {
     let controller = controller(args)?;
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     Ok(Command::Quorum(QuorumCommand::ChangeVoter { controller, add, name }))
@@ -195,7 +195,7 @@ const DESCRIBE_QUORUM: Spec = Spec {
     build: describe_quorum,
 };
 
-fn describe_quorum(args: &mut Args<'_>) -> Built {
+fn describe_quorum(args: &mut Args<'_>) -> BuildResult {
     let human_readable = args.bool("human-readable").unwrap_or(false);
     let report = match args.text("report").as_deref() {
         Some("replication") => Report::Replication { human_readable },

@@ -4,10 +4,10 @@ use replication::base::config::{Acks, Isolation};
 use replication::base::id::ProducerIdAndEpoch;
 use replication::log::record_batch::{EndTransactionMarker, TransactionResult};
 
-use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, given, records, request_name};
-use crate::language::command::{Command, Group, Lab, Numbered, RawRequest};
+use super::arguments::{PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, records, request_name, unwrap_required};
+use crate::language::command::{Command, Group, Lab, ProducerSequence, RawRequest};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Arg, Args, Built, Extra, Spec, count, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::{Kind, Value, quoted};
 
 pub static COMMANDS: &[Spec] = &[
@@ -19,8 +19,11 @@ pub static COMMANDS: &[Spec] = &[
     REQUEST_EPOCH_END,
 ];
 
-const LEADER_EPOCH: Arg =
-    optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; default: not checked");
+const LEADER_EPOCH: Arg = optional(
+    "epoch",
+    count(0, i32::MAX as i64),
+    "the current leader epoch according to the client; default: not checked",
+);
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
 const REQUEST_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect`; default: `answer`");
 const ISOLATION: Arg = optional("isolation", Kind::Isolation, "default: read_uncommitted");
@@ -29,7 +32,7 @@ const TO_NODE: Arg = required("node", Kind::Broker, "the broker to ask");
 const REQUEST_PRODUCE: Spec = Spec {
     name: "request produce",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[
         optional("acks", Kind::Text, "0, 1, all, or any other number; default: all"),
         optional("key", Kind::Text, ""),
@@ -38,10 +41,14 @@ const REQUEST_PRODUCE: Spec = Spec {
         RECORD_FIRST,
         optional("timeout", Kind::Duration, "how long the broker may park it; default: 30s"),
         optional("producer-id", count(0, i64::MAX), "makes the batch idempotent"),
-        optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; default: 0"),
-        optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; default: 0"),
-        optional("transactional", Kind::Bool, "part of a transaction of that producer; default: false"),
-        optional("timestamp", count(0, i64::MAX), "of its records, in ms; default: the present model time"),
+        optional("producer-epoch", PRODUCER_EPOCH, "needs producer-id; default: 0"),
+        optional(
+            "sequence",
+            count(0, i32::MAX as i64),
+            "the first record's sequence number; needs producer-id; default: 0",
+        ),
+        optional("transactional", Kind::Bool, "marks the batch as transactional; needs producer-id; default: false"),
+        optional("timestamp", count(0, i64::MAX), "the records' timestamp in ms; default: the current model time"),
         optional("corrupt", Kind::Bool, "the batch has a wrong checksum; default: false"),
         REQUEST_NAME,
     ],
@@ -53,7 +60,7 @@ const REQUEST_PRODUCE: Spec = Spec {
     build: request_produce,
 };
 
-fn request_produce(args: &mut Args<'_>) -> Built {
+fn request_produce(args: &mut Args<'_>) -> BuildResult {
     let acks = match args.take("acks") {
         None => Acks::All,
         Some((Value::Text(text), at)) => match text.as_str() {
@@ -84,12 +91,12 @@ fn request_produce(args: &mut Args<'_>) -> Built {
 const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     name: "request write-txn-markers",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[
-        required("producer-id", count(0, i64::MAX), "whose transaction ends"),
+        required("producer-id", count(0, i64::MAX), "the producer whose transaction ends"),
         optional("producer-epoch", PRODUCER_EPOCH, "default: 0"),
         required("result", Kind::Word(&["commit", "abort"]), ""),
-        optional("coordinator-epoch", count(0, i32::MAX as i64), "of the transaction coordinator; default: 0"),
+        optional("coordinator-epoch", count(0, i32::MAX as i64), "the transaction coordinator's epoch; default: 0"),
         optional(
             "transaction-version",
             count(0, 2),
@@ -105,13 +112,13 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     build: request_write_txn_markers,
 };
 
-fn request_write_txn_markers(args: &mut Args<'_>) -> Built {
-    let result = match given(args.text("result")).as_str() {
+fn request_write_txn_markers(args: &mut Args<'_>) -> BuildResult {
+    let result = match unwrap_required(args.text("result")).as_str() {
         "commit" => TransactionResult::Commit,
         _ => TransactionResult::Abort,
     };
     let write = RawRequest::WriteTxnMarkers {
-        producer: producer_id_and_epoch(given(args.number("producer-id")), args.number("producer-epoch")),
+        producer: producer_id_and_epoch(unwrap_required(args.number("producer-id")), args.number("producer-epoch")),
         marker: EndTransactionMarker {
             result,
             coordinator_epoch: args.number("coordinator-epoch").unwrap_or(0) as i32,
@@ -124,7 +131,7 @@ fn request_write_txn_markers(args: &mut Args<'_>) -> Built {
 const REQUEST_FETCH: Spec = Spec {
     name: "request fetch",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[
         required("offset", count(0, i64::MAX), "first offset wanted"),
         LEADER_EPOCH,
@@ -148,9 +155,9 @@ const REQUEST_FETCH: Spec = Spec {
     build: request_fetch,
 };
 
-fn request_fetch(args: &mut Args<'_>) -> Built {
+fn request_fetch(args: &mut Args<'_>) -> BuildResult {
     let fetch = RawRequest::Fetch {
-        offset: given(args.number("offset")),
+        offset: unwrap_required(args.number("offset")),
         epoch: epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
         last_fetched_epoch: args.number("last-fetched-epoch").map(|epoch| epoch as i32),
@@ -165,21 +172,21 @@ fn request_fetch(args: &mut Args<'_>) -> Built {
 const REQUEST_DELETE_RECORDS: Spec = Spec {
     name: "request delete-records",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[
-        optional("before", count(0, i64::MAX), "records below this offset go; default: all that are committed"),
+        optional("before", count(0, i64::MAX), "records below this offset are deleted; default: the high watermark"),
         optional("timeout", Kind::Duration, "how long the broker may wait for the other replicas; default: 30s"),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,
-    help: "kafka-delete-records: sends one raw DeleteRecords request to a named broker.",
+    help: "Sends one raw DeleteRecords request to a named broker, like kafka-delete-records.",
     example: "request delete-records b1 orders-0 before=2",
     menu: &[],
     lab: Lab::Runs,
     build: request_delete_records,
 };
 
-fn request_delete_records(args: &mut Args<'_>) -> Built {
+fn request_delete_records(args: &mut Args<'_>) -> BuildResult {
     let delete = RawRequest::DeleteRecords {
         before: args.number("before").unwrap_or(-1),
         timeout: args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64),
@@ -190,7 +197,7 @@ fn request_delete_records(args: &mut Args<'_>) -> Built {
 const REQUEST_LIST_OFFSETS: Spec = Spec {
     name: "request list-offsets",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[required("at", Kind::OffsetSpec, ""), LEADER_EPOCH, ISOLATION, REQUEST_NAME],
     extra: Extra::Nothing,
     help: "Sends one raw ListOffsets request to a named broker.",
@@ -200,9 +207,9 @@ const REQUEST_LIST_OFFSETS: Spec = Spec {
     build: request_list_offsets,
 };
 
-fn request_list_offsets(args: &mut Args<'_>) -> Built {
+fn request_list_offsets(args: &mut Args<'_>) -> BuildResult {
     let list = RawRequest::ListOffsets {
-        at: given(args.offset_spec("at")),
+        at: unwrap_required(args.offset_spec("at")),
         epoch: epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
     };
@@ -212,7 +219,7 @@ fn request_list_offsets(args: &mut Args<'_>) -> Built {
 const REQUEST_EPOCH_END: Spec = Spec {
     name: "request offset-for-leader-epoch",
     group: Group::Clients,
-    words: &[TO_NODE, OF_PARTITION],
+    words: &[TO_NODE, PARTITION_ARG],
     keys: &[
         required("of", count(0, i32::MAX as i64), "the leader epoch whose end is wanted"),
         LEADER_EPOCH,
@@ -226,19 +233,25 @@ const REQUEST_EPOCH_END: Spec = Spec {
     build: request_epoch_end,
 };
 
-fn request_epoch_end(args: &mut Args<'_>) -> Built {
-    let question = RawRequest::OffsetForLeaderEpoch { of: given(args.number("of")) as i32, epoch: epoch(args) };
+fn request_epoch_end(args: &mut Args<'_>) -> BuildResult {
+    let question =
+        RawRequest::OffsetForLeaderEpoch { of: unwrap_required(args.number("of")) as i32, epoch: epoch(args) };
     request(args, question)
 }
 
-fn request(args: &mut Args<'_>, request: RawRequest) -> Built {
+fn request(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
     let name = args.text("as").unwrap_or_else(|| "answer".into());
     let name = request_name(args, name)?;
-    Ok(Command::Request { name, to: given(args.node("node")), partition: given(args.partition("partition")), request })
+    Ok(Command::Request {
+        name,
+        to: unwrap_required(args.node("node")),
+        partition: unwrap_required(args.partition("partition")),
+        request,
+    })
 }
 
 /// A raw batch's producer id, epoch, sequence and transactional flag. All require the producer id.
-fn numbered(args: &mut Args<'_>) -> Result<(Option<Numbered>, bool), StoryError> {
+fn numbered(args: &mut Args<'_>) -> Result<(Option<ProducerSequence>, bool), StoryError> {
     let id = args.number("producer-id");
     let (epoch, base_sequence) = (args.number("producer-epoch"), args.number("sequence"));
     let transactional = args.bool("transactional");
@@ -252,7 +265,7 @@ fn numbered(args: &mut Args<'_>) -> Result<(Option<Numbered>, bool), StoryError>
         let expected = "it requires producer-id=";
         return Err(StoryError::new(Code::ConfigConflict, args.at, *name, expected));
     }
-    let numbered = id.map(|id| Numbered {
+    let numbered = id.map(|id| ProducerSequence {
         producer: producer_id_and_epoch(id, epoch),
         base_sequence: base_sequence.unwrap_or(0) as i32,
     });

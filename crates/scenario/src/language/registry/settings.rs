@@ -7,12 +7,12 @@ use replication::base::rule::Rule;
 use replication::message::Request;
 use replication::message::admin::AlterConfigsRequest;
 
-use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, given, resolve_producer};
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, resolve_producer, unwrap_required};
 use super::clients::configure_consumer;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, required};
 use crate::language::value::{Kind, NodeName, Value, quoted};
 
 pub static COMMANDS: &[Spec] = &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
@@ -27,13 +27,13 @@ const CONFIG_TOPIC: Spec = Spec {
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
     help: "Changes settings of a topic. They go through the controller; an empty value restores the default.",
     example: "config topic orders min.insync.replicas=2",
-    menu: &[(MenuOf::Topic, "Settings")],
+    menu: &[(MenuTarget::Topic, "Settings")],
     lab: Lab::Runs,
     build: config_topic,
 };
 
-fn config_topic(args: &mut Args<'_>) -> Built {
-    let topic = given(args.text("topic"));
+fn config_topic(args: &mut Args<'_>) -> BuildResult {
+    let topic = unwrap_required(args.text("topic"));
     alter_configs(args, ConfigResource::Topic(topic.into()))
 }
 
@@ -46,7 +46,7 @@ const CONFIG_CLUSTER: Spec = Spec {
     help: "Changes the defaults for all topics. They go through the controller; an empty value restores Kafka's \
            default.",
     example: "config cluster unclean.leader.election.enable=true",
-    menu: &[(MenuOf::Cluster, "Settings")],
+    menu: &[(MenuTarget::Cluster, "Settings")],
     lab: Lab::Runs,
     build: |args| alter_configs(args, ConfigResource::Cluster),
 };
@@ -60,13 +60,13 @@ const CONFIG_PROCESS: Spec = Spec {
     help: "Changes settings of one process. Kafka needs a restart for that; here they apply the next time they are \
            read.",
     example: "config process b1 replica.lag.time.max.ms=5000",
-    menu: &[(MenuOf::Broker, "Settings")],
+    menu: &[(MenuTarget::Broker, "Settings")],
     lab: Lab::Refuses("a real process reads its static settings when it starts"),
     build: config_process,
 };
 
-fn config_process(args: &mut Args<'_>) -> Built {
-    let process = given(args.node("process"));
+fn config_process(args: &mut Args<'_>) -> BuildResult {
+    let process = unwrap_required(args.node("process"));
     apply_settings(args, |name, text| match process {
         NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
         _ => BrokerConfig::default().set(name, text),
@@ -82,14 +82,14 @@ const CONFIG_PRODUCER: Spec = Spec {
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Changes settings of a producer. Kafka needs a new producer for that; here the same one continues.",
     example: "config producer shop linger.ms=0",
-    menu: &[(MenuOf::Producer, "Settings")],
+    menu: &[(MenuTarget::Producer, "Settings")],
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_producer,
 };
 
 /// Idempotence cannot change at run time, because sequence numbers count from the producer's start.
-fn config_producer(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("producer"));
+fn config_producer(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("producer"));
     let before = args.declared.producer(&name, args.at)?.clone();
     let mut config = before.clone();
     apply_settings(args, |name, text| config.set(name, text))?;
@@ -106,7 +106,7 @@ fn config_producer(args: &mut Args<'_>) -> Built {
     }
     if after.enable_idempotence != before.enable_idempotence {
         let found = format!("enable.idempotence={}", after.enable_idempotence);
-        let expected = "a producer is idempotent from its start or not at all; add another producer";
+        let expected = "a producer cannot change idempotence after it has started; add another producer";
         return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
     }
     let mut settings = given_settings(args)?;
@@ -128,13 +128,13 @@ const CONFIG_CONSUMER: Spec = Spec {
     help: "Changes settings of a consumer. Kafka needs a new consumer for that; here the same one continues from its \
            position.",
     example: "config consumer reporting client.rack=b",
-    menu: &[(MenuOf::Consumer, "Settings")],
+    menu: &[(MenuTarget::Consumer, "Settings")],
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_consumer,
 };
 
-fn config_consumer(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("consumer"));
+fn config_consumer(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("consumer"));
     if let Some((setting, _, at, _)) = args.extra.iter().find(|(setting, ..)| setting.starts_with("group.")) {
         return Err(StoryError::new(
             Code::ConfigConflict,
@@ -163,11 +163,11 @@ const RULE: Spec = Spec {
     build: rule,
 };
 
-fn rule(args: &mut Args<'_>) -> Built {
+fn rule(args: &mut Args<'_>) -> BuildResult {
     let Some((Value::Text(name), at)) = args.take("rule") else {
         unreachable!("a rule is a word");
     };
-    let on = given(args.text("state")) == "on";
+    let on = unwrap_required(args.text("state")) == "on";
     match Rule::ALL.iter().copied().find(|rule| rule.name() == name) {
         Some(rule) => Ok(Command::Rule { rule, on }),
         None => {
@@ -192,7 +192,7 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
 }
 
 /// An empty value deletes the setting.
-fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> Built {
+fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
     apply_settings(args, |name, text| if text.is_empty() { Ok(()) } else { TopicConfig::default().set(name, text) })?;
     let settings = given_settings(args)?.into_iter();
     let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();

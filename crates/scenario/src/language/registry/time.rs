@@ -2,7 +2,7 @@
 
 use super::arguments::{WAIT, run_duration};
 use crate::language::command::{Command, Group, Lab};
-use crate::language::spec::{Args, Built, Extra, Spec, count, optional, required};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[RUN, RUN_TO, RUN_UNTIL, SETTLE];
@@ -33,7 +33,7 @@ const RUN_TO: Spec = Spec {
     build: run_to,
 };
 
-fn run_to(args: &mut Args<'_>) -> Built {
+fn run_to(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::RunTo { time: run_duration(args, "time")?, steps: args.number("steps").map(|steps| steps as u64) })
 }
 
@@ -50,7 +50,7 @@ const RUN_UNTIL: Spec = Spec {
     build: run_until,
 };
 
-fn run_until(args: &mut Args<'_>) -> Built {
+fn run_until(args: &mut Args<'_>) -> BuildResult {
     let max = run_duration(args, "max")?;
     Ok(Command::RunUntil { condition: args.condition()?, max })
 }

@@ -1,17 +1,17 @@
 //! Printing what Kafka's command-line tools print.
 
-use super::arguments::{given, plan};
+use super::arguments::{plan, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
 use crate::language::value::{Kind, Value, quoted};
 use crate::printed::Tool;
 use crate::printed::configs::Entities;
 use crate::printed::console_consumer::Formatter;
-use crate::printed::offsets::{Time, Wanted};
-use crate::printed::topics::{Described, Only};
+use crate::printed::offsets::{OffsetsQuery, Time};
+use crate::printed::topics::{DescribeFilter, DescribeOptions};
 
 pub static COMMANDS: &[Spec] = &[
     DESCRIBE,
@@ -26,7 +26,7 @@ pub static COMMANDS: &[Spec] = &[
 ];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
-const TRUE_PRINTS: &str = "true prints it; default: false";
+const PRINT_FLAG_HELP: &str = "true prints it; default: false";
 
 const DESCRIBE: Spec = Spec {
     name: "describe",
@@ -54,15 +54,15 @@ const DESCRIBE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints what kafka-topics --describe prints.",
     example: "describe orders only=under-replicated-partitions",
-    menu: &[(MenuOf::Topic, "Describe"), (MenuOf::Cluster, "Describe every topic")],
+    menu: &[(MenuTarget::Topic, "Describe"), (MenuTarget::Cluster, "Describe every topic")],
     lab: Lab::Runs,
     build: describe,
 };
 
-fn describe(args: &mut Args<'_>) -> Built {
-    Ok(Command::Print(Tool::Describe(Described {
+fn describe(args: &mut Args<'_>) -> BuildResult {
+    Ok(Command::Print(Tool::Describe(DescribeOptions {
         topic: args.text("topic"),
-        only: args.text("only").as_deref().and_then(Only::named),
+        only: args.text("only").as_deref().and_then(DescribeFilter::named),
         exclude_internal: args.bool("exclude-internal").unwrap_or(false),
         from: args.broker("from").map(|broker| broker.0),
     })))
@@ -84,8 +84,8 @@ const DESCRIBE_CONFIGS: Spec = Spec {
     build: describe_configs,
 };
 
-fn describe_configs(args: &mut Args<'_>) -> Built {
-    let entities = match given(args.text("type")).as_str() {
+fn describe_configs(args: &mut Args<'_>) -> BuildResult {
+    let entities = match unwrap_required(args.text("type")).as_str() {
         "topics" => Entities::Topics(args.text("name")),
         "brokers" => Entities::Brokers(args.text("name")),
         _ => Entities::BrokerDefaults,
@@ -111,7 +111,7 @@ const LIST_TOPICS: Spec = Spec {
 const GET_OFFSETS: Spec = Spec {
     name: "get-offsets",
     group: Group::Checking,
-    words: &[optional("of", Kind::Thing, "a topic or a partition; default: every partition")],
+    words: &[optional("of", Kind::Entity, "a topic or a partition; default: every partition")],
     keys: &[
         optional(
             "time",
@@ -124,12 +124,12 @@ const GET_OFFSETS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints what kafka-get-offsets prints.",
     example: "get-offsets orders time=earliest",
-    menu: &[(MenuOf::Topic, "Get its offsets"), (MenuOf::Cluster, "Get all offsets")],
+    menu: &[(MenuTarget::Topic, "Get its offsets"), (MenuTarget::Cluster, "Get all offsets")],
     lab: Lab::Runs,
     build: get_offsets,
 };
 
-fn get_offsets(args: &mut Args<'_>) -> Built {
+fn get_offsets(args: &mut Args<'_>) -> BuildResult {
     let (mut topic, mut partition) = (None, None);
     if let Some((Value::Text(of), at)) = args.take("of") {
         match args.declared.topics.contains_key(&of) {
@@ -149,7 +149,7 @@ fn get_offsets(args: &mut Args<'_>) -> Built {
         })?,
         _ => Time::Latest,
     };
-    Ok(Command::Print(Tool::GetOffsets(Wanted {
+    Ok(Command::Print(Tool::GetOffsets(OffsetsQuery {
         topic,
         partition,
         time,
@@ -178,7 +178,7 @@ const REASSIGN_LIST: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints what kafka-reassign-partitions --list prints.",
     example: "reassign list",
-    menu: &[(MenuOf::Cluster, "List reassignments")],
+    menu: &[(MenuTarget::Cluster, "List reassignments")],
     lab: Lab::Runs,
     build: |_| Ok(Command::Print(Tool::ReassignmentList)),
 };
@@ -196,7 +196,7 @@ const REASSIGN_GENERATE: Spec = Spec {
     build: reassign_generate,
 };
 
-fn reassign_generate(args: &mut Args<'_>) -> Built {
+fn reassign_generate(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Print(Tool::ReassignmentGenerate {
         topics: std::iter::from_fn(|| args.text("topic")).collect(),
         brokers: args.replicas("brokers").unwrap_or_default(),
@@ -225,24 +225,24 @@ const PRINT: Spec = Spec {
     group: Group::Checking,
     words: &[required("name", Kind::Name, "a producer, a consumer, or a request named with as=")],
     keys: &[
-        optional("print.timestamp", Kind::Bool, TRUE_PRINTS),
-        optional("print.partition", Kind::Bool, TRUE_PRINTS),
-        optional("print.offset", Kind::Bool, TRUE_PRINTS),
-        optional("print.epoch", Kind::Bool, TRUE_PRINTS),
-        optional("print.headers", Kind::Bool, TRUE_PRINTS),
-        optional("print.key", Kind::Bool, TRUE_PRINTS),
+        optional("print.timestamp", Kind::Bool, PRINT_FLAG_HELP),
+        optional("print.partition", Kind::Bool, PRINT_FLAG_HELP),
+        optional("print.offset", Kind::Bool, PRINT_FLAG_HELP),
+        optional("print.epoch", Kind::Bool, PRINT_FLAG_HELP),
+        optional("print.headers", Kind::Bool, PRINT_FLAG_HELP),
+        optional("print.key", Kind::Bool, PRINT_FLAG_HELP),
         optional("print.value", Kind::Bool, "default: true"),
         optional("max-messages", count(1, limits::RECORDS as i64), "the consumer exits after this many"),
     ],
     extra: Extra::Nothing,
     help: "Prints what a tool has printed so far: kafka-console-producer, kafka-console-consumer with its formatter, or the tool whose request was answered.",
     example: "print reporting print.key=true",
-    menu: &[(MenuOf::Producer, "Show in the console"), (MenuOf::Consumer, "Show in the console")],
+    menu: &[(MenuTarget::Producer, "Show in the console"), (MenuTarget::Consumer, "Show in the console")],
     lab: Lab::Runs,
     build: print,
 };
 
-fn print(args: &mut Args<'_>) -> Built {
+fn print(args: &mut Args<'_>) -> BuildResult {
     let Some((Value::Text(name), at)) = args.take("name") else {
         unreachable!("a name is a word");
     };

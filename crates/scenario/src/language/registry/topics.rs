@@ -6,11 +6,11 @@ use replication::message::admin::{
     CreatableTopic, CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest, Placement,
 };
 
-use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids, given};
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids, unwrap_required};
 use crate::language::command::{Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
 use crate::language::value::{Kind, Value};
 
 pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS, DELETE_TOPIC];
@@ -29,13 +29,13 @@ const TOPIC: Spec = Spec {
     help: "Creates a topic with its partitions and replicas. Before `begin` it waits until the cluster has settled; \
            after `begin` it returns at once.",
     example: "topic payments assignment=1,2,3/2,3,1 min.insync.replicas=2",
-    menu: &[(MenuOf::Cluster, "Create a topic")],
+    menu: &[(MenuTarget::Cluster, "Create a topic")],
     lab: Lab::Runs,
     build: topic,
 };
 
-fn topic(args: &mut Args<'_>) -> Built {
-    let name = given(args.text("name"));
+fn topic(args: &mut Args<'_>) -> BuildResult {
+    let name = unwrap_required(args.text("name"));
     if args.declared.deleted_topics.remove(&name) {
         args.declared.topics.remove(&name);
     }
@@ -84,19 +84,19 @@ const CREATE_PARTITIONS: Spec = Spec {
     group: Group::Administration,
     words: &[required("topic", Kind::Topic, ""), required("count", count(1, limits::PARTITIONS), "the new total")],
     keys: &[
-        optional("assignment", Kind::Assignment, "of the new partitions; default: chosen by the controller"),
+        optional("assignment", Kind::Assignment, "for the new partitions only; default: chosen by the controller"),
         ANSWER_NAME,
     ],
     extra: Extra::Nothing,
     help: "Raises the number of partitions. As with kafka-topics --alter --partitions, records stay where they are.",
     example: "create-partitions orders 4",
-    menu: &[(MenuOf::Topic, "Add partitions")],
+    menu: &[(MenuTarget::Topic, "Add partitions")],
     lab: Lab::Runs,
     build: create_partitions,
 };
 
-fn create_partitions(args: &mut Args<'_>) -> Built {
-    let (topic, count) = (given(args.text("topic")), given(args.number("count")) as i32);
+fn create_partitions(args: &mut Args<'_>) -> BuildResult {
+    let (topic, count) = (unwrap_required(args.text("topic")), unwrap_required(args.number("count")) as i32);
     if args.declared.topics.contains_key(&topic) {
         declare_partitions(args, &topic, count)?;
     }
@@ -125,13 +125,13 @@ const DELETE_TOPIC: Spec = Spec {
     help: "Deletes the topic with its records and settings. As after kafka-topics --delete, its name can be used again \
            at once.",
     example: "delete-topic orders",
-    menu: &[(MenuOf::Topic, "Delete the topic")],
+    menu: &[(MenuTarget::Topic, "Delete the topic")],
     lab: Lab::Runs,
     build: delete_topic,
 };
 
-fn delete_topic(args: &mut Args<'_>) -> Built {
-    let topic = given(args.text("topic"));
+fn delete_topic(args: &mut Args<'_>) -> BuildResult {
+    let topic = unwrap_required(args.text("topic"));
     args.declared.deleted_topics.insert(topic.clone());
     ask_controller(args, "delete the topic", Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
 }

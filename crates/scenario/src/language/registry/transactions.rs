@@ -2,10 +2,10 @@
 
 use replication::message::txn::TxnCall;
 
-use super::arguments::{OF_PARTITION, given, request_name};
+use super::arguments::{PARTITION_ARG, request_name, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
 use crate::language::txn::TxnCommand;
 use crate::language::value::Kind;
 use crate::printed::Tool;
@@ -34,12 +34,12 @@ const ANSWER_NAME: Arg = optional("as", Kind::Name, "names the answer for `expec
 const BEGIN: Spec = Spec {
     name: "transaction begin",
     group: Group::Clients,
-    words: &[required("producer", Kind::Producer, "one with a transactional.id")],
+    words: &[required("producer", Kind::Producer, "it must have a transactional.id")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Calls beginTransaction(). A producer's calls run in order, each when the one before has returned; the story does not wait for them.",
     example: "transaction begin payments",
-    menu: &[(MenuOf::Producer, "Begin a transaction")],
+    menu: &[(MenuTarget::Producer, "Begin a transaction")],
     lab: Lab::Runs,
     build: |args| call(args, TxnCall::Begin),
 };
@@ -48,7 +48,7 @@ const COMMIT: Spec = Spec {
     name: "transaction commit",
     help: "Calls commitTransaction(). It returns when the decision is replicated in __transaction_state; the markers follow.",
     example: "transaction commit payments",
-    menu: &[(MenuOf::Producer, "Commit its transaction")],
+    menu: &[(MenuTarget::Producer, "Commit its transaction")],
     build: |args| call(args, TxnCall::Commit),
     ..BEGIN
 };
@@ -57,7 +57,7 @@ const ABORT: Spec = Spec {
     name: "transaction abort",
     help: "Calls abortTransaction(). Records that were sent stay in the log; those still in the producer fail.",
     example: "transaction abort payments",
-    menu: &[(MenuOf::Producer, "Abort its transaction")],
+    menu: &[(MenuTarget::Producer, "Abort its transaction")],
     build: |args| call(args, TxnCall::Abort),
     ..BEGIN
 };
@@ -77,7 +77,9 @@ const OFFSETS: Spec = Spec {
     help: "Calls sendOffsetsToTransaction() with the positions that a consumer has now. They count for its group if the transaction commits.",
     example: "transaction offsets payments of=reporting",
     menu: &[],
-    build: |args| Ok(Command::Txn(TxnCommand::Offsets { producer: producer(args)?, consumer: given(args.text("of")) })),
+    build: |args| {
+        Ok(Command::Txn(TxnCommand::Offsets { producer: producer(args)?, consumer: unwrap_required(args.text("of")) }))
+    },
     ..BEGIN
 };
 
@@ -87,21 +89,21 @@ const COPY: Spec = Spec {
     help: "Begins a read-process-write transaction. It sends what a consumer has read beyond its group's committed \
            offsets to a topic, and adds the consumer's positions. Commit or abort it next.",
     example: "transaction copy payments of=reporting to=orders",
-    menu: &[(MenuOf::Producer, "Copy a consumer's records in a transaction")],
+    menu: &[(MenuTarget::Producer, "Copy a consumer's records in a transaction")],
     build: |args| {
-        let (consumer, to) = (given(args.text("of")), given(args.text("to")));
+        let (consumer, to) = (unwrap_required(args.text("of")), unwrap_required(args.text("to")));
         Ok(Command::Txn(TxnCommand::Copy { producer: producer(args)?, consumer, to }))
     },
     ..BEGIN
 };
 
-fn call(args: &mut Args<'_>, call: TxnCall) -> Built {
+fn call(args: &mut Args<'_>, call: TxnCall) -> BuildResult {
     Ok(Command::Txn(TxnCommand::Call { producer: producer(args)?, call }))
 }
 
 /// Source: KafkaProducer.throwIfNoTransactionManager, TransactionManager.ensureTransactional.
 fn producer(args: &mut Args<'_>) -> Result<String, StoryError> {
-    let name = given(args.text("producer"));
+    let name = unwrap_required(args.text("producer"));
     let config = args.declared.producer(&name, args.at)?;
     let thrown = match (&config.transactional_id, config.enable_idempotence) {
         (Some(_), _) => return Ok(name),
@@ -136,18 +138,21 @@ const DESCRIBE: Spec = Spec {
     keys: &[],
     help: "Prints what the coordinator knows of a transactional.id.",
     example: "kafka-transactions describe pay",
-    build: |args| print(Query::Describe(given(args.text("transactional-id")))),
+    build: |args| print(Query::Describe(unwrap_required(args.text("transactional-id")))),
     ..LIST
 };
 
 const DESCRIBE_PRODUCERS: Spec = Spec {
     name: "kafka-transactions describe-producers",
-    words: &[OF_PARTITION],
+    words: &[PARTITION_ARG],
     keys: &[ON_BROKER],
     help: "Prints the producers that a partition remembers, and where their open transactions start.",
     example: "kafka-transactions describe-producers orders-0",
     build: |args| {
-        print(Query::DescribeProducers { partition: given(args.partition("partition")), broker: args.broker("broker") })
+        print(Query::DescribeProducers {
+            partition: unwrap_required(args.partition("partition")),
+            broker: args.broker("broker"),
+        })
     },
     ..LIST
 };
@@ -156,8 +161,8 @@ const FIND_HANGING: Spec = Spec {
     name: "kafka-transactions find-hanging",
     keys: &[
         optional("topic", Kind::Topic, "required unless broker= is given"),
-        optional("partition", count(0, u16::MAX as i64), "of that topic"),
-        ON_BROKER,
+        optional("partition", count(0, u16::MAX as i64), "only this partition of the topic"),
+        optional("broker", Kind::Broker, "searches the replicas on this broker; default: each partition's leader"),
         optional("max-transaction-timeout", count(0, i32::MAX as i64), "in minutes; default: 15"),
     ],
     help: "Prints the open transactions that have been idle for longer than the time-out and that no coordinator will end.",
@@ -176,12 +181,13 @@ const FIND_HANGING: Spec = Spec {
 const ABORT_HANGING: Spec = Spec {
     name: "kafka-transactions abort",
     group: Group::Administration,
-    words: &[OF_PARTITION],
+    words: &[PARTITION_ARG],
     keys: &[required("start-offset", count(0, i64::MAX), "where the transaction starts"), ANSWER_NAME],
     help: "Writes an abort marker for a hanging transaction into one partition, without its coordinator.",
     example: "kafka-transactions abort orders-0 start-offset=3",
     build: |args| {
-        let (partition, start_offset) = (given(args.partition("partition")), given(args.number("start-offset")));
+        let (partition, start_offset) =
+            (unwrap_required(args.partition("partition")), unwrap_required(args.number("start-offset")));
         Ok(Command::Txn(TxnCommand::AbortHanging { partition, start_offset, name: answer_name(args)? }))
     },
     ..LIST
@@ -191,16 +197,16 @@ const FORCE_TERMINATE: Spec = Spec {
     name: "kafka-transactions force-terminate",
     words: &[TRANSACTIONAL_ID],
     keys: &[ANSWER_NAME],
-    help: "forceTerminateTransaction: has the coordinator abort the ongoing transaction and fence its producer.",
+    help: "Makes the coordinator abort the ongoing transaction and fence its producer, like forceTerminateTransaction.",
     example: "kafka-transactions force-terminate pay",
     build: |args| {
-        let transactional_id = given(args.text("transactional-id"));
+        let transactional_id = unwrap_required(args.text("transactional-id"));
         Ok(Command::Txn(TxnCommand::ForceTerminate { transactional_id, name: answer_name(args)? }))
     },
     ..ABORT_HANGING
 };
 
-fn print(query: Query) -> Built {
+fn print(query: Query) -> BuildResult {
     Ok(Command::Print(Tool::Transactions(query)))
 }
 

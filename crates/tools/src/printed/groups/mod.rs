@@ -1,7 +1,7 @@
-//! `kafka-consumer-groups`.
+//! The output of `kafka-consumer-groups`: listing and deleting groups, and what `describe.rs` and `reset.rs` share.
 //!
-//! Differs: without a coordinator the tool tries for some seconds before it gives up; here it says so at once. Looking
-//! at a group does not create `__consumer_offsets`. Described groups and partitions are sorted where Kafka has hash order.
+//! Differs: without a coordinator the tool retries for some seconds before it fails; here it fails at once. Describing a
+//! group does not create `__consumer_offsets`. Described groups and partitions are sorted where Kafka has hash order.
 //!
 //! Source: ConsumerGroupCommand.
 
@@ -137,7 +137,7 @@ pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> Stri
 fn table<const N: usize>(columns: [(&str, usize, bool); N], rows: Vec<[String; N]>) -> String {
     let widths: [usize; N] = std::array::from_fn(|n| match columns[n].1 {
         0 => 0,
-        least => rows.iter().map(|row| row[n].chars().count()).fold(least, usize::max),
+        min => rows.iter().map(|row| row[n].chars().count()).fold(min, usize::max),
     });
     let line = |row: &[String; N]| {
         let cells = (0..N).filter(|n| columns[*n].2).map(|n| format!("{:1$}", row[n], widths[n]));

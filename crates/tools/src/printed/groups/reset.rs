@@ -27,13 +27,13 @@ pub enum ResetTo {
     Current,
     Offset(i64),
     ShiftBy(i64),
-    /// In ms.
+    /// `--by-duration`, in milliseconds.
     Age(i64),
 }
 
 type NewOffsets = Vec<(NamedPartition, i64)>;
 
-/// Why the tool works out no offsets, with what it prints.
+/// Why no offsets could be computed. Each variant holds what the tool prints.
 pub(crate) enum ResetError {
     /// The tool still exits with status 0.
     Cluster(String),

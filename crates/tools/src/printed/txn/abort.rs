@@ -23,8 +23,8 @@ use super::{TOOL, failure, producers, timed_out};
 use crate::printed::PartitionName;
 use crate::printed::Printout;
 
-/// Whom the tool asks what; or what it prints instead.
-type Asking = Result<(BrokerId, Request), String>;
+/// The broker and the request that the tool sends to it, or the error that the tool prints instead.
+type RequestOrError = Result<(BrokerId, Request), String>;
 
 pub fn abort_command(PartitionName { topic, partition }: &PartitionName, start_offset: i64) -> String {
     format!("{TOOL} abort --topic {topic} --partition {partition} --start-offset {start_offset}")
@@ -35,7 +35,7 @@ pub fn terminate_command(transactional_id: &str) -> String {
 }
 
 /// The marker carries the epochs that the partition knows, so the leader takes it as it would a coordinator's.
-pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64) -> Asking {
+pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64) -> RequestOrError {
     let partition = cluster.partition_named(&name.topic, name.partition);
     let producers = producers(cluster, partition, None)
         .map_err(|cause| failure(&format!("validate producer state for partition {name}"), &cause))?;
@@ -62,7 +62,7 @@ pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64)
 }
 
 /// The tool initialises the id as a new producer would.
-pub fn terminate_request(cluster: &Cluster, id: &str) -> Asking {
+pub fn terminate_request(cluster: &Cluster, id: &str) -> RequestOrError {
     let coordinator = txn::coordinator(cluster, id)
         .ok_or_else(|| not_terminated(id, &timed_out("fenceProducer(api=FIND_COORDINATOR)")))?;
     let init = InitTxn { transactional_id: id.into(), timeout: REQUEST_TIMEOUT, current: None };

@@ -1,4 +1,4 @@
-//! `kafka-transactions`: the subcommands that only look. Those that act are in `abort.rs`.
+//! `kafka-transactions`: the read-only subcommands. Those that change something are in `abort.rs`.
 //!
 //! Differs: times are model milliseconds, and rows are sorted where Kafka's come in hash order.
 //!
@@ -14,7 +14,7 @@ use replication::log::producer_state::ProducerStateEntry;
 use replication::log::txn_metadata::TxnMetadata;
 use simulation::cluster::Cluster;
 use simulation::names::Label;
-use simulation::txn::{self, Described};
+use simulation::txn::{self, TxnDescription};
 
 pub use self::abort::{abort_command, abort_request, answered, terminate_command, terminate_request};
 use crate::printed::{PartitionName, Text, hash_order};
@@ -111,9 +111,9 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
         return Err(failure("list transactions", &timed_out("listTransactions(api=METADATA)")));
     }
     // An id without a transaction has the start time -1, which is long ago on a real clock.
-    let is_listed = |known: &Described<'_>| {
+    let is_listed = |known: &TxnDescription<'_>| {
         let age = known.metadata.started.map(|started| cluster.now.as_millis() - started.as_millis());
-        age.zip(longer_than_ms).is_none_or(|(age, least)| age > least)
+        age.zip(longer_than_ms).is_none_or(|(age, min)| age > min)
     };
     // By coordinator and by partition of its log; within a partition, in the order of a hash map.
     // Source: TransactionStateManager.listTransactionStates; observed on 4.3.1.
@@ -134,7 +134,7 @@ fn describe(cluster: &Cluster, id: &str) -> Text {
     {
         return Err(failed(timed_out("describeTransactions(api=FIND_COORDINATOR)")));
     }
-    let Described { coordinator, metadata, .. } = txn::describe(cluster, id).ok_or_else(|| {
+    let TxnDescription { coordinator, metadata, .. } = txn::describe(cluster, id).ok_or_else(|| {
         failed(format!(
             "DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found"
         ))

@@ -1,23 +1,23 @@
-//! Whether the answers are true: in states of random runs every fact of every chain is compared with a slow look at the same
-//! state, and everything that is foretold is waited for.
+//! Checks that answers are true. In states of random runs, every fact is compared with an independent reading of the
+//! state, and the run is continued to see that every prediction comes true.
 //!
-//! The look asks nobody who decides. It goes through logs, roles, positions, registrations, links and timers one by one, and
-//! judges by Kafka's definitions.
+//! The independent reading uses none of the engine's decision functions. It inspects logs, roles, registrations, links
+//! and timers, and applies Kafka's definitions.
 
-mod foretold;
 mod holds;
-mod look;
+mod prediction;
 mod record;
+mod snapshot;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::tests::{Run, told};
-use super::{Past, why};
+use super::tests::{Run, chain_text};
+use super::{LookupCache, why};
 use crate::why::{Because, Cause, Question};
-use foretold::{Foretold, foretells, wait_for};
 use holds::holds;
-use look::Look;
-use record::{copies, lacks};
+use prediction::{Prediction, failed_predictions, prediction_of};
+use record::{loss_errors, offset_errors};
+use snapshot::Snapshot;
 
 /// All facts of a chain and of what branches off it.
 fn facts(chain: &[Cause]) -> Vec<&Because> {
@@ -32,11 +32,11 @@ fn facts(chain: &[Cause]) -> Vec<&Because> {
 }
 
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
-/// So many states of each run.
+/// The number of states that are checked per run.
 const STATES: u32 = 8;
 
 /// Kinds of facts that must occur, so that their checks are not vacuous.
-const SEEN: [&str; 26] = [
+const REQUIRED_KINDS: [&str; 26] = [
     "ActsInEpoch",
     "AtLeadersEnd",
     "DoesNotActYet",
@@ -69,48 +69,50 @@ fn several_states(seed: u64) -> Vec<(u64, Run)> {
     let mut run = Run::start(seed);
     let mut states = Vec::new();
     for nth in 0..STATES {
-        run.go(3 + (seed as u32 + nth) % 11);
+        run.run_turns(3 + (seed as u32 + nth) % 11);
         states.push((seed, run.clone()));
     }
     states
 }
 
 #[test]
-fn what_is_said_in_a_random_state_holds_in_it_and_what_is_foretold_comes() {
+fn facts_in_random_states_are_true_and_predictions_come_true() {
     let mut judged = BTreeMap::new();
     let mut wrong = Vec::new();
     for (seed, mut run) in SEEDS.flat_map(several_states) {
-        let mut foretold: Vec<Foretold> = Vec::new();
+        let mut predictions: Vec<Prediction> = Vec::new();
         let mut known = BTreeSet::new();
-        // A refusal is told of with the state it was refused in.
+        // A refusal is explained by an earlier state, so it cannot be checked against the current one.
         let of_now = |question: &Question| !matches!(question, Question::LastRefusal { .. });
         for question in run.questions().into_iter().filter(of_now) {
-            let chain = why(&mut run.history, &mut Past::default(), &question);
-            let look = Look::at(run.history.world());
+            let chain = why(&mut run.history, &mut LookupCache::default(), &question);
+            let snapshot = Snapshot::at(run.history.world());
             for because in facts(&chain) {
                 if !known.insert(format!("{because:?}")) {
                     continue;
                 }
                 let kind = format!("{because:?}").split([' ', '{']).next().unwrap().to_string();
-                if let Some(is) = holds(look, because) {
+                if let Some(is) = holds(snapshot, because) {
                     *judged.entry(kind.clone()).or_insert(0) += 1;
                     if !is {
-                        wrong.push(format!("{seed} {question:?}: untrue: {because:?}\n    {}", told(&chain)));
+                        wrong.push(format!("{seed} {question:?}: untrue: {because:?}\n    {}", chain_text(&chain)));
                     }
                 }
-                if let Some(mut one) = foretells(look, because) {
-                    one.said = format!("{question:?}: {}", told(&chain));
+                if let Some(mut one) = prediction_of(snapshot, because) {
+                    one.text = format!("{question:?}: {}", chain_text(&chain));
                     *judged.entry(format!("{kind} comes")).or_insert(0) += 1;
-                    foretold.push(one);
+                    predictions.push(one);
                 }
             }
-            let about = [lacks(look, &question, &chain), copies(look, &question, &chain)].concat();
-            wrong.extend(about.into_iter().map(|what| format!("{seed} {question:?}: {what}\n    {}", told(&chain))));
+            let about = [offset_errors(snapshot, &question, &chain), loss_errors(snapshot, &question, &chain)].concat();
+            wrong.extend(
+                about.into_iter().map(|what| format!("{seed} {question:?}: {what}\n    {}", chain_text(&chain))),
+            );
         }
-        let not_come = wait_for(&run.history, foretold);
+        let not_come = failed_predictions(&run.history, predictions);
         wrong.extend(not_come.into_iter().map(|what| format!("{seed} {what}")));
     }
-    for kind in SEEN {
+    for kind in REQUIRED_KINDS {
         assert!(judged.contains_key(kind), "{kind} was never judged: {judged:?}");
     }
     let shown = wrong.iter().take(40).cloned().collect::<Vec<_>>().join("\n");

@@ -1,4 +1,4 @@
-//! Whether an answer about one record names those who lack it, and those who have it.
+//! Checks that an answer about one record names the right brokers as having or lacking it.
 
 use std::collections::BTreeSet;
 
@@ -6,15 +6,15 @@ use replication::base::id::{BrokerId, RecordId};
 use replication::log::log::Log;
 
 use super::facts;
-use super::look::Look;
+use super::snapshot::Snapshot;
 use crate::why::{Because, Cause, Question};
 
-/// Of a question about one record: who lacks it, and where it lies.
-pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String> {
+/// The errors in an answer about an offset: which followers hold back its commit, and which logs have it.
+pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause]) -> Vec<String> {
     let Question::Record { partition, offset } = question else {
         return Vec::new();
     };
-    let id = look.partition(partition);
+    let id = snapshot.partition(partition);
     let mut wrong = Vec::new();
     let all = facts(chain);
     let held_back: BTreeSet<i32> = all
@@ -28,8 +28,8 @@ pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String
         all.get(1),
         Some(Because::HighWatermarkIsSmallest { .. } | Because::HighWatermarkDoesNotGoBack { .. })
     );
-    if let (true, Some(leader)) = (waits, look.leader(id)) {
-        let counted = leader.counted(look, id).into_iter();
+    if let (true, Some(leader)) = (waits, snapshot.leader(id)) {
+        let counted = leader.counted(snapshot, id).into_iter();
         let missing: BTreeSet<i32> = counted.filter(|(_, at)| at <= offset).map(|(broker, _)| broker).collect();
         if held_back != missing {
             wrong.push(format!("held back by {held_back:?}, and {missing:?} lack it"));
@@ -40,9 +40,9 @@ pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String
         Because::LiesNowhere { .. } => Some((Vec::new(), Vec::new())),
         _ => None,
     });
-    if let (Some((brokers, flushed)), Some(leader)) = (lies, look.leader(id)) {
+    if let (Some((brokers, flushed)), Some(leader)) = (lies, snapshot.leader(id)) {
         let at = |broker: BrokerId| {
-            let log = look.cluster.log(broker, id)?;
+            let log = snapshot.cluster.log(broker, id)?;
             let batches = log.batches_from(log.log_start_offset());
             let record = batches.into_iter().find_map(|batch| {
                 let place = usize::try_from(offset - batch.base_offset.0).ok()?;
@@ -51,7 +51,7 @@ pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String
             Some((record, log.recovery_point().0 > *offset))
         };
         let sought = at(leader.broker).map(|(record, _)| record);
-        let ids: Vec<BrokerId> = look.cluster.brokers().map(|(broker, _)| broker).collect();
+        let ids: Vec<BrokerId> = snapshot.cluster.brokers().map(|(broker, _)| broker).collect();
         let have: Vec<(i32, bool)> = ids
             .into_iter()
             .filter_map(|broker| {
@@ -70,19 +70,20 @@ pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String
     wrong
 }
 
-/// Of a question about one that was sent: whose logs have it, and that nobody has taken up leading without it who has it.
-pub fn copies(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String> {
+/// The errors in an answer about a record's loss: which logs have it, and whether the leader really lacks a lost
+/// record.
+pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause]) -> Vec<String> {
     let Question::Loss { producer, n } = question else {
         return Vec::new();
     };
-    let sought = RecordId { producer: look.cluster.client_named(producer).unwrap(), n: *n };
+    let sought = RecordId { producer: snapshot.cluster.client_named(producer).unwrap(), n: *n };
     let has = |log: &Log| {
         let batches = log.batches_from(log.log_start_offset());
         batches.into_iter().any(|batch| batch.records.iter().any(|record| record.id == sought))
     };
     let mut have = BTreeSet::new();
-    for id in look.ids() {
-        let logs = look.cluster.logs(id);
+    for id in snapshot.ids() {
+        let logs = snapshot.cluster.logs(id);
         have.extend(logs.iter().filter(|(_, log)| has(log)).map(|(broker, _)| broker.0));
     }
     let mut wrong = Vec::new();
@@ -90,12 +91,13 @@ pub fn copies(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<Strin
         let is = match because {
             Because::LiesOn { brokers, .. } => have == brokers.iter().copied().collect(),
             Because::LiesNowhere { .. } | Because::NeverStored { .. } => have.is_empty(),
-            Because::Lost { .. } => look.ids().into_iter().all(|id| {
-                let leader = look.leader(id).filter(|acts| {
-                    let record = look.record(id);
-                    record.leader == Some(acts.broker) && record.leader_epoch == acts.held.leader_epoch
+            Because::Lost { .. } => snapshot.ids().into_iter().all(|id| {
+                let leader = snapshot.leader(id).filter(|acting_leader| {
+                    let record = snapshot.record(id);
+                    record.leader == Some(acting_leader.broker)
+                        && record.leader_epoch == acting_leader.held.leader_epoch
                 });
-                leader.is_none_or(|acts| !acts.slot.disk.log(id).is_some_and(has))
+                leader.is_none_or(|acting_leader| !acting_leader.slot.disk.log(id).is_some_and(has))
             }),
             _ => true,
         };

@@ -16,7 +16,7 @@ use crate::message::{Api, Request, Response};
 pub(super) struct ClassicState {
     pub needs_rejoin: bool,
     pub last_heard: SimTime,
-    /// Of the leader: everybody's subscription, and the numbers of partitions that it has assigned.
+    /// Only on the group's leader: each member's subscription, and each topic's partition count at the last assignment.
     members: Map<MemberId, Topics>,
     sizes: Map<Arc<str>, i32>,
 }
@@ -29,9 +29,9 @@ impl Member<'_> {
             || classic.sizes.iter().any(|(topic, size)| self.size_of(topic).is_some_and(|now| now != *size))
     }
 
-    /// A client that reaches no broker starts over from its bootstrap list, without any topic. To a leader that is a
-    /// change too. Simplified: it always rejoins; in Kafka only if one `poll()` sees the empty metadata
-    /// and finds the coordinator. Source: ConsumerCoordinator.rejoinNeededOrPending; observed on 4.3.1.
+    /// A client that reaches no broker starts over from its bootstrap list, without any topic. The group's leader
+    /// treats that as a metadata change. Simplified: it always rejoins; in Kafka only if one `poll()` sees the empty
+    /// metadata and finds the coordinator. Source: ConsumerCoordinator.rejoinNeededOrPending; observed on 4.3.1.
     pub(super) fn notice_rebootstrap(&mut self) {
         let classic = &mut self.group.classic;
         classic.needs_rejoin |= self.group.phase == Phase::Stable
@@ -39,7 +39,7 @@ impl Member<'_> {
             && classic.sizes.values().any(|size| *size > 0);
     }
 
-    /// `None` until metadata has told of the topic.
+    /// The topic's partition count, or `None` if it is not in the metadata yet.
     fn size_of(&self, topic: &str) -> Option<i32> {
         let metadata = &self.client.metadata;
         match metadata.snapshot().topics.get(topic) {
@@ -48,7 +48,7 @@ impl Member<'_> {
         }
     }
 
-    /// When it gives up on a coordinator that answers no heartbeat.
+    /// The time at which the member gives up on a coordinator that does not answer heartbeats.
     pub(super) fn coordinator_silent_at(&self) -> Option<SimTime> {
         let is_watched = self.is_classic()
             && self.group.coordinator.is_some()
@@ -108,7 +108,8 @@ impl Member<'_> {
     }
 }
 
-/// Each topic is cut into consecutive ranges by itself, so the first members get the remainder of every topic.
+/// The range assignor. Each topic is split into consecutive ranges separately, so the first members get every topic's
+/// remainder.
 fn assign_ranges(members: &Map<MemberId, Topics>, sizes: &Map<Arc<str>, i32>) -> Map<MemberId, Assignment> {
     let mut assignments: Map<MemberId, Assignment> = Map::new();
     for (topic, size) in sizes {

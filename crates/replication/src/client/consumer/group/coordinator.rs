@@ -1,19 +1,20 @@
-//! Finding the coordinator, talking to it over a connection of its own, and losing it.
+//! Finding the group coordinator, sending it requests over a separate connection, and handling its loss.
 //!
-//! Losing the coordinator ends no membership: the consumer keeps its id, its epoch and its partitions, and reads on.
+//! Losing the coordinator does not end the membership: the consumer keeps its id, epoch and partitions, and keeps
+//! reading.
 //!
 //! Simplified: all requests share one back-off, which has no jitter and grows only for FindCoordinator.
 //!
 //! Source: AbstractCoordinator.ensureCoordinatorReady, markCoordinatorUnknown; CoordinatorRequestManager.
 
-use super::{GroupAsked, Member, Phase};
+use super::{Member, Phase, SentGroupRequest};
 use crate::base::coordinator::CoordinatorType;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
 use crate::base::time::Millis;
 use crate::base::why::NodeNotReady;
-use crate::client::consumer::Asked;
-use crate::client::network::{Lost, coordinator_node};
+use crate::client::consumer::SentRequest;
+use crate::client::network::{LostRequests, coordinator_node};
 use crate::message::coordinator::FindCoordinatorRequest;
 use crate::message::{Api, Request, Response};
 
@@ -22,7 +23,7 @@ const JOIN_TIMEOUT_LAPSE: i64 = 5_000;
 
 impl Member<'_> {
     pub(super) fn awaits(&self, api: Api) -> bool {
-        self.client.in_flight().any(|(.., asked)| matches!(asked, Asked::Group(asked) if asked.api == api))
+        self.client.in_flight().any(|(.., sent)| matches!(sent, SentRequest::Group(sent) if sent.api == api))
     }
 
     pub(super) fn send_requests(&mut self) {
@@ -49,7 +50,7 @@ impl Member<'_> {
             }
             Err(_) => return,
         }
-        if let Some(request) = self.group.farewell.take() {
+        if let Some(request) = self.group.pending_leave.take() {
             self.send(node, Api::LeaveGroup, request);
         }
         let membership = if self.is_classic() { self.classic_request() } else { self.heartbeat_request() };
@@ -62,13 +63,14 @@ impl Member<'_> {
     /// coordinator is gone. Source: CoordinatorRequestManager.handleCoordinatorDisconnect.
     fn needs_connection(&self) -> bool {
         self.is_classic()
-            || self.group.farewell.is_some()
+            || self.group.pending_leave.is_some()
             || self.has_unsent_background_commit()
             || self.is_heartbeat_due()
             || self.offset_fetch_request().is_some()
     }
 
-    /// Such a commit fails with its connection. Source: NetworkClientDelegate.checkDisconnects.
+    /// Whether a commit is queued in the background thread. It fails if the connection is lost. Source:
+    /// NetworkClientDelegate.checkDisconnects.
     fn has_unsent_background_commit(&self) -> bool {
         !self.is_classic() && self.group.is_committing() && !self.awaits(Api::OffsetCommit)
     }
@@ -79,8 +81,8 @@ impl Member<'_> {
             settings.request_timeout =
                 settings.request_timeout.max(Millis(self.config.max_poll_interval.0 + JOIN_TIMEOUT_LAPSE));
         }
-        let asked = GroupAsked { api, generation: self.group.generation, commit_count: self.group.commit_count };
-        self.client.send(node, request, Asked::Group(asked), self.at, &settings, self.out);
+        let sent = SentGroupRequest { api, generation: self.group.generation, commit_count: self.group.commit_count };
+        self.client.send(node, request, SentRequest::Group(sent), self.at, &settings, self.out);
     }
 
     fn look_up_coordinator(&mut self) {
@@ -111,7 +113,7 @@ impl Member<'_> {
 
     fn forget_coordinator(&mut self) {
         let Some(former) = self.group.coordinator.take() else { return };
-        self.group.farewell = None;
+        self.group.pending_leave = None;
         self.back_off();
         if self.is_classic()
             && let Some(lost) = self.client.close(coordinator_node(former), self.at, &self.settings, self.out)
@@ -121,7 +123,7 @@ impl Member<'_> {
     }
 
     #[inline(never)]
-    pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &Lost<Asked>) {
+    pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &LostRequests<SentRequest>) {
         let is_noticed = !lost.requests.is_empty() || self.needs_connection();
         if self.group.coordinator.map(coordinator_node) == Some(lost.broker) && is_noticed {
             if lost.requests.is_empty() && self.has_unsent_background_commit() {
@@ -129,33 +131,33 @@ impl Member<'_> {
             }
             self.forget_coordinator();
         }
-        for (_, asked) in &lost.requests {
-            if let Asked::Group(asked) = asked {
-                self.handle_error(*asked, ErrorCode::NetworkException);
+        for (_, sent) in &lost.requests {
+            if let SentRequest::Group(sent) = sent {
+                self.handle_error(*sent, ErrorCode::NetworkException);
             }
         }
     }
 
     #[inline(never)]
-    pub(in crate::client::consumer) fn handle_response(&mut self, asked: GroupAsked, response: &Response) {
+    pub(in crate::client::consumer) fn handle_response(&mut self, sent: SentGroupRequest, response: &Response) {
         let error = response.first_error();
         match response {
             Response::FindCoordinator(found) => self.found_coordinator(found.coordinator),
             Response::JoinGroup(joined) if error == ErrorCode::MemberIdRequired => self.group.member = joined.member,
-            _ if error.is_error() => self.handle_error(asked, error),
-            Response::OffsetCommit(_) if asked.commit_count == self.group.commit_count => self.commit_ended(error),
+            _ if error.is_error() => self.handle_error(sent, error),
+            Response::OffsetCommit(_) if sent.commit_count == self.group.commit_count => self.commit_ended(error),
             Response::OffsetFetch(fetched) => self.start_from_committed(&fetched.offsets),
-            // It has left or was fenced since it asked.
-            _ if asked.generation != self.group.generation || asked.api == Api::LeaveGroup => {}
+            // The member has left or was fenced since it sent the request.
+            _ if sent.generation != self.group.generation || sent.api == Api::LeaveGroup => {}
             Response::ConsumerGroupHeartbeat(response) => self.handle_heartbeat_response(response),
             _ => self.handle_classic_response(response),
         }
     }
 
-    fn handle_error(&mut self, asked: GroupAsked, error: ErrorCode) {
-        let is_current = asked.generation == self.group.generation;
-        match asked.api {
-            Api::OffsetCommit if asked.commit_count == self.group.commit_count => {
+    fn handle_error(&mut self, sent: SentGroupRequest, error: ErrorCode) {
+        let is_current = sent.generation == self.group.generation;
+        match sent.api {
+            Api::OffsetCommit if sent.commit_count == self.group.commit_count => {
                 self.commit_ended(error);
                 // A classic member learns from a commit what its next heartbeat would tell it.
                 let is_news = matches!(

@@ -23,10 +23,10 @@ impl Member<'_> {
         }
     }
 
-    /// It does not commit, even with `enable.auto.commit`; `close()` does.
+    /// Unsubscribing does not commit, even with `enable.auto.commit`; `close()` does.
     pub(super) fn unsubscribe(&mut self) {
         if self.is_classic() || self.group.phase != Phase::Failed {
-            self.take_up(Assignment::new());
+            self.apply_assignment(Assignment::new());
             self.leave(Phase::Unsubscribed);
         }
         if !self.is_classic() {
@@ -36,7 +36,7 @@ impl Member<'_> {
     }
 
     fn begin_joining(&mut self) {
-        self.take_up(Assignment::new());
+        self.apply_assignment(Assignment::new());
         self.group.phase = Phase::Joining;
         if !self.is_classic() {
             self.group.member.get_or_insert(MemberId { client: self.client.id(), serial: self.at.0 });
@@ -44,12 +44,13 @@ impl Member<'_> {
         }
     }
 
-    /// Says so once, if it knows whom to tell. Otherwise the coordinator waits for the end of the session.
+    /// Sends one request to leave, if the coordinator is known. Otherwise the coordinator waits for the session to
+    /// expire.
     fn leave(&mut self, phase: Phase) {
         if self.group.coordinator.is_some()
             && !matches!(self.group.phase, Phase::Unsubscribed | Phase::Fenced | Phase::Failed)
         {
-            self.group.farewell = match self.is_classic() {
+            self.group.pending_leave = match self.is_classic() {
                 true => self.identity().map(Request::LeaveGroup),
                 false => self.heartbeat(LEAVE_EPOCH),
             };
@@ -64,11 +65,11 @@ impl Member<'_> {
         if self.is_classic() {
             self.group.member = None;
         } else {
-            self.take_up(Assignment::new());
+            self.apply_assignment(Assignment::new());
         }
     }
 
-    /// The thread that sends heartbeats checks it, and only while it knows the coordinator.
+    /// Enforces `max.poll.interval.ms`. The heartbeat thread checks it, and only while the coordinator is known.
     /// Source: AbstractCoordinator.HeartbeatThread.run, AbstractHeartbeatRequestManager.poll.
     pub(super) fn check_poll_interval(&mut self) {
         let last_poll = *self.group.last_poll.get_or_insert(self.at);
@@ -100,11 +101,11 @@ impl Member<'_> {
         }
         self.group.phase = Phase::Stable;
         if self.must_rejoin() {
-            // The range assignor is eager: everybody gives up everything.
+            // The range assignor is eager: every member revokes all its partitions.
             self.group.target = None;
             self.begin_joining();
         } else if let Some(target) = self.group.target.take() {
-            self.take_up(target);
+            self.apply_assignment(target);
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
             self.group.owes_heartbeat = !self.is_classic();
         }
@@ -117,8 +118,9 @@ impl Member<'_> {
         }
     }
 
-    /// The position in a partition goes with it. One that comes back begins at the committed offset.
-    fn take_up(&mut self, target: Assignment) {
+    /// Applies a new assignment. A revoked partition loses its position, so if it is assigned again it starts at the
+    /// committed offset.
+    fn apply_assignment(&mut self, target: Assignment) {
         let owned: Assignment = self.assigned.keys().cloned().collect();
         self.group.error = None;
         if owned == target {
@@ -186,7 +188,7 @@ impl Member<'_> {
             }
             _ if error != ErrorCode::RebalanceInProgress && !error.is_retriable() => {
                 self.end_membership(Phase::Failed);
-                self.take_up(Assignment::new());
+                self.apply_assignment(Assignment::new());
                 self.throw(error.exception().rsplit('.').next().unwrap_or_default());
             }
             _ if self.group.phase == Phase::Syncing => self.group.phase = Phase::Joining,

@@ -1,9 +1,9 @@
 //! The part of a consumer that talks to its group's coordinator.
 //!
-//! Two threads matter. The application's `poll()` rebalances, commits by time and takes records; it runs all the time
-//! unless the story stops it or it waits in `commitSync()`. Heartbeats go on in the background regardless. With the consumer
-//! protocol the background thread does more: it keeps commits until there is a coordinator, and when the member is
-//! fenced it drops the partitions and joins again.
+//! Two threads matter. The application's `poll()` rebalances, auto-commits and takes records; it runs all the time
+//! unless the story stops it or it waits in `commitSync()`. Heartbeats go on in the background regardless. With the
+//! consumer protocol the background thread does more: it keeps commits until there is a coordinator, and when the
+//! member is fenced it drops the partitions and joins again.
 //!
 //! | file | Kafka |
 //! | --- | --- |
@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use self::offsets::{Commit, CommitKind};
 use super::subscription::{AssignedPartition, FetchState};
-use super::{Asked, Consumer};
+use super::{Consumer, SentRequest};
 use crate::base::config::{ConsumerConfig, GroupProtocol};
 use crate::base::group::{Assignment, MemberId, NO_GENERATION, Topics};
 use crate::base::group_event::{CommitFailure, GroupEvent};
@@ -47,11 +47,11 @@ pub enum Phase {
     /// Classic: it has a generation and waits for its assignment.
     Syncing,
     Stable,
-    /// It commits before its partitions change.
+    /// The member commits its offsets before its assignment changes.
     Revoking,
-    /// It is no member any more. The next `poll()` joins again; a classic member drops its partitions only then.
+    /// The consumer is no longer a member. The next `poll()` rejoins; a classic member drops its partitions only then.
     Fenced,
-    /// The coordinator refused it for good.
+    /// The coordinator returned a fatal error.
     Failed,
 }
 
@@ -69,24 +69,24 @@ pub struct GroupClient {
     metadata: Option<(MemberId, i32)>,
     /// False between `stop-polling` and `resume-polling`.
     pub polling: bool,
-    /// Since when `poll()` has not been called, for whatever reason.
+    /// The time of the last `poll()`, while the application is not polling.
     pub last_poll: Option<SimTime>,
     /// The exception that `poll()` throws.
     pub error: Option<Arc<str>>,
     pub next_auto_commit: SimTime,
-    /// How the last commit ended that the application made itself, and the last one of any kind.
+    /// The result of the application's last explicit commit, and of the last commit of any kind.
     pub last_manual_commit: Option<Result<(), CommitFailure>>,
     pub last_commit: Option<Result<(), CommitFailure>>,
     /// Oldest first; only the first is sent.
     commits: Vec<Commit>,
     commit_count: u32,
-    /// An assignment that `poll()` has not taken up yet.
+    /// An assignment that `poll()` has not applied yet.
     target: Option<Assignment>,
     pub next_heartbeat: SimTime,
     /// Consumer protocol: its partitions have changed, which it confirms without waiting for the interval.
     owes_heartbeat: bool,
     /// A request to leave that has not been sent yet.
-    farewell: Option<Request>,
+    pending_leave: Option<Request>,
     close_by: Option<SimTime>,
     /// Nothing is sent before this time.
     retry_at: SimTime,
@@ -95,9 +95,9 @@ pub struct GroupClient {
     classic: classic::ClassicState,
 }
 
-/// An unanswered request, with what tells whether its answer still applies.
+/// An unanswered request to the coordinator, with the state needed to recognise a stale response.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct GroupAsked {
+pub struct SentGroupRequest {
     api: Api,
     generation: i32,
     commit_count: u32,
@@ -159,17 +159,17 @@ impl GroupClient {
             && self.wakes_at > Some(at)
     }
 
-    /// Whether it has more to do than heartbeats and commits by time.
+    /// Whether it has more to do than heartbeats and auto-commits.
     pub fn is_busy(&self) -> bool {
         let is_at_rest = matches!(self.phase, Phase::Stable | Phase::Unsubscribed | Phase::Failed);
-        (self.polling && !is_at_rest) || self.is_committing() || self.close_by.is_some() || self.farewell.is_some()
+        (self.polling && !is_at_rest) || self.is_committing() || self.close_by.is_some() || self.pending_leave.is_some()
     }
 }
 
 /// A consumer with a group, while it handles one input.
 pub(super) struct Member<'a> {
     group: &'a mut GroupClient,
-    client: &'a mut NetworkClient<Asked>,
+    client: &'a mut NetworkClient<SentRequest>,
     assigned: &'a mut Map<NamedPartition, AssignedPartition>,
     at: SimTime,
     config: &'a ConsumerConfig,
@@ -178,7 +178,7 @@ pub(super) struct Member<'a> {
 }
 
 impl Consumer {
-    /// Only for a consumer that has a group.
+    /// The context for group operations. The consumer must have a group.
     #[inline(never)]
     pub(super) fn member<'a>(&'a mut self, at: SimTime, config: &'a ConsumerConfig, out: &'a mut Outbox) -> Member<'a> {
         let group = self.group.as_mut().expect("the caller has checked for a group");
@@ -215,7 +215,7 @@ impl Member<'_> {
             _ if self.group.close_by.is_some() => {}
             GroupCall::Subscribe(topics) => self.subscribe(topics),
             GroupCall::Unsubscribe => self.unsubscribe(),
-            GroupCall::Commit { partition, offset, sync } => self.commit_by_hand(partition.as_ref(), *offset, *sync),
+            GroupCall::Commit { partition, offset, sync } => self.commit_manually(partition.as_ref(), *offset, *sync),
             GroupCall::Polling(on) => self.group.polling = *on,
             GroupCall::SeekToCommitted => {
                 self.assigned
@@ -233,7 +233,7 @@ impl Member<'_> {
         }
     }
 
-    /// Does all that is due. Returns whether the process goes on.
+    /// Does the work that is due. Returns whether the process keeps running.
     #[inline(never)]
     pub(super) fn run(&mut self) -> bool {
         self.expire_commits();
@@ -242,7 +242,7 @@ impl Member<'_> {
             if !self.group.is_committing() {
                 self.unsubscribe();
             }
-            let is_leaving = self.group.farewell.is_some() || self.awaits(Api::LeaveGroup);
+            let is_leaving = self.group.pending_leave.is_some() || self.awaits(Api::LeaveGroup);
             if close_by <= self.at || !(self.group.is_committing() || is_leaving) {
                 self.out.exit();
                 return false;
@@ -251,7 +251,7 @@ impl Member<'_> {
         if self.group.polls() {
             self.group.last_poll = None;
             self.rebalance();
-            self.maybe_commit_by_time();
+            self.maybe_auto_commit();
         } else {
             self.check_poll_interval();
         }

@@ -24,8 +24,8 @@ pub(super) enum CommitKind {
     Sync,
     /// Never retried.
     Async,
-    ByTime,
-    /// Also before closing. Retried until the rebalance time-out.
+    Auto,
+    /// Before partitions are revoked, and before closing. Retried until the rebalance time-out.
     BeforeRevocation,
     /// Consumer protocol: a `commitSync()` that timed out before it could be sent. It stays queued, and is sent once.
     /// Source: CommitRequestManager.RetriableRequestState.maybeExpire.
@@ -35,7 +35,7 @@ pub(super) enum CommitKind {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Commit {
     pub kind: CommitKind,
-    /// With the consumer protocol, commits that nobody waits for have none.
+    /// `None` for asynchronous commits of the consumer protocol, which never time out.
     pub deadline: Option<SimTime>,
     has_failed_before: bool,
     offsets: Offsets,
@@ -62,7 +62,7 @@ impl Consumer {
 }
 
 impl Member<'_> {
-    pub(super) fn commit_by_hand(&mut self, partition: Option<&NamedPartition>, offset: Option<Offset>, sync: bool) {
+    pub(super) fn commit_manually(&mut self, partition: Option<&NamedPartition>, offset: Option<Offset>, sync: bool) {
         let mut offsets = positions(self.assigned);
         match (partition, offset) {
             (Some(name), Some(offset)) => offsets = vec![(name.clone(), CommittedOffset::new(offset, None))],
@@ -73,16 +73,16 @@ impl Member<'_> {
         self.queue_commit(if sync { CommitKind::Sync } else { CommitKind::Async }, offsets);
     }
 
-    /// It commits whether or not a position has moved.
-    pub(super) fn maybe_commit_by_time(&mut self) {
+    /// Auto-commits when the interval is over, whether or not a position has moved.
+    pub(super) fn maybe_auto_commit(&mut self) {
         let group = &*self.group;
         let may_commit = match self.is_classic() {
             true => group.coordinator.is_some() && !group.is_committing(),
-            false => !group.has_commit(CommitKind::ByTime) && !group.has_commit(CommitKind::BeforeRevocation),
+            false => !group.has_commit(CommitKind::Auto) && !group.has_commit(CommitKind::BeforeRevocation),
         };
         if group.next_auto_commit <= self.at && may_commit {
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
-            self.auto_commit(CommitKind::ByTime);
+            self.auto_commit(CommitKind::Auto);
         }
     }
 
@@ -110,7 +110,7 @@ impl Member<'_> {
         }
     }
 
-    /// Ends commits whose time is over, and those that a member without a valid generation does not even send.
+    /// Fails commits that have timed out, and those that cannot be sent because the member has no valid generation.
     pub(super) fn expire_commits(&mut self) {
         while let Some(index) = self.group.commits.iter().position(|commit| self.is_overdue(commit)) {
             self.time_out_commit(index);
@@ -156,7 +156,8 @@ impl Member<'_> {
         }
     }
 
-    /// For a classic member that is a failed attempt. With the consumer protocol the commit waits.
+    /// Handles a commit without a known coordinator. For a classic member that is a failed attempt; with the consumer
+    /// protocol the commit waits.
     pub(super) fn commit_found_no_coordinator(&mut self) {
         if self.is_classic() {
             return self.commit_ended(ErrorCode::CoordinatorNotAvailable);
@@ -205,7 +206,7 @@ impl Member<'_> {
             }
             (_, CommitKind::Sync) if error.is_retriable() => return,
             (_, kind) if error.is_retriable() => {
-                if kind == CommitKind::ByTime {
+                if kind == CommitKind::Auto {
                     self.group.next_auto_commit = self.at + self.config.retry_backoff;
                 }
                 "RetriableCommitFailedException"

@@ -2,8 +2,8 @@
 //!
 //! Source: TransactionManager.beginTransaction, beginCommit, beginAbort, sendOffsetsToTransaction, maybeAddPartition.
 
-use super::requests::Pending;
-use super::{Awaited, SessionState, TxnSession, explain};
+use super::requests::TxnRequest;
+use super::{PendingCall, SessionState, TxnSession, explain};
 use crate::base::config::ProducerConfig;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{RecordId, TopicPartition};
@@ -22,7 +22,7 @@ impl TxnSession {
             None => match self.begin_call(&call) {
                 Ok(Some(request)) => {
                     self.pending.push_back(request);
-                    self.awaited = Some(Awaited { call, blocks: true, result: None });
+                    self.awaited = Some(PendingCall { call, blocks: true, result: None });
                 }
                 returned => return self.end_call(&call, returned.err(), out),
             },
@@ -30,21 +30,23 @@ impl TxnSession {
         out.set_timer(Timer::Txn(TxnTimer::MaxBlock), config.max_block);
     }
 
-    /// Changes the state, and gives the request for which the call blocks.
-    fn begin_call(&mut self, call: &TxnCall) -> Result<Option<Pending>, TxnError> {
+    /// Changes the state, and returns the request that the call waits for.
+    fn begin_call(&mut self, call: &TxnCall) -> Result<Option<TxnRequest>, TxnError> {
         use SessionState::*;
         let (state, request) = match (call, self.state) {
             (TxnCall::SendOffsets(commit), _) if commit.offsets.is_empty() => return Ok(None),
-            (TxnCall::Init, Uninitialized) => (Initializing, Some(Pending::Init)),
+            (TxnCall::Init, Uninitialized) => (Initializing, Some(TxnRequest::Init)),
             (TxnCall::Begin, Ready) => (InTransaction, None),
             (TxnCall::SendOffsets(commit), InTransaction) if self.bumps_epoch => {
                 self.is_started = true;
-                (InTransaction, Some(Pending::CommitOffsets(commit.clone())))
+                (InTransaction, Some(TxnRequest::CommitOffsets(commit.clone())))
             }
-            (TxnCall::SendOffsets(commit), InTransaction) => (InTransaction, Some(Pending::AddOffsets(commit.clone()))),
-            (TxnCall::Commit, InTransaction) => (Committing, Some(Pending::End(TransactionResult::Commit))),
+            (TxnCall::SendOffsets(commit), InTransaction) => {
+                (InTransaction, Some(TxnRequest::AddOffsets(commit.clone())))
+            }
+            (TxnCall::Commit, InTransaction) => (Committing, Some(TxnRequest::End(TransactionResult::Commit))),
             (TxnCall::Abort, InTransaction | AbortableError(_)) => {
-                (Aborting, Some(Pending::End(TransactionResult::Abort)))
+                (Aborting, Some(TxnRequest::End(TransactionResult::Abort)))
             }
             _ => return Err(self.refusal()),
         };
@@ -52,7 +54,7 @@ impl TxnSession {
         Ok(request)
     }
 
-    /// What a call throws that the state does not allow. Source: TransactionManager.maybeFailWithError.
+    /// The exception for a call that the current state does not allow. Source: TransactionManager.maybeFailWithError.
     fn refusal(&self) -> TxnError {
         match self.state.error().and_then(TxnError::cause) {
             Some(code @ (ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch)) => TxnError::Broker(code),
@@ -69,12 +71,13 @@ impl TxnSession {
         true
     }
 
-    /// The request goes on. Only `sendOffsetsToTransaction()` need not be repeated.
+    /// The call times out, but its request continues. Every call except `sendOffsetsToTransaction()` must then be
+    /// repeated.
     pub(super) fn call_timed_out(&mut self, out: &mut Outbox) {
         let Some(awaited) = self.awaited.take() else { return };
         self.end_call(&awaited.call, Some(TxnError::Timeout), out);
         if !matches!(awaited.call, TxnCall::SendOffsets(_)) {
-            self.awaited = Some(Awaited { blocks: false, ..awaited });
+            self.awaited = Some(PendingCall { blocks: false, ..awaited });
         }
     }
 
@@ -103,8 +106,8 @@ impl TxnSession {
         self.is_started |= self.bumps_epoch;
         if self.partitions.insert(partition) && !self.bumps_epoch {
             match self.pending.back_mut() {
-                Some(Pending::AddPartitions(partitions)) if !self.is_in_flight => partitions.push(partition),
-                _ => self.pending.push_back(Pending::AddPartitions(vec![partition])),
+                Some(TxnRequest::AddPartitions(partitions)) if !self.is_in_flight => partitions.push(partition),
+                _ => self.pending.push_back(TxnRequest::AddPartitions(vec![partition])),
             }
         }
         Ok(())

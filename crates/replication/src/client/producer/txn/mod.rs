@@ -1,8 +1,8 @@
 //! A producer with a `transactional.id`.
 //!
 //! The application's thread makes its calls in order (`calls.rs`); all but `beginTransaction()` block until the sender
-//! has had an answer from a coordinator (`requests.rs`), or for `max.block.ms`. A failed record spoils the transaction,
-//! which then can only be aborted. A fenced producer can only be closed.
+//! has had an answer from a coordinator (`requests.rs`), or for `max.block.ms`. After a record has failed, the
+//! transaction can only be aborted. A fenced producer can only be closed.
 //!
 //! Simplified: the application calls `initTransactions()` when it starts, and goes on with its next call after an
 //! exception. Differs: a record whose `send()` throws is dropped; Kafka has put it into a batch by then.
@@ -17,7 +17,7 @@ mod tests;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use self::requests::Pending;
+use self::requests::TxnRequest;
 use super::Producer;
 use super::sender::{failed, report};
 use crate::base::config::ProducerConfig;
@@ -73,9 +73,9 @@ impl SessionState {
     }
 }
 
-/// A call whose result the application has not had.
+/// A call whose result has not been returned to the application yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Awaited {
+struct PendingCall {
     call: TxnCall,
     /// False once it has timed out. Then only the same call is allowed, and gets this one's result.
     blocks: bool,
@@ -99,9 +99,9 @@ pub struct TxnSession {
     calls: VecDeque<(u64, TxnCall)>,
     /// `send()`s that the application has asked for so far.
     sends: u64,
-    awaited: Option<Awaited>,
+    awaited: Option<PendingCall>,
     /// Requests to make, one at a time. The first stays here until it is answered.
-    pending: VecDeque<Pending>,
+    pending: VecDeque<TxnRequest>,
     is_in_flight: bool,
     /// `TxnTimer::RequestRetry` is running.
     backs_off: bool,
@@ -152,7 +152,7 @@ impl TxnSession {
 
     /// Whether the sender waits for a coordinator. It sends no batches meanwhile.
     pub fn awaits_coordinator(&self) -> bool {
-        self.pending.front().is_some_and(|request| !matches!(request, Pending::End(_)))
+        self.pending.front().is_some_and(|request| !matches!(request, TxnRequest::End(_)))
     }
 
     /// Whether the application has calls that have not returned.
@@ -165,7 +165,11 @@ impl TxnSession {
     pub(super) fn record_failed(&mut self, code: ErrorCode) {
         let is_vague = code.is_retriable() || code == ErrorCode::InvalidTxnState;
         self.needs_new_epoch |= !self.bumps_epoch && self.state == SessionState::InTransaction;
-        self.spoil(TxnError::Broker(if is_vague { ErrorCode::TransactionAbortable } else { code }));
+        self.transition_to_abortable_error(TxnError::Broker(if is_vague {
+            ErrorCode::TransactionAbortable
+        } else {
+            code
+        }));
     }
 
     /// A retried batch has expired, and nothing tells whether it was stored. That error replaces the batch's own, and
@@ -173,11 +177,11 @@ impl TxnSession {
     #[inline(never)]
     fn sequence_stays_unknown(&mut self) {
         self.needs_new_epoch |= !self.bumps_epoch;
-        self.spoil(TxnError::Wrapped(ErrorCode::RequestTimedOut));
+        self.transition_to_abortable_error(TxnError::Wrapped(ErrorCode::RequestTimedOut));
     }
 
     /// Source: TransactionManager.transitionToAbortableError.
-    fn spoil(&mut self, error: TxnError) {
+    fn transition_to_abortable_error(&mut self, error: TxnError) {
         if matches!(
             self.state,
             SessionState::InTransaction | SessionState::Committing | SessionState::AbortableError(_)
@@ -208,7 +212,7 @@ impl Producer {
         }
     }
 
-    /// The application's thread and the sender in turn, until neither gets further.
+    /// The application's thread and the sender in turn, until neither makes progress.
     #[inline(never)]
     pub(super) fn run_txn(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         while self.make_next_call(at, config, out) {}
@@ -230,7 +234,7 @@ impl Producer {
         }
     }
 
-    /// Whether the application's thread got a step further.
+    /// Makes the application's next call, if it can. Returns whether it made progress.
     fn make_next_call(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         self.take_record_failure();
         let Some(txn) = &mut self.txn else { return false };

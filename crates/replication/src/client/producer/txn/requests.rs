@@ -14,7 +14,7 @@ use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::base::txn::{TxnError, TxnEvent, TxnTimer};
 use crate::base::why::NodeNotReady;
-use crate::client::producer::{Asked, Producer};
+use crate::client::producer::{Producer, SentRequest};
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::TransactionResult;
 use crate::message::coordinator::FindCoordinatorRequest;
@@ -24,12 +24,12 @@ use crate::message::txn::{AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, End
 use crate::message::{Body, Request, Response};
 use crate::outbox::Outbox;
 
-/// The transaction before is usually complete sooner than `retry.backoff.ms`.
-/// Source: TransactionManager.ADD_PARTITIONS_RETRY_BACKOFF_MS.
+/// A short back-off, because the previous transaction usually completes within `retry.backoff.ms`. Source:
+/// TransactionManager.ADD_PARTITIONS_RETRY_BACKOFF_MS.
 const FIRST_PARTITION_BACKOFF: Millis = Millis(20);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Pending {
+pub(super) enum TxnRequest {
     Init,
     AddPartitions(Vec<TopicPartition>),
     AddOffsets(Arc<OffsetCommitRequest>),
@@ -39,15 +39,15 @@ pub(super) enum Pending {
 
 impl TxnSession {
     /// The coordinator to which the next request goes, and its key.
-    pub fn addressee(&self) -> (CoordinatorType, &Arc<str>) {
+    pub fn next_coordinator_key(&self) -> (CoordinatorType, &Arc<str>) {
         match self.pending.front() {
-            Some(Pending::CommitOffsets(commit)) => (CoordinatorType::Group, &commit.group),
+            Some(TxnRequest::CommitOffsets(commit)) => (CoordinatorType::Group, &commit.group),
             _ => (CoordinatorType::Transaction, &self.transactional_id),
         }
     }
 
     fn addressed_broker(&mut self) -> &mut Option<BrokerId> {
-        match self.addressee().0 {
+        match self.next_coordinator_key().0 {
             CoordinatorType::Group => &mut self.group_coordinator,
             CoordinatorType::Transaction => &mut self.coordinator,
         }
@@ -56,36 +56,36 @@ impl TxnSession {
     fn next_request(&self, producer: Option<ProducerIdAndEpoch>, timeout: Millis) -> Option<Request> {
         let transactional_id = self.transactional_id.clone();
         Some(match self.pending.front()?.clone() {
-            Pending::Init => {
+            TxnRequest::Init => {
                 let init = InitTxn { transactional_id, timeout, current: producer };
                 Request::InitProducerId(InitProducerIdRequest { transaction: Some(Box::new(init)) })
             }
-            Pending::AddPartitions(partitions) => {
+            TxnRequest::AddPartitions(partitions) => {
                 let add =
                     AddPartitionsToTxnRequest { transactional_id, producer: producer?, verify_only: false, partitions };
                 Request::AddPartitionsToTxn(Box::new(add))
             }
-            Pending::AddOffsets(commit) => {
+            TxnRequest::AddOffsets(commit) => {
                 let add = AddOffsetsToTxnRequest { transactional_id, producer: producer?, group: commit.group.clone() };
                 Request::AddOffsetsToTxn(Box::new(add))
             }
-            Pending::CommitOffsets(commit) => {
+            TxnRequest::CommitOffsets(commit) => {
                 let commit =
                     TxnOffsetCommitRequest { transactional_id, producer: producer?, commit: (*commit).clone() };
                 Request::TxnOffsetCommit(Box::new(commit))
             }
-            Pending::End(result) => Request::EndTxn(EndTxnRequest { transactional_id, producer: producer?, result }),
+            TxnRequest::End(result) => Request::EndTxn(EndTxnRequest { transactional_id, producer: producer?, result }),
         })
     }
 
-    /// Ends the first requests if they need no answer. Returns whether one is left that is due.
+    /// Completes leading requests that need not be sent. Returns whether a request is due.
     fn has_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
         while let Some(request) = self.pending.front() {
             match (request, self.state.error()) {
                 // Every record must have its result first, or it could arrive behind the marker.
-                (Pending::End(_), _) if has_incomplete_batches => return false,
+                (TxnRequest::End(_), _) if has_incomplete_batches => return false,
                 (_, Some(error)) => self.finish(Err(error)),
-                (Pending::End(_), None) if !self.is_started => self.succeed(out),
+                (TxnRequest::End(_), None) if !self.is_started => self.succeed(out),
                 _ => return true,
             }
         }
@@ -96,11 +96,11 @@ impl TxnSession {
     fn finish(&mut self, result: Result<(), TxnError>) {
         let (Some(request), Some(awaited)) = (self.pending.pop_front(), &mut self.awaited) else { return };
         let is_awaited = match request {
-            Pending::Init | Pending::End(_) => true,
-            Pending::AddOffsets(commit) | Pending::CommitOffsets(commit) => {
+            TxnRequest::Init | TxnRequest::End(_) => true,
+            TxnRequest::AddOffsets(commit) | TxnRequest::CommitOffsets(commit) => {
                 awaited.call == TxnCall::SendOffsets(commit)
             }
-            Pending::AddPartitions(_) => false,
+            TxnRequest::AddPartitions(_) => false,
         };
         if is_awaited {
             awaited.result = Some(result);
@@ -110,13 +110,13 @@ impl TxnSession {
     fn succeed(&mut self, out: &mut Outbox) {
         let Some(request) = self.pending.front_mut() else { return };
         match request {
-            Pending::Init => self.state = SessionState::Ready,
-            Pending::AddPartitions(_) | Pending::CommitOffsets(_) => self.is_started = true,
-            Pending::AddOffsets(commit) => {
-                (*request, self.is_started) = (Pending::CommitOffsets(commit.clone()), true);
+            TxnRequest::Init => self.state = SessionState::Ready,
+            TxnRequest::AddPartitions(_) | TxnRequest::CommitOffsets(_) => self.is_started = true,
+            TxnRequest::AddOffsets(commit) => {
+                (*request, self.is_started) = (TxnRequest::CommitOffsets(commit.clone()), true);
                 return;
             }
-            Pending::End(result) => {
+            TxnRequest::End(result) => {
                 if let Some(first_record) = self.first_record.take() {
                     explain(TxnEvent::Ended { first_record, committed: *result == TransactionResult::Commit }, out);
                 }
@@ -126,7 +126,7 @@ impl TxnSession {
                     // If the need arose during the abort, nobody requests the epoch and the producer stays in this state.
                     // Source: TransactionManager.beginCompletingTransaction, resetTransactionState.
                     if self.asked_for_new_epoch {
-                        *request = Pending::Init;
+                        *request = TxnRequest::Init;
                         return;
                     }
                 }
@@ -140,28 +140,28 @@ impl TxnSession {
         if matches!(code, NotCoordinator | CoordinatorNotAvailable | NetworkException | RequestTimedOut) {
             self.addressed_broker().take();
         }
-        let adds_first = matches!(self.pending.front(), Some(Pending::AddPartitions(_))) && !self.is_started;
+        let adds_first = matches!(self.pending.front(), Some(TxnRequest::AddPartitions(_))) && !self.is_started;
         let most = if adds_first && code == ConcurrentTransactions { FIRST_PARTITION_BACKOFF } else { Millis::FOREVER };
         self.backs_off = true;
         out.set_timer(Timer::Txn(TxnTimer::RequestRetry), config.retry_backoff.min(most));
     }
 
-    /// An answer that is not retried either spoils the transaction or ends the producer.
+    /// Handles an error that is not retried: it is either abortable or fatal.
     fn fail(&mut self, code: ErrorCode) {
         use ErrorCode::*;
         let (error, is_fatal) = match (code, self.pending.front()) {
             (InvalidProducerEpoch | ProducerFenced, _) => (TxnError::Broker(ProducerFenced), true),
-            (TransactionAbortable, Some(Pending::End(TransactionResult::Abort))) => (TxnError::Wrapped(code), true),
+            (TransactionAbortable, Some(TxnRequest::End(TransactionResult::Abort))) => (TxnError::Wrapped(code), true),
             (TransactionAbortable, _) => (TxnError::Broker(code), false),
             (UnknownMemberId | IllegalGeneration, _) => (TxnError::CommitFailed(code), false),
-            (_, Some(Pending::Init | Pending::CommitOffsets(_))) => (TxnError::Wrapped(code), true),
+            (_, Some(TxnRequest::Init | TxnRequest::CommitOffsets(_))) => (TxnError::Wrapped(code), true),
             (InvalidTxnState | InvalidProducerIdMapping, _) => (TxnError::Broker(code), true),
             _ => (TxnError::Wrapped(code), true),
         };
         if is_fatal {
             self.state = SessionState::FatalError(error);
         } else {
-            self.spoil(error);
+            self.transition_to_abortable_error(error);
         }
         self.finish(Err(error));
     }
@@ -179,7 +179,7 @@ impl Producer {
         let settings = ClientSettings::from(config);
         let sendable = match *txn.addressed_broker() {
             None => self.client.ready_least_loaded(at, &settings, out).map(|any| {
-                let (key_type, key) = txn.addressee();
+                let (key_type, key) = txn.next_coordinator_key();
                 (any, Request::FindCoordinator(FindCoordinatorRequest { key_type, key: key.clone() }))
             }),
             Some(broker) => match self.client.ready(broker, at, &settings, out) {
@@ -194,7 +194,7 @@ impl Producer {
         };
         if let Some((broker, request)) = sendable {
             txn.is_in_flight = true;
-            self.client.send(broker, request, Asked::Txn, at, &settings, out);
+            self.client.send(broker, request, SentRequest::Txn, at, &settings, out);
         }
         true
     }

@@ -7,7 +7,7 @@ use crate::base::error_code::ErrorCode::{
 };
 use crate::base::id::ProducerIdAndEpoch;
 use crate::base::offset::Offset;
-use crate::client::stand::{Stand, cluster, partition};
+use crate::client::harness::{ClientHarness, cluster, partition};
 use crate::message::application::{Completion, SendOutcome};
 use crate::message::coordinator::FindCoordinatorResponse;
 use crate::message::produce::{ProduceResponse, ProducedPartition};
@@ -18,10 +18,10 @@ use crate::message::{Api, Request};
 const OK: ErrorCode = ErrorCode::None;
 const FIRST: ProducerIdAndEpoch = ProducerIdAndEpoch { id: 13_131, epoch: 1 };
 const SECOND: ProducerIdAndEpoch = ProducerIdAndEpoch { epoch: 2, ..FIRST };
-const SPOILT: SessionState = SessionState::AbortableError(TxnError::Broker(TransactionAbortable));
+const ABORTABLE: SessionState = SessionState::AbortableError(TxnError::Broker(TransactionAbortable));
 
 struct Script {
-    stand: Stand<Producer>,
+    harness: ClientHarness<Producer>,
     /// What the coordinator hands out next.
     producer: ProducerIdAndEpoch,
 }
@@ -30,33 +30,33 @@ impl Script {
     /// A producer that has begun a transaction and sent one record to `t-0`; a `leader` of 0 is none.
     fn sending(version: i16, leader: i32, settings: &[(&str, &str)]) -> Self {
         let own = [("enable.idempotence", "true"), ("transactional.id", "foobar"), ("linger.ms", "0")];
-        let mut script = Script { stand: Stand::producer(&[&own, settings].concat()), producer: FIRST };
-        (script.stand.cluster, script.stand.transaction_version) = (Some(cluster(&[(leader, 0)])), version);
+        let mut script = Script { harness: ClientHarness::producer(&[&own, settings].concat()), producer: FIRST };
+        (script.harness.cluster, script.harness.transaction_version) = (Some(cluster(&[(leader, 0)])), version);
         script.answer(Api::FindCoordinator, OK);
         script.answer(Api::InitProducerId, OK);
         script.producer = SECOND;
         script.call(TxnCall::Begin);
-        script.stand.send(0, &["a"]);
+        script.harness.send(0, &["a"]);
         script
     }
 
     fn call(&mut self, call: TxnCall) -> Option<TxnError> {
-        self.stand.input(Input::Command(&Command::Txn(call)));
+        self.harness.input(Input::Command(&Command::Txn(call)));
         self.session().last_thrown
     }
 
     fn session(&self) -> &TxnSession {
-        self.stand.client.txn().unwrap()
+        self.harness.client.txn().unwrap()
     }
 
-    fn asked(&self) -> Vec<Api> {
-        self.stand.requests.iter().map(|request| request.body.api()).collect()
+    fn pending_apis(&self) -> Vec<Api> {
+        self.harness.requests.iter().map(|request| request.body.api()).collect()
     }
 
     /// Answers the oldest request, which must be of this API.
     #[track_caller]
     fn answer(&mut self, api: Api, error: ErrorCode) {
-        assert_eq!(self.asked().first(), Some(&api));
+        assert_eq!(self.pending_apis().first(), Some(&api));
         let (producer, partition, zero) = (Some(self.producer), partition(0), Offset::ZERO);
         let response = match api {
             Api::FindCoordinator => {
@@ -68,7 +68,7 @@ impl Script {
             }
             Api::EndTxn => Response::EndTxn(EndTxnResponse {
                 error,
-                producer: producer.filter(|_| self.stand.transaction_version == 2),
+                producer: producer.filter(|_| self.harness.transaction_version == 2),
             }),
             _ => Response::Produce(ProduceResponse {
                 partitions: vec![ProducedPartition {
@@ -80,17 +80,17 @@ impl Script {
                 }],
             }),
         };
-        let request = self.stand.requests.remove(0);
-        self.stand.answer(&request, response);
+        let request = self.harness.requests.remove(0);
+        self.harness.answer(&request, response);
     }
 
     fn numbering_in_flight(&self) -> (Option<ProducerIdAndEpoch>, i32) {
-        let Body::Request(Request::Produce(produce)) = &self.stand.requests[0].body else { panic!("no Produce") };
+        let Body::Request(Request::Produce(produce)) = &self.harness.requests[0].body else { panic!("no Produce") };
         (produce.batches[0].1.producer, produce.batches[0].1.base_sequence)
     }
 
     fn last_failure(&self) -> Option<SendError> {
-        match self.stand.completed.last()? {
+        match self.harness.completed.last()? {
             Completion::Sent { outcome: SendOutcome::Failed { error, .. }, .. } => Some(*error),
             _ => None,
         }
@@ -110,13 +110,13 @@ fn version_2_takes_four_requests_and_goes_on_with_the_id_and_epoch_of_the_last_a
         let mut script = Script::sending(2, 1, &[]);
         assert!(script.session().partitions.contains(&partition(0)));
         script.call(TxnCall::Commit);
-        assert_eq!(script.asked(), [Api::Produce], "EndTxn waits for the batch");
+        assert_eq!(script.pending_apis(), [Api::Produce], "EndTxn waits for the batch");
         script.answer(Api::Produce, OK);
         script.producer = next;
         script.answer(Api::EndTxn, OK);
-        assert_eq!(script.asked(), []);
+        assert_eq!(script.pending_apis(), []);
         script.call(TxnCall::Begin);
-        script.stand.send(0, &["b"]);
+        script.harness.send(0, &["b"]);
         assert_eq!(script.numbering_in_flight(), (Some(next), 0));
     }
 }
@@ -147,10 +147,10 @@ fn a_fenced_producer_stays_fenced() {
 fn the_first_partition_is_added_again_after_20_ms() {
     let mut script = Script::sending(1, 1, &[]);
     script.answer(Api::AddPartitionsToTxn, ConcurrentTransactions);
-    script.stand.advance(19);
-    assert_eq!(script.asked(), []);
-    script.stand.advance(1);
-    assert_eq!(script.asked(), [Api::AddPartitionsToTxn]);
+    script.harness.advance(19);
+    assert_eq!(script.pending_apis(), []);
+    script.harness.advance(1);
+    assert_eq!(script.pending_apis(), [Api::AddPartitionsToTxn]);
 }
 
 #[test]
@@ -160,10 +160,10 @@ fn an_expired_batch_spoils_the_transaction_and_its_commit_is_never_sent() {
         if commits {
             script.call(TxnCall::Commit);
         }
-        script.stand.advance(3_000);
+        script.harness.advance(3_000);
         assert_eq!(script.last_failure(), Some(SendError::Timeout { ever_sent: false }));
-        assert_eq!((script.session().state, script.asked()), (SPOILT, vec![]));
-        assert_eq!(script.session().last_thrown, SPOILT.error().filter(|_| commits));
+        assert_eq!((script.session().state, script.pending_apis()), (ABORTABLE, vec![]));
+        assert_eq!(script.session().last_thrown, ABORTABLE.error().filter(|_| commits));
         script.abort_succeeds();
     }
 }
@@ -171,11 +171,11 @@ fn an_expired_batch_spoils_the_transaction_and_its_commit_is_never_sent() {
 #[test]
 fn an_unresolved_sequence_is_not_fatal() {
     let mut script = Script::sending(2, 1, &[("delivery.timeout.ms", "1500")]);
-    script.stand.advance(1_450);
-    script.stand.send(0, &["b"]);
+    script.harness.advance(1_450);
+    script.harness.send(0, &["b"]);
     script.answer(Api::Produce, NotEnoughReplicas);
-    script.stand.advance(50);
-    assert_eq!(script.session().state, SPOILT);
+    script.harness.advance(50);
+    assert_eq!(script.session().state, ABORTABLE);
     script.answer(Api::Produce, OutOfOrderSequenceNumber);
     script.abort_succeeds();
 }
@@ -184,10 +184,10 @@ fn an_unresolved_sequence_is_not_fatal() {
 fn after_the_last_retry_only_an_abort_is_allowed() {
     let mut script = Script::sending(2, 1, &[("retries", "1")]);
     script.answer(Api::Produce, NotEnoughReplicas);
-    script.stand.advance(200);
+    script.harness.advance(200);
     script.answer(Api::Produce, NotEnoughReplicas);
     assert_eq!(script.last_failure(), Some(SendError::Broker(NotEnoughReplicas)));
-    script.stand.send(0, &["b"]);
+    script.harness.send(0, &["b"]);
     assert_eq!(script.last_failure(), Some(SendError::Broker(TransactionAbortable)));
     assert_eq!(script.call(TxnCall::Commit), Some(TxnError::Wrapped(TransactionAbortable)));
 }
@@ -195,11 +195,11 @@ fn after_the_last_retry_only_an_abort_is_allowed() {
 #[test]
 fn invalid_txn_state_from_a_leader_is_abortable_and_the_next_batch_closes_the_gap() {
     let mut script = Script::sending(2, 1, &[]);
-    script.stand.send(0, &["b"]);
+    script.harness.send(0, &["b"]);
     script.answer(Api::Produce, InvalidTxnState);
-    assert_eq!((script.session().state, script.last_failure()), (SPOILT, Some(SendError::Broker(InvalidTxnState))));
+    assert_eq!((script.session().state, script.last_failure()), (ABORTABLE, Some(SendError::Broker(InvalidTxnState))));
     script.answer(Api::Produce, OutOfOrderSequenceNumber);
-    script.stand.advance(200);
+    script.harness.advance(200);
     assert_eq!(script.numbering_in_flight(), (Some(FIRST), 0));
     script.answer(Api::Produce, OK);
     script.abort_succeeds();
@@ -211,7 +211,7 @@ fn an_abortable_error_is_fatal_during_an_abort() {
     script.answer(Api::Produce, OK);
     script.call(TxnCall::Commit);
     script.answer(Api::EndTxn, TransactionAbortable);
-    assert_eq!(script.session().state, SPOILT);
+    assert_eq!(script.session().state, ABORTABLE);
     script.call(TxnCall::Abort);
     script.answer(Api::EndTxn, TransactionAbortable);
     assert_eq!(script.session().state, SessionState::FatalError(TxnError::Wrapped(TransactionAbortable)));
@@ -222,11 +222,11 @@ fn a_commit_that_timed_out_must_be_called_again() {
     let mut script = Script::sending(2, 1, &[("max.block.ms", "1000")]);
     script.answer(Api::Produce, OK);
     script.call(TxnCall::Commit);
-    script.stand.advance(1_000);
+    script.harness.advance(1_000);
     assert_eq!(script.session().last_thrown, Some(TxnError::Timeout));
     script.answer(Api::EndTxn, OK);
     assert_eq!([TxnCall::Begin, TxnCall::Abort].map(|call| script.call(call)), [Some(TxnError::IllegalState); 2]);
-    script.stand.send(0, &["b"]);
+    script.harness.send(0, &["b"]);
     assert_eq!(script.last_failure(), Some(SendError::NotInTransaction));
-    assert_eq!((script.call(TxnCall::Commit), script.asked()), (None, vec![]));
+    assert_eq!((script.call(TxnCall::Commit), script.pending_apis()), (None, vec![]));
 }

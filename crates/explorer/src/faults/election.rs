@@ -1,0 +1,253 @@
+//! Fault plans around elections: quick successive ones, delayed metadata, and leaders that are down or deposed without
+//! knowing it.
+
+use crate::actions::{
+    depose, elect, hold_fetches, leader_and_follower, produce, produce_and_wait, restart_all, take_down, wait_briefly,
+};
+use crate::run::{FuzzRun, PartitionState};
+
+/// Metadata reaches one or two brokers late, while one or more elections take place.
+pub(crate) fn late_metadata(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let replicas = picked.record.replicas.clone();
+    let behind = run.random.pick(&replicas);
+    run.execute(format!("hold {}>{behind}:metadata", run.controller));
+    if run.random.chance(40) {
+        produce(run, picked.partition);
+    }
+    wait_briefly(run);
+    for round in 0..run.random.between(1, 3) {
+        let now = run.pick_partition();
+        let Some(leader) = now.leader().filter(|leader| run.is_up(*leader)) else {
+            break;
+        };
+        match run.random.between(0, 3) {
+            // The broker stays up but cannot reach the controller.
+            0 => {
+                run.execute(format!("cut {leader}-{}", run.controller));
+                let wait = run.session_timeout + 300_000;
+                run.wait(wait);
+                run.execute(format!("heal {leader}-{}", run.controller));
+                if run.random.chance(60) {
+                    let wait = 500_000 + run.random.between(0, run.lag_timeout);
+                    run.wait(wait);
+                }
+            }
+            1 => depose(run, &now, leader),
+            _ => elect(run, &now),
+        }
+        if round == 0 && run.random.chance(40) {
+            let other = run.random.pick(&replicas);
+            run.execute(format!("hold {}>{other}:metadata", run.controller));
+        }
+        wait_briefly(run);
+        if run.random.chance(70) {
+            produce(run, picked.partition);
+            wait_briefly(run);
+        }
+    }
+    if run.random.chance(50) {
+        run.wait_random();
+    }
+    if run.random.chance(60) {
+        // Deliver one metadata response or all of them. There may be none to deliver.
+        let command = run.random.pick(&["step", "release"]);
+        if command == "release" || run.has_held_metadata(behind) {
+            run.execute(format!("{command} {}>{behind}:metadata", run.controller));
+        }
+    }
+    wait_briefly(run);
+    let now = run.pick_partition();
+    if let Some(leader) = now.leader().filter(|leader| run.is_up(*leader))
+        && run.random.chance(60)
+    {
+        depose(run, &now, leader);
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+        if run.random.chance(70) {
+            run.execute("release all".into());
+        }
+    }
+    run.wait_random();
+}
+
+/// Holds two elections within two seconds. One broker learns of neither and another only of the first, so each knows a
+/// different epoch. Then the first broker learns of the first election and follows a deposed leader.
+pub(crate) fn old_epochs(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let partition = picked.partition;
+    let [preferred, _, others @ ..] = &picked.record.replicas[..] else {
+        return produce_and_wait(run);
+    };
+    let (preferred, behind) = (*preferred, run.random.pick_if_any(others));
+    let Some(behind) = behind.filter(|behind| run.is_up(*behind) && run.is_up(preferred)) else {
+        return produce_and_wait(run);
+    };
+    run.execute(format!("elect preferred {}", picked.name()));
+    wait_briefly(run);
+    run.execute(format!("cut {preferred}-{}", run.controller));
+    let at_most = run.session_timeout + 2_000_000;
+    run.wait_until(at_most, |run, world| run.leader_in(world, partition) != Some(preferred));
+    run.execute(format!("hold {}>{behind}:metadata", run.controller));
+    run.execute(format!("heal {preferred}-{}", run.controller));
+    run.wait_until(1_500_000, |run, world| run.isr_in(world, partition).contains(&preferred));
+    if let Some(between) = run.state_of(partition).leader() {
+        run.execute(format!("hold {}>{between}:metadata", run.controller));
+        run.execute(format!("elect preferred {}", picked.name()));
+        // With a short lag time, replicas that do not follow the new leader leave its ISR.
+        run.wait_until(1_200_000, |run, world| !run.isr_in(world, partition).contains(&between));
+    }
+    for _ in 0..run.random.between(1, 2) {
+        produce(run, partition);
+        let wait = run.random.pick(&[8_000, 20_000, 100_000]);
+        run.wait(wait);
+    }
+    if run.has_held_metadata(behind) && run.random.chance(85) {
+        run.execute(format!("step {}>{behind}:metadata", run.controller));
+        wait_briefly(run);
+    }
+    if run.is_up(preferred) && run.random.chance(70) {
+        depose(run, &picked, preferred);
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+        run.execute("release all".into());
+    }
+    run.wait_random();
+}
+
+/// The leader fails, and its successor fails too before any follower has fetched from it.
+pub(crate) fn successor_fails(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, _)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    if run.random.chance(60) {
+        produce(run, picked.partition);
+        wait_briefly(run);
+    }
+    if run.random.chance(25) {
+        run.execute(format!("isolate {leader}"));
+    } else {
+        depose(run, &picked, leader);
+    }
+    hold_fetches(run, &picked, leader);
+    let wait = run.session_timeout + run.random.between(0, 700_000);
+    run.wait(wait);
+    produce(run, picked.partition);
+    run.wait_random();
+    let next = run.pick_partition();
+    if let Some(next_leader) = next.leader().filter(|next| run.is_up(*next)) {
+        depose(run, &next, next_leader);
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+        produce(run, picked.partition);
+    }
+    run.wait_random();
+}
+
+/// All replicas of a partition go down one by one and return in another order.
+pub(crate) fn all_replicas_down(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let mut replicas = picked.record.replicas.clone();
+    while let Some(broker) = run.random.pick_if_any(&replicas) {
+        replicas.retain(|other| *other != broker);
+        if run.is_up(broker) {
+            take_down(run, broker);
+            run.wait_random();
+            if run.random.chance(50) {
+                produce(run, picked.partition);
+                wait_briefly(run);
+            }
+        }
+    }
+    let mut replicas = picked.record.replicas.clone();
+    while let Some(broker) = run.random.pick_if_any(&replicas) {
+        replicas.retain(|other| *other != broker);
+        if run.is_down(broker) && run.random.chance(85) {
+            run.execute(format!("start {broker}"));
+            run.wait_random();
+            if run.random.chance(50) {
+                produce(run, picked.partition);
+            }
+        }
+    }
+    if run.random.chance(30) {
+        run.execute(format!("elect unclean {}", picked.name()));
+    }
+    run.wait_random();
+}
+
+/// Two replicas lead in turn, each while the other is down, so that their logs diverge.
+pub(crate) fn diverging_logs(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    run.execute(format!("hold {leader}>{follower}:fetch"));
+    wait_briefly(run);
+    let partition = picked.partition;
+    let one = |run: &mut FuzzRun| produce(run, partition);
+    one(run);
+    wait_briefly(run);
+    for broker in picked.record.replicas.iter().filter(|broker| **broker != follower) {
+        if run.is_up(*broker) {
+            take_down(run, *broker);
+        }
+    }
+    run.execute("release all".into());
+    let wait = run.session_timeout + 500_000;
+    run.wait(wait);
+    let unclean = |run: &mut FuzzRun, picked: &PartitionState| {
+        if run.random.chance(70) {
+            run.execute(format!("elect unclean {}", picked.name()));
+            wait_briefly(run);
+        }
+    };
+    unclean(run, &picked);
+    one(run);
+    wait_briefly(run);
+    if run.is_up(follower) {
+        take_down(run, follower);
+    }
+    run.wait(wait);
+    if run.is_down(leader) {
+        run.execute(format!("start {leader}"));
+    }
+    run.wait(wait);
+    unclean(run, &picked);
+    one(run);
+    wait_briefly(run);
+    restart_all(run);
+    run.wait(wait);
+}
+
+/// A leader is cut off or paused, and keeps serving the clients that still reach it.
+pub(crate) fn isolated_leader(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    match run.random.between(0, 3) {
+        0 => run.execute(format!("isolate {leader}")),
+        1 => run.execute(format!("cut {leader}-{}", run.controller)),
+        2 => run.execute(format!("pause {leader}")),
+        _ => {
+            run.execute(format!("cut {leader}>{}", run.controller));
+            run.execute(format!("cut {follower}-{leader}"));
+        }
+    }
+    for _ in 0..run.random.between(1, 3) {
+        produce(run, picked.partition);
+        run.wait_random();
+    }
+    let wait = run.session_timeout + 500_000;
+    run.wait(wait);
+    produce(run, picked.partition);
+    if run.is_paused(leader) {
+        run.execute(format!("resume {leader}"));
+    }
+    if run.random.chance(70) {
+        run.heal_all();
+    }
+    run.wait_random();
+}

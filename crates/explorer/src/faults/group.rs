@@ -1,0 +1,63 @@
+//! Fault plans aimed at a consumer group: members come and go, and the coordinator fails during a commit or a rebalance.
+
+use replication::base::id::BrokerId;
+use replication::client::consumer::Consumer;
+use simulation::world::World;
+
+use crate::actions::{FaultPlan, take_down, wait_briefly};
+use crate::group::{GROUP, MEMBERS, commit, consumer, restart, state_of};
+use crate::run::FuzzRun;
+
+pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
+    let plans: [FaultPlan; 4] = [change_member, change_member, failover_after_commit, failover_in_rebalance];
+    run.random.pick(&plans)(run);
+    if run.random.chance(30) {
+        restart(run);
+    }
+}
+
+fn coordinator(run: &FuzzRun) -> Option<BrokerId> {
+    run.world().cluster.group_coordinator(GROUP)
+}
+
+fn change_member(run: &mut FuzzRun) {
+    let name = run.random.pick(&MEMBERS);
+    let line = match (state_of(run, name), coordinator(run)) {
+        ("down", _) => format!("start {name}"),
+        ("paused", _) => format!("resume {name}"),
+        (_, Some(broker)) if run.random.chance(25) => {
+            format!("{} {broker}>{name}:coordinator", run.random.pick(&["cut", "hold", "lose", "reset"]))
+        }
+        _ => {
+            let starts = ["crash ", "close ", "pause ", "stop-polling ", "unsubscribe by=", "subscribe t by="];
+            run.random.pick(&starts).to_string() + name
+        }
+    };
+    run.execute(line);
+    wait_briefly(run);
+}
+
+/// Takes the coordinator down as soon as it has answered a commit, perhaps while its followers are behind.
+fn failover_after_commit(run: &mut FuzzRun) {
+    let Some(broker) = coordinator(run) else { return };
+    for follower in run.brokers_where(|_, other| other != broker) {
+        if run.random.chance(30) {
+            run.execute(format!("hold {broker}>{follower}:fetch"));
+        }
+    }
+    let name = commit(run);
+    run.wait_until(1_000_000, |_, world| {
+        consumer(world, name).and_then(Consumer::group).is_none_or(|group| !group.is_committing())
+    });
+    take_down(run, broker);
+    run.wait_random();
+}
+
+fn failover_in_rebalance(run: &mut FuzzRun) {
+    change_member(run);
+    let state = |world: &World| world.cluster.coordinated_group(GROUP).map(|group| group.membership.state());
+    run.wait_until(6_000_000, |run, ahead| state(ahead) != state(run.world()));
+    if let Some(broker) = coordinator(run) {
+        take_down(run, broker);
+    }
+}

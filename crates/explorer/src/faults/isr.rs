@@ -1,0 +1,110 @@
+//! Fault plans around the ISR: followers fall behind, restart and return while AlterPartition requests about them are
+//! in flight.
+
+use crate::actions::{depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
+use crate::run::FuzzRun;
+
+/// A follower falls behind, leaves the ISR and catches up again, while AlterPartition messages about it are held.
+pub(crate) fn lagging_follower(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    run.execute(format!("hold {follower}>{leader}:fetch"));
+    if run.random.chance(30) {
+        run.execute(format!("hold {leader}>{}:alter-partition", run.controller));
+    }
+    if run.random.chance(70) {
+        let early = run.random.between(100_000, run.lag_timeout + 100_000);
+        run.wait(early);
+    }
+    produce(run, picked.partition);
+    let late = run.lag_timeout + run.random.between(0, run.lag_timeout);
+    run.wait(late);
+    if run.random.chance(50) {
+        produce(run, picked.partition);
+        run.wait_random();
+    }
+    for link in [
+        format!("{}>{leader}:alter-partition", run.controller),
+        format!("{}>{leader}:metadata", run.controller),
+        format!("{leader}>{follower}:fetch"),
+        format!("{leader}>{}:alter-partition", run.controller),
+    ] {
+        if run.random.chance(35) {
+            run.execute(format!("hold {link}"));
+        }
+    }
+    run.execute(format!("release {follower}>{leader}:fetch"));
+    wait_briefly(run);
+    if run.random.chance(40) {
+        run.execute(format!("hold {leader}>{follower}:fetch"));
+    }
+    if run.random.chance(70) {
+        produce(run, picked.partition);
+    }
+    run.wait_random();
+    if run.random.chance(75) {
+        depose(run, &picked, leader);
+        if run.random.chance(50) {
+            hold_fetches(run, &picked, leader);
+        }
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+        if run.random.chance(40) {
+            let next = run.pick_partition();
+            if let Some(leader) = next.leader().filter(|leader| run.is_up(*leader)) {
+                depose(run, &next, leader);
+                run.wait(wait);
+            }
+        }
+    }
+}
+
+/// A follower restarts, perhaps without its last records, while a proposal to add it to the ISR is in flight.
+pub(crate) fn restart_during_proposal(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    if run.random.chance(60) {
+        // Drop it from the ISR first, so that the leader has to propose adding it again.
+        run.execute(format!("hold {follower}>{leader}:fetch"));
+        let wait = run.lag_timeout + run.random.between(0, run.lag_timeout);
+        produce(run, picked.partition);
+        run.wait(wait);
+    }
+    if run.random.chance(70) {
+        run.execute(format!("hold {leader}>{}:alter-partition", run.controller));
+    }
+    run.execute(format!("release {follower}>{leader}:fetch"));
+    let wait = run.random.between(10_000, 1_500_000);
+    run.wait(wait);
+    if run.is_up(follower) {
+        take_down(run, follower);
+    }
+    if run.random.chance(60) {
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+    } else {
+        wait_briefly(run);
+    }
+    if run.random.chance(60) {
+        run.execute(format!("hold {follower}>{leader}:fetch"));
+    }
+    if run.is_down(follower) {
+        run.execute(format!("start {follower}"));
+    }
+    let wait = run.session_timeout + 1_000_000;
+    run.wait(wait);
+    run.execute(format!("release {leader}>{}:alter-partition", run.controller));
+    wait_briefly(run);
+    if run.random.chance(50) {
+        produce(run, picked.partition);
+        wait_briefly(run);
+    }
+    if run.is_up(leader) && run.random.chance(70) {
+        depose(run, &picked, leader);
+    }
+    run.wait_random();
+}

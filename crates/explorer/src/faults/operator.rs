@@ -1,0 +1,142 @@
+//! Fault plans around operators' work: reassignments while brokers are slow or down, and deletion of records.
+
+use replication::base::id::BrokerId;
+
+use crate::actions::{
+    depose, heal_and_wait, leader_and_follower, produce, produce_and_wait, restart_all, take_down, wait_briefly,
+};
+use crate::run::{FuzzRun, PartitionState};
+
+/// Reassigns a partition. Meanwhile the new replica or the leader may be slow or down, and the move may be changed or
+/// cancelled.
+pub(crate) fn reassignment(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, _)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    let target = target(run, &picked);
+    let newcomers: Vec<BrokerId> =
+        (target.iter().copied()).filter(|broker| !picked.record.replicas.contains(broker)).collect();
+    let newcomer = run.random.pick_if_any(&newcomers);
+    if let Some(newcomer) = newcomer.filter(|_| run.random.chance(50)) {
+        run.execute(format!("hold {newcomer}>{leader}:fetch"));
+    }
+    if run.random.chance(20) {
+        run.execute(format!("hold {leader}>{}:alter-partition", run.controller));
+    }
+    if run.random.chance(20) {
+        run.execute(format!("hold {}>{leader}:metadata", run.controller));
+    }
+    reassign(run, &picked, &target);
+    wait_briefly(run);
+    produce(run, picked.partition);
+    wait_briefly(run);
+    match run.random.between(0, 5) {
+        0 => run.execute(format!("reassign cancel {}", picked.name())),
+        1 => {
+            // A second reassignment before the first has completed.
+            let next = self::target(run, &picked);
+            reassign(run, &picked, &next);
+        }
+        2 => {
+            if let Some(newcomer) = newcomer {
+                take_down(run, newcomer);
+            }
+        }
+        3 => depose(run, &picked, leader),
+        _ => {}
+    }
+    run.wait_random();
+    if run.random.chance(60) {
+        run.execute("release all".into());
+        produce(run, picked.partition);
+    }
+    run.wait_random();
+}
+
+/// Shrinks a partition to its leader, which leaves the dropped replicas in the ELR. Then stops the leader and adds the
+/// others again, which have deleted their logs by now.
+pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
+    heal_and_wait(run);
+    let picked = run.pick_partition();
+    let (partition, replicas) = (picked.partition, &picked.record.replicas);
+    let is_healthy = picked.record.isr.len() == replicas.len() && picked.record.adding_replicas.is_empty();
+    // The controller takes min ISR from the replica count of partition 0, so partitions of unequal size break its promises.
+    let Some(leader) = picked.leader().filter(|_| is_healthy && run.partition_states().len() == 1) else {
+        return produce_and_wait(run);
+    };
+    produce(run, partition);
+    wait_briefly(run);
+    reassign(run, &picked, &[leader]);
+    run.wait(run.session_timeout);
+    if run.is_up(leader) {
+        run.execute(format!("stop {leader}"));
+    }
+    run.wait(run.session_timeout);
+    // Kafka refuses only if it would elect such a broker at once. A fenced one it adds, elects later, and loses the records.
+    let is_active = |broker: &BrokerId| {
+        run.is_up(*broker) && run.world().cluster.metadata().is_some_and(|image| image.is_active(*broker))
+    };
+    if run.state_of(partition).record.elr.iter().any(is_active) {
+        reassign(run, &picked, replicas);
+        wait_briefly(run);
+    }
+    restart_all(run);
+    run.wait_until(3 * run.session_timeout, |run, world| run.leader_in(world, partition).is_some());
+    if run.state_of(partition).leader().is_some() {
+        reassign(run, &picked, replicas);
+    }
+    run.wait_random();
+}
+
+/// A random target of two to four replicas, sometimes only the current ones in another order.
+fn target(run: &mut FuzzRun, picked: &PartitionState) -> Vec<BrokerId> {
+    let mut from = match run.random.chance(20) {
+        true => picked.record.replicas.clone(),
+        false => run.brokers(),
+    };
+    let replicas = picked.record.replicas.len().clamp(2, 4).min(from.len());
+    let mut target = Vec::new();
+    while target.len() < replicas {
+        let one = run.random.pick(&from);
+        from.retain(|other| *other != one);
+        target.push(one);
+    }
+    target
+}
+
+fn reassign(run: &mut FuzzRun, picked: &PartitionState, target: &[BrokerId]) {
+    let target: Vec<String> = target.iter().map(|broker| broker.0.to_string()).collect();
+    run.execute(format!("reassign {} replicas={}", picked.name(), target.join(",")));
+}
+
+/// Records are deleted from the start, by request or by the age of one replica's segments.
+pub(crate) fn deletion(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    produce(run, picked.partition);
+    wait_briefly(run);
+    if run.random.chance(30) {
+        run.execute(format!("hold {follower}>{leader}:fetch"));
+    }
+    let name = picked.name();
+    if run.random.chance(50) {
+        run.execute(format!("request delete-records {leader} {name} timeout=2s"));
+    } else {
+        let broker = run.random.pick(&[leader, follower]);
+        let ends = run.batch_ends(broker, picked.partition);
+        if let Some(below) = run.random.pick_if_any(&ends).filter(|_| run.is_up(broker)) {
+            run.execute(format!("retention {broker} {name} below={below}"));
+        }
+    }
+    wait_briefly(run);
+    if run.random.chance(40) {
+        depose(run, &picked, leader);
+    }
+    run.wait_random();
+    if run.random.chance(50) {
+        run.execute("release all".into());
+    }
+}

@@ -1,0 +1,80 @@
+//! Fault plans that leave a producer unsure whether a batch was stored: responses are lost or late, it retries at
+//! another broker, or it is idle until its producer id expires.
+
+use crate::actions::{depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
+use crate::run::FuzzRun;
+
+/// Batches are appended, but their responses are late or lost. Then the leader may change.
+pub(crate) fn lost_response(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(run, &picked) else {
+        return produce_and_wait(run);
+    };
+    if run.random.chance(40) {
+        run.execute(format!("hold {follower}>{leader}:fetch"));
+    }
+    let command = run.random.pick(&["lose", "lose", "hold", "cut"]);
+    let answers_only = run.random.chance(70);
+    let between = if answers_only { ">" } else { "-" };
+    if run.random.chance(50) {
+        produce(run, picked.partition);
+        run.wait(3_000);
+    }
+    run.execute(format!("{command} {leader}{between}careful"));
+    for _ in 0..run.random.between(1, 4) {
+        produce(run, picked.partition);
+        let wait = run.random.pick(&[500, 6_000, 60_000]);
+        run.wait(wait);
+    }
+    match run.random.between(0, 3) {
+        0 => run.wait_random(),
+        1 => run.execute(format!("reset {leader}-careful")),
+        2 => {
+            let wait = run.request_timeout + run.random.between(0, 2_000_000);
+            run.wait(wait);
+        }
+        _ => wait_briefly(run),
+    }
+    if run.is_up(leader) && run.random.chance(60) {
+        depose(run, &picked, leader);
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+    }
+    if run.random.chance(80) {
+        run.execute("release all".into());
+        run.heal_all();
+    }
+    produce(run, picked.partition);
+    run.wait_random();
+    // Force another election, so that the leader knows the producer only from its log.
+    let next = run.state_of(picked.partition);
+    if let Some(next_leader) = next.leader().filter(|next| run.is_up(*next))
+        && run.random.chance(40)
+    {
+        take_down(run, next_leader);
+        produce(run, picked.partition);
+        let wait = run.session_timeout + 500_000;
+        run.wait(wait);
+    }
+}
+
+/// The producer is idle until its state expires, then continues with its next sequence number.
+pub(crate) fn idle_producer(run: &mut FuzzRun) {
+    let picked = run.pick_partition();
+    produce(run, picked.partition);
+    wait_briefly(run);
+    if let Some((leader, _)) = leader_and_follower(run, &picked)
+        && run.random.chance(40)
+    {
+        depose(run, &picked, leader);
+    }
+    let Some(producer_id_expiration) = run.producer_id_expiration else {
+        return run.wait_random();
+    };
+    let silence = producer_id_expiration + run.random.between(0, producer_id_expiration);
+    run.wait(silence);
+    for _ in 0..run.random.between(1, 2) {
+        produce(run, picked.partition);
+        run.wait_random();
+    }
+}

@@ -1,0 +1,141 @@
+//! Fault plans for a controller quorum. They alternate with those for brokers, which run with whatever these leave broken.
+//!
+//! Static voters never lose a disk here, and dynamic ones only one at a time: KRaft promises nothing beyond that.
+
+use replication::base::id::{ControllerId, NodeId};
+
+use crate::actions::{FaultPlan, produce_and_wait, single_fault, wait_briefly};
+use crate::quorum::{controllers, restart, state_of};
+use crate::run::{FuzzRun, QuorumKind};
+
+pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
+    let plans: [FaultPlan; 7] =
+        [leaders_in_a_row, uncommitted_tail, split_vote, lagging_voter, all_down, bad_link, change_voters];
+    run.random.pick(&plans)(run);
+    if run.random.chance(70) {
+        restart(run);
+    }
+}
+
+fn random_controller(run: &mut FuzzRun) -> ControllerId {
+    run.random.pick(&controllers(run))
+}
+
+fn leader(run: &FuzzRun) -> ControllerId {
+    run.world().cluster.deciding_controller().expect("a cluster has a controller")
+}
+
+fn take_out(run: &mut FuzzRun, id: ControllerId) {
+    // On a combined node a power loss would take records from the broker.
+    let hard = if run.quorum == Some(QuorumKind::Combined) { "crash" } else { "power-loss" };
+    let way = run.random.pick(&["crash", hard, "stop", "pause", "isolate"]);
+    if state_of(run, id) == "running" {
+        run.execute(format!("{way} {id}"));
+    }
+}
+
+fn write_metadata(run: &mut FuzzRun) {
+    let bytes = run.random.between(100_000, 999_999);
+    run.execute(format!("config topic t max.message.bytes={bytes}"));
+    wait_briefly(run);
+}
+
+/// Runs up to the step in which the next election is won.
+fn await_election(run: &mut FuzzRun) {
+    let elections = |world: &simulation::world::World| world.cluster.quorum.as_ref().map(|quorum| quorum.leaders.len());
+    run.wait_until(6_000_000, |run, ahead| elections(ahead) > elections(run.world()));
+}
+
+/// Takes out each new leader just before or after its first commit.
+fn leaders_in_a_row(run: &mut FuzzRun) {
+    for _ in 0..run.random.between(1, 3) {
+        restart(run);
+        take_out(run, leader(run));
+        await_election(run);
+        if run.random.chance(50) {
+            write_metadata(run);
+        }
+    }
+    produce_and_wait(run);
+}
+
+/// The leader still serves the brokers, but reaches no other voter.
+fn uncommitted_tail(run: &mut FuzzRun) {
+    let old = leader(run);
+    for other in controllers(run).into_iter().filter(|other| *other != old) {
+        let way = run.random.pick(&["cut", "hold"]);
+        run.execute(format!("{way} {old}-{other}"));
+    }
+    write_metadata(run);
+    single_fault(run);
+    await_election(run);
+    run.execute(format!("heal {old}"));
+    run.execute(format!("release {old}"));
+    produce_and_wait(run);
+}
+
+/// Slow links make the remaining voters become candidates at the same time.
+fn split_vote(run: &mut FuzzRun) {
+    let by = run.random.pick(&[20, 100, 400]);
+    for pair in controllers(run).windows(2) {
+        run.execute(format!("slow {}-{} by={by}ms", pair[0], pair[1]));
+    }
+    take_out(run, leader(run));
+    await_election(run);
+    wait_briefly(run);
+}
+
+/// A voter misses records, and returns just as the leader fails.
+fn lagging_voter(run: &mut FuzzRun) {
+    let late = random_controller(run);
+    take_out(run, late);
+    write_metadata(run);
+    run.wait_random();
+    restart(run);
+    take_out(run, leader(run));
+    run.execute(format!("heal {late}"));
+    await_election(run);
+}
+
+fn all_down(run: &mut FuzzRun) {
+    write_metadata(run);
+    for id in controllers(run) {
+        take_out(run, id);
+        wait_briefly(run);
+    }
+    single_fault(run);
+    run.heal_all();
+    restart(run);
+}
+
+fn bad_link(run: &mut FuzzRun) {
+    let (from, to) = (random_controller(run), random_controller(run));
+    let (fault, way) = (run.random.pick(&["cut", "hold", "reset", "lose"]), run.random.pick(&["-", ">"]));
+    run.execute(if from == to { format!("slow-disk {from} by=300ms") } else { format!("{fault} {from}{way}{to}") });
+    produce_and_wait(run);
+}
+
+fn change_voters(run: &mut FuzzRun) {
+    let cluster = &run.world().cluster;
+    let voters = cluster.voter_keys();
+    let missing = cluster.controllers().find(|id| !cluster.voters().contains(id));
+    let diskless = voters.iter().find(|voter| !cluster.has_its_disk(voter));
+    let all_agree = cluster
+        .controllers()
+        .all(|id| cluster.raft_disk(NodeId::Controller(id)).is_some_and(|stored| **stored.voters() == *voters));
+    let line = match (run.quorum, missing, diskless) {
+        (_, Some(id), _) => format!("add-voter {id}"),
+        (_, _, Some(voter)) => format!("remove-voter {}", voter.id),
+        (Some(QuorumKind::Reconfigured), ..) => "remove-voter c1".into(),
+        (Some(QuorumKind::LosingDisks), ..) if all_agree => format!("lose-disk {}", random_controller(run)),
+        _ => return leaders_in_a_row(run),
+    };
+    run.execute(line);
+    // Half of the time, the leader fails in the middle of the change.
+    let micros = run.random.between(500, 3_000);
+    run.wait(micros);
+    if run.random.chance(50) {
+        take_out(run, leader(run));
+    }
+    produce_and_wait(run);
+}

@@ -1,0 +1,82 @@
+//! Fault plans aimed at transactions.
+
+use simulation::txn;
+
+use crate::actions::{take_down, wait_briefly};
+use crate::run::FuzzRun;
+use crate::txn::{advance_transaction, commit_or_abort, recover, session, write};
+
+pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
+    let plans: [fn(&mut FuzzRun); 5] = [coordinator_fails, coordinator_fails, zombie, late_verification, busy];
+    recover(run, "pay");
+    wait_briefly(run);
+    run.random.pick(&plans)(run);
+}
+
+/// The coordinator dies at some point of a commit, with its log or its markers held up.
+fn coordinator_fails(run: &mut FuzzRun) {
+    let Some(coordinator) = txn::coordinator(&run.world().cluster, "pay").filter(|_| write(run, "pay")) else {
+        return;
+    };
+    wait_briefly(run);
+    for other in run.brokers_where(|_, other| other != coordinator) {
+        for purpose in ["fetch", "txn-markers"] {
+            if run.random.chance(40) {
+                run.execute(format!("hold {coordinator}>{other}:{purpose}"));
+            }
+        }
+    }
+    commit_or_abort(run, "pay");
+    let micros = run.random.between(200, 4_000);
+    run.wait(micros);
+    take_down(run, coordinator);
+    run.wait(run.session_timeout + run.session_timeout / 4);
+    advance_transaction(run);
+    run.wait_random();
+}
+
+/// A second producer with the same `transactional.id` starts during a transaction, and both continue.
+fn zombie(run: &mut FuzzRun) {
+    let has_written = write(run, "pay");
+    wait_briefly(run);
+    recover(run, "rival");
+    run.wait(1_200_000);
+    let rival_has_written = write(run, "rival");
+    wait_briefly(run);
+    for (name, is_open) in [("pay", has_written), ("rival", rival_has_written)] {
+        if is_open {
+            commit_or_abort(run, name);
+            wait_briefly(run);
+        }
+    }
+    if session(run.world(), "rival").is_some() {
+        run.execute("crash rival".into());
+    }
+}
+
+/// A leader's verification request, or its response, arrives when the transaction may be over.
+fn late_verification(run: &mut FuzzRun) {
+    let ends = txn::coordinator(&run.world().cluster, "pay").zip(run.pick_partition().leader());
+    let Some((coordinator, leader)) = ends.filter(|(coordinator, leader)| coordinator != leader) else { return };
+    let (from, to) = run.random.pick(&[(coordinator, leader), (leader, coordinator)]);
+    run.execute(format!("hold {from}>{to}:txn-verification"));
+    for _ in 0..2 {
+        write(run, "pay");
+        run.wait_random();
+    }
+    run.execute(format!("release {from}>{to}:txn-verification"));
+    wait_briefly(run);
+}
+
+/// Transactions back to back, and now and then a lost answer.
+fn busy(run: &mut FuzzRun) {
+    for _ in 0..run.random.between(3, 8) {
+        if run.random.chance(25) {
+            let brokers = run.brokers();
+            let broker = run.random.pick(&brokers);
+            run.execute(format!("lose {broker}>pay"));
+        }
+        advance_transaction(run);
+        wait_briefly(run);
+    }
+}

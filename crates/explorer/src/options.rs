@@ -1,0 +1,21 @@
+//! The options that are the same for every seed.
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FuzzOptions {
+    /// Model time, in µs, after which all faults are healed.
+    pub length: u64,
+    /// Rules that are switched off from the beginning.
+    pub without: Vec<&'static str>,
+    /// Voters of a controller quorum; `None` for the single controller.
+    pub controllers: Option<u64>,
+    /// Whether transactional producers take part.
+    pub transactions: bool,
+    /// Whether a consumer group takes part.
+    pub groups: bool,
+}
+
+impl Default for FuzzOptions {
+    fn default() -> Self {
+        FuzzOptions { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false, groups: false }
+    }
+}

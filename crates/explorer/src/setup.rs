@@ -1,0 +1,118 @@
+//! Draws the cluster, the topic `t` and the clients of a fuzz run from its seed.
+
+use crate::options::FuzzOptions;
+use crate::random::Random;
+use crate::run::{FuzzRun, TxnKind};
+use crate::{group, quorum, txn};
+
+/// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each of the
+/// `fault_plans`.
+pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> FuzzRun {
+    let mut random = Random::new(seed);
+    let brokers = random.pick(&[3, 3, 3, 4, 4, 5]);
+    let partitions = random.pick(&[1, 1, 1, 2, 3]);
+    let replicas = random.pick(&[2, 3, 3, 3, 3, 4]).min(brokers);
+    let min_isr = random.pick(&[1, 1, 2, 2, 2, 3]).min(replicas);
+    // Short limits mean more elections and more changes of the ISR in the same time.
+    let lag = random.pick(&[600, 1_000, 3_000, 10_000, 30_000]);
+    let session = random.pick(&[2_000, 3_000, 9_000]);
+    let weights = (0..fault_plans).map(|_| random.pick(&[0, 1, 1, 2, 6])).collect();
+    let mut run = FuzzRun::new(random, brokers, partitions);
+    run.weights = weights;
+    run.disks_lose_records = run.random.chance(40);
+    (run.lag_timeout, run.session_timeout) = (lag * 1_000, session * 1_000);
+    let mut settings = options.controllers.map_or(String::new(), |controllers| quorum::settings(&mut run, controllers));
+    if options.groups {
+        settings += &group::settings(&mut run);
+    }
+    if options.transactions {
+        txn::add_settings(&mut run, &mut settings);
+    }
+    add_cluster(&mut run, lag, session, &settings);
+    for rule in &options.without {
+        run.execute(format!("rule {rule} off"));
+    }
+    let assignment = draw_assignment(&mut run, replicas);
+    let unclean = run.random.chance(15);
+    run.execute(format!(
+        "topic t assignment={assignment} min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}"
+    ));
+    add_clients(&mut run);
+    if options.groups {
+        group::set_up(&mut run);
+    }
+    if options.transactions {
+        txn::set_up(&mut run);
+    }
+    if run.transactions == Some(TxnKind::Copying) {
+        run.consumers.extend(txn::APPLICATIONS.map(|(_, consumer)| consumer));
+    }
+    if options.groups {
+        run.consumers.extend(group::MEMBERS);
+    }
+    run.execute("settle".into());
+    run.execute("begin".into());
+    run
+}
+
+fn add_cluster(run: &mut FuzzRun, lag: u64, session: u64, settings: &str) {
+    let (brokers, seed) = (run.brokers, run.random.seed());
+    let elr = run.random.pick(&[1, 1, 0]);
+    let heartbeat = session / 4;
+    let mut expiration = String::new();
+    // As in Kafka, a replica whose producers have all expired does not reopen a transaction whose marker it truncates.
+    // Transactions rely on an expiration far longer than an outage. Source: UnifiedLog.rebuildProducerState.
+    if run.transactions.is_none() && run.random.chance(20) {
+        let after = run.random.pick(&[8_000, 20_000]);
+        expiration = format!(" producer.id.expiration.ms={after} producer.id.expiration.check.interval.ms=2000");
+        run.producer_id_expiration = Some(after * 1_000);
+    }
+    run.execute(format!(
+        "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag} broker.session.timeout.ms={session} \
+         broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{expiration}{settings}"
+    ));
+}
+
+/// Adds a producer `careful` with acks=all that is usually idempotent, a producer `hasty` with acks=1, and a
+/// consumer.
+fn add_clients(run: &mut FuzzRun) {
+    let (delivery, request) = run.random.pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
+    run.request_timeout = request * 1_000;
+    let mut settings = format!("delivery.timeout.ms={delivery} request.timeout.ms={request}");
+    // With one record per batch, more batches are in flight.
+    if run.random.chance(50) {
+        settings += " batch.size=1 linger.ms=0";
+    }
+    let retries = run.random.pick(&[i32::MAX, i32::MAX, i32::MAX, 3, 1]);
+    if retries < i32::MAX {
+        settings += &format!(" retries={retries}");
+    }
+    let in_flight = run.random.pick(&[5, 5, 5, 2, 1]);
+    if in_flight < 5 {
+        settings += &format!(" max.in.flight.requests.per.connection={in_flight}");
+    }
+    if run.random.chance(25) {
+        settings += " enable.idempotence=false";
+    }
+    run.execute(format!("producer careful {settings}"));
+    run.execute("producer hasty acks=1 delivery.timeout.ms=30000 request.timeout.ms=10000".into());
+    run.execute("consumer reader".into());
+    for partition in 0..run.partitions {
+        run.execute(format!("consume t-{partition} by=reader"));
+    }
+}
+
+fn draw_assignment(run: &mut FuzzRun, replicas: u64) -> String {
+    let mut assignments = Vec::new();
+    for _ in 0..run.partitions {
+        let mut left: Vec<u64> = (1..=run.brokers).collect();
+        let mut chosen = Vec::new();
+        for _ in 0..replicas {
+            let one = run.random.pick(&left);
+            left.retain(|other| *other != one);
+            chosen.push(one.to_string());
+        }
+        assignments.push(chosen.join(","));
+    }
+    assignments.join("/")
+}

@@ -1,0 +1,207 @@
+//! The kinds of values that are excluded from a comparison, because they depend on timing or chance or cannot be
+//! observed.
+//!
+//! Everything else in a recording is compared. Each exclusion is counted, and the conformance page lists the counts
+//! with these texts. A field that differs between two recordings of one story either belongs here or shows a bug.
+
+use std::fmt;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Exclusion {
+    WallTime,
+    HighWatermarkCheckpoint,
+    UnheldFetches,
+    SecondFencing,
+    OrderInSets,
+    OrderBetweenPartitions,
+    OrderOfJoining,
+    ProposedAgain,
+    TopicId,
+    RecordTime,
+    PausedProcess,
+    ModelTime,
+    RunningSession,
+    Transient,
+    WithoutRule,
+    Unobservable,
+    Address,
+    LogFolder,
+    OrderOfTopics,
+    RandomPlan,
+    ElectionWinner,
+    QuorumEpoch,
+    MetadataOffset,
+    OrderOfRows,
+    RandomId,
+    ProducerId,
+    OffsetsLog,
+    OrderOfAdding,
+    WhoTimedOut,
+    FencingOvertaken,
+    StackTrace,
+    UsageText,
+    FailedRebalances,
+}
+
+impl Exclusion {
+    pub const ALL: [Exclusion; 33] = [
+        Exclusion::WallTime,
+        Exclusion::HighWatermarkCheckpoint,
+        Exclusion::UnheldFetches,
+        Exclusion::SecondFencing,
+        Exclusion::OrderInSets,
+        Exclusion::OrderBetweenPartitions,
+        Exclusion::OrderOfJoining,
+        Exclusion::ProposedAgain,
+        Exclusion::TopicId,
+        Exclusion::RecordTime,
+        Exclusion::PausedProcess,
+        Exclusion::ModelTime,
+        Exclusion::RunningSession,
+        Exclusion::Transient,
+        Exclusion::WithoutRule,
+        Exclusion::Unobservable,
+        Exclusion::Address,
+        Exclusion::LogFolder,
+        Exclusion::OrderOfTopics,
+        Exclusion::RandomPlan,
+        Exclusion::ElectionWinner,
+        Exclusion::QuorumEpoch,
+        Exclusion::MetadataOffset,
+        Exclusion::OrderOfRows,
+        Exclusion::RandomId,
+        Exclusion::ProducerId,
+        Exclusion::OffsetsLog,
+        Exclusion::OrderOfAdding,
+        Exclusion::WhoTimedOut,
+        Exclusion::FencingOvertaken,
+        Exclusion::StackTrace,
+        Exclusion::UsageText,
+        Exclusion::FailedRebalances,
+    ];
+
+    /// What is left out.
+    pub fn what(self) -> &'static str {
+        match self {
+            Exclusion::WallTime => "wall times",
+            Exclusion::HighWatermarkCheckpoint => "the high watermark in the checkpoint file",
+            Exclusion::UnheldFetches => "Fetches on links that are not held",
+            Exclusion::SecondFencing => "a second fencing or registration of a broker, with nothing in between",
+            Exclusion::OrderInSets => "the order within ISR, ELR and last known ELR",
+            Exclusion::OrderBetweenPartitions => "which of two partitions was written first",
+            Exclusion::OrderOfJoining => "which of two followers joined the ISR first",
+            Exclusion::ProposedAgain => "an AlterPartition sent again unchanged",
+            Exclusion::TopicId => "topic ids",
+            Exclusion::RecordTime => "timestamps of records",
+            Exclusion::PausedProcess => "everything in a story that pauses a process",
+            Exclusion::ModelTime => "expectations about the story's clock",
+            Exclusion::RunningSession => "expectations while a session or a lag time is running out",
+            Exclusion::Transient => "expectations about a transient state",
+            Exclusion::WithoutRule => "expectations that hold only with a rule switched off",
+            Exclusion::Unobservable => "expectations that cannot be observed on a real cluster",
+            Exclusion::Address => "addresses that a tool was given or prints",
+            Exclusion::LogFolder => "the folders of logs in an assignment that a tool prints",
+            Exclusion::OrderOfTopics => "the order of several elected partitions in what a tool prints",
+            Exclusion::ElectionWinner => "which of two equal controllers wins an election",
+            Exclusion::QuorumEpoch => "the number of the quorum's epoch, and single votes",
+            Exclusion::MetadataOffset => "offsets and lags in the metadata log",
+            Exclusion::OrderOfRows => "the order of voters, observers and group members in what a tool prints",
+            Exclusion::RandomId => "ids of the cluster, of directories and of group members, and the width of columns",
+            Exclusion::ProducerId => "producer ids in what a tool prints",
+            Exclusion::OffsetsLog => "positions, leader epoch caches and membership records in __consumer_offsets",
+            Exclusion::OrderOfAdding => "which of two partitions a transaction added first",
+            Exclusion::WhoTimedOut => "whether a tool or its broker timed out first",
+            Exclusion::FencingOvertaken => "in a quorum, the fencing of a broker just before it registers again",
+            Exclusion::StackTrace => "stack traces that a tool logs",
+            Exclusion::UsageText => "the list of options that a tool prints after a usage error",
+            Exclusion::FailedRebalances => "the generation of a classic member that joined below min ISR",
+            Exclusion::RandomPlan => "the order of replicas in a plan that a tool proposes",
+        }
+    }
+
+    pub fn why(self) -> &'static str {
+        match self {
+            Exclusion::WallTime => "no two runs of real processes take equally long",
+            Exclusion::HighWatermarkCheckpoint => {
+                "it is written periodically; the high watermark that a broker restarts with is compared"
+            }
+            Exclusion::UnheldFetches => {
+                "how many long polls a follower sends depends on the clock; what they brought is in the logs. On held links \
+                 every Fetch is compared"
+            }
+            Exclusion::SecondFencing => {
+                "it is written when the old session ends, or when the answer to a registration was late, and changes nothing"
+            }
+            Exclusion::OrderInSets => "members are listed in the order in which they joined, which is a race",
+            Exclusion::OrderBetweenPartitions => {
+                "each is decided on its own, at the same moment; the order of a partition's own records is compared"
+            }
+            Exclusion::OrderOfJoining => {
+                "both have caught up, and the one whose Fetch comes first is first; how many there are after each record, and \
+                 the ISR when all have joined, is compared"
+            }
+            Exclusion::ProposedAgain => {
+                "a leader whose connection to the controller breaks retries for as long as it has time"
+            }
+            Exclusion::TopicId => "each is drawn at random",
+            Exclusion::RecordTime => "the lab's records carry the time they were made, the engine's none",
+            Exclusion::ModelTime => "the lab keeps a story's order and not its times",
+            Exclusion::RunningSession => {
+                "the lab reads the cluster only after it has settled, which is when the session has ended"
+            }
+            Exclusion::Transient => {
+                "the lab reads the cluster only after it has settled, and by then the state has also ended in the engine"
+            }
+            Exclusion::WithoutRule => "a real Kafka cannot switch a rule off",
+            Exclusion::Unobservable => "no request and no file of a broker reveals the value",
+            Exclusion::PausedProcess => {
+                "after SIGSTOP, messages wait in socket buffers, so two recordings of the same story differ"
+            }
+            Exclusion::Address => "the lab uses whichever ports are free, and the console omits the cluster's address",
+            Exclusion::LogFolder => "each lab has a folder of its own; the console shows Kafka's default",
+            Exclusion::OrderOfTopics => "they come out of a Java hash map; the console sorts them by name",
+            Exclusion::ElectionWinner => {
+                "election time-outs are random. Voters with the same changes in their logs and the same connections \
+                 swap names in the replay; combined nodes are replayed with up to 32 seeds. The lab lets c1 win the \
+                 first election"
+            }
+            Exclusion::QuorumEpoch => "a split vote uses up an epoch; whether there was a new election is compared",
+            Exclusion::MetadataOffset => {
+                "an idle leader appends two no-op records a second; the records that change a broker or a partition \
+                 are compared, and which controller holds or lacks them"
+            }
+            Exclusion::OrderOfRows => {
+                "controllers are matched by role, and observers and members are ordered by hashes of random ids"
+            }
+            Exclusion::RandomId => "the ids are random, and a column is as wide as its longest value",
+            Exclusion::ProducerId => "each broker hands them out from a block of its own; producer epochs are compared",
+            Exclusion::OffsetsLog => {
+                "automatic commits and heartbeats write there by the clock; on every replica, the distinct commits of \
+                 each partition and the transaction markers are compared in order"
+            }
+            Exclusion::OrderOfAdding => {
+                "a producer's requests for them race; how many there are after each record, and the whole set, is compared"
+            }
+            Exclusion::WhoTimedOut => {
+                "both wait a minute for a controller, and each words the TimeoutException in its own way"
+            }
+            Exclusion::FencingOvertaken => {
+                "once its old session has ended, the registration races with the controller's periodic check"
+            }
+            Exclusion::StackTrace => "the engine has none; the error message that the tool prints is compared",
+            Exclusion::UsageText => "the engine prints only the error; that and the exit status are compared",
+            Exclusion::FailedRebalances => {
+                "each assignment that __consumer_offsets cannot commit uses up a generation, so it counts the seconds of the outage"
+            }
+            Exclusion::RandomPlan => {
+                "Kafka picks the first broker at random; which brokers a partition goes to is compared"
+            }
+        }
+    }
+}
+
+impl fmt::Display for Exclusion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.what())
+    }
+}

@@ -1,0 +1,131 @@
+//! The engine's state in the recording's format.
+
+use std::collections::BTreeMap;
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::log::metadata_record::LeaderRecoveryState;
+use replication::node::Node;
+use serde_json::{Value, json};
+use simulation::names::renamed_logs;
+
+use super::Replay;
+use super::metadata::{changes, ids};
+use crate::act::FIRST_CONTROLLER;
+use crate::recording::{Partition, Replica};
+
+impl Replay {
+    pub(super) fn read_state(&self) -> BTreeMap<String, Partition> {
+        let each = self.partitions.iter();
+        each.filter_map(|(name, id)| {
+            let mut record = self.record(*id)?;
+            record.on = record.replicas.iter().map(|broker| (*broker, self.replica(*broker, *id))).collect();
+            Some((name.clone(), record))
+        })
+        .collect()
+    }
+
+    pub(super) fn renamed_logs(&self) -> BTreeMap<String, Vec<String>> {
+        let cluster = self.cluster();
+        cluster.brokers().map(|(broker, slot)| (broker.to_string(), renamed_logs(cluster, &slot.disk))).collect()
+    }
+
+    /// The controller's record of a partition.
+    pub(super) fn record(&self, partition: TopicPartition) -> Option<Partition> {
+        let record = self.cluster().registration(partition)?;
+        Some(Partition {
+            leader: record.leader.map_or(-1, |leader| leader.0),
+            leader_epoch: record.leader_epoch.0,
+            partition_epoch: record.partition_epoch.0,
+            replicas: ids(&record.replicas),
+            adding: ids(&record.adding_replicas),
+            removing: ids(&record.removing_replicas),
+            isr: ids(&record.isr),
+            elr: ids(&record.elr),
+            last_known_elr: ids(&record.last_known_elr),
+            recovery: i32::from(record.leader_recovery_state == LeaderRecoveryState::Recovering),
+            on: BTreeMap::new(),
+        })
+    }
+
+    pub(super) fn process_state(&self, node: NodeId) -> &'static str {
+        let slot = &self.cluster().slots[&node];
+        match (&slot.process, slot.paused) {
+            (None, _) => "down",
+            (Some(_), true) => "paused",
+            (Some(_), false) => "up",
+        }
+    }
+
+    fn replica(&self, broker: i32, partition: TopicPartition) -> Replica {
+        let broker = BrokerId(broker);
+        let cluster = self.cluster();
+        let slot = &cluster.slots[&NodeId::Broker(broker)];
+        let state = self.process_state(NodeId::Broker(broker));
+        let log = cluster.log(broker, partition);
+        // The files of a broker that is down hold what it will find when it starts, deleted records included.
+        let checkpoint = slot.disk.log_start_offset_checkpoint.get(&partition).filter(|_| state == "down");
+        let checkpoint = checkpoint.copied().unwrap_or(Offset::ZERO);
+        let on_disk = log.filter(|_| state == "down").cloned().map(|mut log| {
+            log.restore_log_start(checkpoint);
+            log
+        });
+        let log = on_disk.as_ref().or(log);
+        let start = log.map_or(0, |log| log.log_start_offset().max(checkpoint).0);
+        let hosted = match slot.node() {
+            Some(Node::Broker(process)) if state == "up" => process.partitions.get(&partition),
+            _ => None,
+        };
+        Replica {
+            state: state.into(),
+            log: log
+                .into_iter()
+                .flat_map(|log| log.batches())
+                .flat_map(|batch| self.entries(batch))
+                .filter(|entry| entry.0 >= start)
+                .collect(),
+            leo: log.map_or(0, |log| log.log_end_offset().0),
+            hw: hosted.map_or(Value::Null, |partition| json!(partition.high_watermark.0)),
+            hw_checkpoint: None,
+            epochs: log
+                .into_iter()
+                .flat_map(|log| log.epochs.entries())
+                .map(|entry| (entry.epoch.0, entry.start_offset.0))
+                .collect(),
+        }
+    }
+
+    /// The metadata records about partitions and brokers that were written since the last call.
+    pub(super) fn new_changes(&mut self) -> Vec<Value> {
+        let log = match &self.cluster().quorum {
+            Some(quorum) => quorum.committed.records(0, i64::MAX),
+            None => self.cluster().slots[&self.node(FIRST_CONTROLLER)].disk.metadata_log.to_vec(),
+        };
+        let names: BTreeMap<TopicPartition, &str> =
+            self.partitions.iter().map(|(name, id)| (*id, name.as_str())).collect();
+        let found = changes(log.iter().map(AsRef::as_ref), &names, self.metadata_records_read);
+        self.metadata_records_read = log.len();
+        found
+    }
+
+    /// AlterPartition requests since the last call.
+    pub(super) fn new_proposals(&mut self) -> Vec<Value> {
+        let proposals = std::mem::take(&mut self.proposals);
+        let name = |id: TopicPartition| self.partitions.iter().find(|(_, known)| **known == id).map(|(name, _)| name);
+        proposals
+            .into_iter()
+            .map(|(broker, proposal)| {
+                let mut isr: Vec<i32> = proposal.new_isr.iter().map(|(member, _)| member.0).collect();
+                isr.sort_unstable();
+                json!({
+                    "broker": broker.0,
+                    "partition": name(proposal.partition),
+                    "leader_epoch": proposal.leader_epoch.0,
+                    "partition_epoch": proposal.partition_epoch.0,
+                    "new_isr": isr,
+                    "recovery": i32::from(proposal.leader_recovery_state == LeaderRecoveryState::Recovering),
+                })
+            })
+            .collect()
+    }
+}

@@ -1,0 +1,153 @@
+//! Steps one message through a held link, and records the Fetch request and response.
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::TopicPartition;
+use replication::message::fetch::FetchPartition;
+use replication::message::{Body, Envelope, Purpose, Request, Response};
+use serde_json::{Value, json};
+use simulation::act::{Direction, Links, Operation};
+use simulation::network::Content;
+
+use super::{Replay, ReplayResult, Unsupported};
+use crate::act::Link;
+
+impl Replay {
+    /// Lets one held message through. For a request, waits as the lab does: until it is answered and the next request
+    /// is queued.
+    pub(super) fn step(&mut self, link: Link) -> ReplayResult<Value> {
+        let links = self.links(&[link]);
+        let link = *links.first().ok_or_else(|| Unsupported("a step on no link".into()))?;
+        self.until(|replay| replay.held(link).is_some());
+        let Some(envelope) = self.held(link) else {
+            return Err(Unsupported("no message came to be stepped".into()));
+        };
+        let is_request = matches!(envelope.body, Body::Request(_));
+        let requested = match &envelope.body {
+            Body::Request(Request::Fetch(fetch)) => self.cluster().fetched_partitions(envelope.connection, fetch),
+            _ => Vec::new(),
+        };
+        self.stepped = Some((envelope, None));
+        self.operate(Operation::StepLink(link))?;
+        self.note_sent(self.cluster().steps);
+        if !is_request {
+            self.settle();
+            self.stepped = None;
+            return Ok(Value::Null);
+        }
+        self.until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
+        let back = Links { from: link.to, to: link.from, ..link };
+        let back_is_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
+            condition.held
+                && (path.from, path.to) == (back.from, back.to)
+                && (path.purpose.is_none() || path.purpose == link.purpose)
+        });
+        if !back_is_held {
+            self.until(|replay| replay.held(link).is_some());
+        }
+        let (_, response) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
+        let mut exchanges = serde_json::Map::new();
+        for (name, id) in &self.partitions {
+            let requested = request_json(&requested, *id);
+            if !requested.is_null() {
+                let response = response.as_ref().map_or(Value::Null, |answer| response_json(self, answer, *id));
+                exchanges.insert(name.clone(), json!({"req": requested, "resp": response}));
+            }
+        }
+        Ok(exchanges.into())
+    }
+
+    /// The first message queued on a held link; requests come before responses.
+    pub(super) fn held(&self, link: Links) -> Option<Envelope> {
+        let now = self.cluster().now;
+        let mut answers = None;
+        for candidate in self.cluster().network.links() {
+            let connection = candidate.connection;
+            let ends = (connection.from, connection.to);
+            let direction = match () {
+                () if ends == (link.from, link.to) => Direction::Request,
+                () if ends == (link.to, link.from) => Direction::Response,
+                () => continue,
+            };
+            if link.purpose.is_some_and(|purpose| purpose != connection.purpose) {
+                continue;
+            }
+            let head = self.cluster().head(connection, direction);
+            let Some(head) = head.filter(|head| head.arrives_at <= now) else {
+                continue;
+            };
+            if let Content::Message(envelope) = &head.content {
+                match direction {
+                    Direction::Request => return Some(envelope.clone()),
+                    Direction::Response => answers = Some(envelope.clone()),
+                }
+            }
+        }
+        answers
+    }
+
+    /// Records the messages of interest that a step sent: AlterPartition requests, and the response to a stepped Fetch.
+    pub(super) fn note_sent(&mut self, step: u64) {
+        let mut sent = Vec::new();
+        for link in self.cluster().network.links() {
+            for lane in [&link.requests, &link.responses] {
+                for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step) {
+                    if let Content::Message(envelope) = &packet.content {
+                        sent.push(envelope.clone());
+                    }
+                }
+            }
+        }
+        for envelope in sent {
+            match &envelope.body {
+                Body::Request(Request::AlterPartition(alter)) => {
+                    let proposals = alter.partitions.iter().map(|proposal| (alter.broker, proposal.clone()));
+                    self.proposals.extend(proposals);
+                    *self.proposed.entry(alter.broker.0).or_default() += 1;
+                }
+                Body::Response(Response::Fetch(_)) if envelope.connection.purpose == Purpose::Fetch => {
+                    if let Some((requested, answer @ None)) = &mut self.stepped
+                        && requested.connection == envelope.connection
+                        && requested.correlation == envelope.correlation
+                    {
+                        *answer = Some(envelope);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+fn request_json(requested: &[FetchPartition], partition: TopicPartition) -> Value {
+    let Some(part) = requested.iter().find(|part| part.partition == partition) else {
+        return Value::Null;
+    };
+    let number = |epoch: Option<LeaderEpoch>| epoch.map_or(-1, |epoch| epoch.0);
+    json!({
+        "cur_epoch": number(part.current_leader_epoch),
+        "offset": part.fetch_offset.0,
+        "last_epoch": number(part.last_fetched_epoch),
+    })
+}
+
+fn response_json(replay: &Replay, envelope: &Envelope, partition: TopicPartition) -> Value {
+    let Body::Response(Response::Fetch(fetch)) = &envelope.body else {
+        return Value::Null;
+    };
+    let Some(part) = fetch.partitions.iter().find(|part| part.partition == partition) else {
+        return Value::Null;
+    };
+    let mut answer = json!({
+        "error": part.error.name(),
+        "hw": part.high_watermark.0,
+        "log_start": part.log_start_offset.0,
+        "records": replay.fetched_entries(part),
+    });
+    if let Some(end) = part.diverging_epoch {
+        answer["diverging"] = json!([end.epoch.0, end.end_offset.0]);
+    }
+    if let Some(hint) = part.current_leader {
+        answer["current_leader"] = json!([hint.leader.map_or(-1, |id| id.0), hint.leader_epoch.0]);
+    }
+    answer
+}

@@ -1,0 +1,58 @@
+//! Runs the engine's versions of Kafka's tools, and returns their output in the recording's format.
+
+use replication::client::admin::API_TIMEOUT;
+use replication::message::Request;
+use scenario::printed::{Printout, admin, query, reassignment};
+use serde_json::{Value, json};
+
+use super::{Replay, ReplayResult, Unsupported};
+use crate::act::{FIRST_CONTROLLER, Tool};
+use crate::tool::Invocation;
+use crate::tool_text::exit;
+
+impl Replay {
+    /// Runs a tool until it has printed its result.
+    pub(super) fn tool(&mut self, tool: &Tool) -> ReplayResult<Value> {
+        let printout = match tool.invocation(self.partitions.keys()) {
+            Some(Invocation::Query(tool)) => query(self.cluster(), &tool),
+            Some(Invocation::Change { request, additional }) => self.changing_tool(&request, additional),
+            None => None,
+        };
+        printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("{tool:?}")))
+    }
+
+    pub(super) fn change_voter(&mut self, node: i32, add: bool) -> ReplayResult<Value> {
+        let printout = self.voter_request(node, add).and_then(|request| self.changing_tool(&request, true));
+        printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("voter {node}")))
+    }
+
+    pub(super) fn tool_result(&self, Printout { mut command, mut output, .. }: Printout) -> Value {
+        if command.starts_with("kafka-metadata-quorum") {
+            (command, output) = (self.with_recorded_ids(&command), self.with_recorded_ids(&output));
+        }
+        let printed: Vec<&str> = output.lines().collect();
+        let exit = match command.starts_with("kafka-consumer-groups") {
+            // It reports an error of the cluster and still exits with 0. This one is a usage error.
+            true => i32::from(output.starts_with("Cannot shift offset ")),
+            false => exit(&printed),
+        };
+        json!({"command": command, "printed": printed, "exit": exit})
+    }
+
+    fn changing_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
+        let before = self.cluster().clone();
+        if let Request::AlterPartitionReassignments(plan) = request {
+            let targets = plan.partitions.iter().flat_map(|partition| partition.replicas.iter().flatten());
+            if let Some(output) = reassignment::refused(&before, targets.copied(), additional) {
+                let command = admin::command(request, &[], additional && reassignment::any_in_progress(&before))?;
+                return Some(Printout::of(command, Err(output)));
+            }
+        }
+        let client = self.client();
+        let tag = self.send(client, self.node(FIRST_CONTROLLER), request.clone());
+        self.run_until_answered(tag, API_TIMEOUT);
+        let answer = self.answers.remove(&tag);
+        self.learn_partitions(request);
+        admin::answered(request, &before, answer.as_ref())
+    }
+}

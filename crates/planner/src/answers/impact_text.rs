@@ -1,0 +1,62 @@
+//! Describes an `Impact` as a headline, as sentences and as findings.
+
+use paste::words::count;
+
+use crate::Planner;
+use crate::answer::{Answer, Tone};
+use crate::model::impact::Impact;
+
+/// Up to this many new leaders get a finding each. More are combined into one.
+const NAMED_LEADERS: usize = 4;
+
+impl Planner {
+    /// The most severe harm in a few words: "2 partitions would refuse writes".
+    pub(crate) fn headline(&self, impact: &Impact) -> Option<String> {
+        let kinds = [
+            (&impact.lost, "may lose records"),
+            (&impact.leaderless, "would be offline"),
+            (&impact.refusing, "would refuse writes"),
+        ];
+        let worst = kinds.into_iter().find(|(partitions, _)| !partitions.is_empty());
+        let of_partitions = worst.map(|(partitions, harm)| format!("{} {harm}", count(partitions.len(), "partition")));
+        impact.loses_quorum.then(|| "No controller would be active".into()).or(of_partitions)
+    }
+
+    pub(crate) fn describe_impact(&self, impact: &Impact) -> String {
+        if impact.is_harmless() {
+            let moved = match impact.moved.len() {
+                0 => "no leader changes".into(),
+                n => format!("{} would be led by another broker", count(n, "partition")),
+            };
+            let single = match &impact.single_copy[..] {
+                [] => String::new(),
+                partitions => format!(" Only one copy of {} would be in sync.", self.list(partitions)),
+            };
+            return format!("Every partition that takes writes now still does, and {moved}.{single}");
+        }
+        let quorum = "The controllers would have no majority, so no leader or ISR could change until they regain it.";
+        let kinds = [
+            (&impact.lost, "may lose acknowledged records"),
+            (&impact.leaderless, "would have no leader: no writes, no reads"),
+            (&impact.refusing, "would refuse new records with acks=all"),
+        ];
+        let present = kinds.into_iter().filter(|(partitions, _)| !partitions.is_empty());
+        let sentences = present.map(|(partitions, harm)| format!("{} {harm}.", self.list(partitions)));
+        Vec::from_iter(impact.loses_quorum.then(|| quorum.to_string()).into_iter().chain(sentences)).join(" ")
+    }
+
+    pub(super) fn add_findings(&self, answer: &mut Answer, impact: &Impact) {
+        answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&impact.lost));
+        answer.add_finding(Tone::Bad, "No leader", self.names(&impact.leaderless));
+        answer.add_finding(Tone::Warning, "Refuse acks=all", self.names(&impact.refusing));
+        answer.add_finding(Tone::Warning, "One copy in sync", self.names(&impact.single_copy));
+        let leaders = std::collections::BTreeSet::from_iter(impact.moved.iter().map(|(_, leader)| *leader));
+        for (index, leader) in &impact.moved {
+            let label = match leaders.len() {
+                ..=NAMED_LEADERS => format!("Led by broker {leader} instead"),
+                _ => "Led by another broker".into(),
+            };
+            answer.add_finding(Tone::Good, &label, [self.name(*index)]);
+        }
+    }
+}

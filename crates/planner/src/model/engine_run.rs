@@ -1,0 +1,80 @@
+//! A run of the engine without history or invariants. Cloning is cheap, because clones share what they have not changed.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::id::NodeId;
+use replication::base::time::Micros;
+use replication::message::Request;
+use replication::message::application::{Answer, Command, Completion};
+use simulation::act::{Act, Operation};
+use simulation::chooser::by_seed;
+use simulation::cluster::Cluster;
+use simulation::event::Step;
+use simulation::restore::WRITER;
+use simulation::settle::is_settled;
+use simulation::world::World;
+
+/// The seed of a story that names none.
+const SEED: u64 = 1;
+/// How long to run between two checks whether the cluster has settled.
+const CHECK_INTERVAL: Micros = Micros(100_000);
+/// Ten minutes: twice as long as a broker tries to shut down in a controlled way.
+const SETTLE_TIMEOUT: Micros = Micros(600_000_000);
+
+/// Acts are applied directly to the world's cluster, so no ground truth is recorded.
+#[derive(Clone, Debug)]
+pub(super) struct EngineRun(World);
+
+impl EngineRun {
+    pub fn new() -> EngineRun {
+        EngineRun(World::new(SEED))
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.0.cluster
+    }
+
+    fn act(&mut self, act: &Act) -> Step {
+        self.0.cluster.apply(act, &mut by_seed(SEED))
+    }
+
+    pub fn operate(&mut self, operation: Operation) {
+        self.act(&Act::Operate(operation));
+    }
+
+    pub fn run_for(&mut self, duration: Micros) {
+        let end = self.0.cluster.now + duration;
+        while self.0.cluster.next_due_at().is_some_and(|due| due <= end) {
+            self.act(&Act::Due);
+        }
+        self.act(&Act::Wait(end));
+    }
+
+    pub fn settle(&mut self) -> Result<(), String> {
+        let deadline = self.0.cluster.now + SETTLE_TIMEOUT;
+        while !is_settled(&self.0) {
+            if self.0.cluster.now > deadline {
+                return Err("The cluster did not settle in the model. Check the pasted time-outs.".into());
+            }
+            self.run_for(CHECK_INTERVAL);
+        }
+        Ok(())
+    }
+
+    /// Sends a tool's request to the controller. Fails if the tool would: on an error or a time-out.
+    pub fn request(&mut self, request: Request) -> Result<(), String> {
+        let client = self.0.cluster.client_named(WRITER).expect("a restored cluster has its writer");
+        let controller = self.0.cluster.controllers().next().expect("a cluster has a controller");
+        let command = Command::Request { to: NodeId::Controller(controller), request: Box::new(request), tag: 0 };
+        self.operate(Operation::Command { client, command });
+        // The admin client answers by its time-out at the latest.
+        loop {
+            let Some(Completion::Answered { answer, .. }) = self.act(&Act::Due).completed.pop() else { continue };
+            let Answer::Response(response) = answer else { return Err("No controller answers.".into()) };
+            let mut errors = response.errors().into_iter();
+            return match errors.find(|(error, _)| error.is_error() && *error != ErrorCode::ElectionNotNeeded) {
+                Some((error, message)) => Err(message.unwrap_or(error.message()).into()),
+                None => Ok(()),
+            };
+        }
+    }
+}

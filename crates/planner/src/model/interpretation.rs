@@ -1,0 +1,160 @@
+//! The plausible interpretations of a paste. Where the text leaves a fact open, each question is answered for its possible values.
+
+use std::collections::BTreeSet;
+
+use paste::layout::{Layout, Topic};
+use paste::words::{self, agree, list};
+
+/// At most this many brokers of unknown state are varied individually. All of them are also varied together.
+const MAX_VARIED_INDIVIDUALLY: usize = 3;
+/// Above this, only the highest possible `min.insync.replicas` is tried.
+const USUAL_MIN_ISR: usize = 5;
+
+/// A fact that the text leaves open.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum MissingFact {
+    MinIsr,
+    Isr,
+    BrokerState,
+    BrokerExistence,
+    VoterState,
+    Roles,
+}
+
+/// How an interpretation differs from the layout. The default is the layout itself.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Interpretation {
+    /// The `min.insync.replicas` of every topic that can have this value. The others take the nearest one that they can have.
+    pub min_isr: usize,
+    /// Only the leader is in sync, in the partitions whose ISR is not in the text.
+    pub only_leaders_in_sync: bool,
+    /// Brokers that are taken as running instead of down, or as down instead of running.
+    pub flipped_brokers: Vec<i32>,
+    pub planned_brokers_absent: bool,
+    pub voters_down: Vec<i32>,
+    /// The text names no controller, and these brokers are taken to be the voters.
+    pub combined: Vec<i32>,
+}
+
+impl Interpretation {
+    /// All interpretations to try. The most likely one comes first, then those that differ from it in one fact, then
+    /// those that differ in several.
+    pub fn all(layout: &Layout) -> Vec<Interpretation> {
+        let open = &layout.open;
+        let voter_sets = voter_sets(layout);
+        let likely = Interpretation { voters_down: voter_sets[0].clone(), ..Interpretation::default() };
+        let ranges =
+            layout.topics.iter().map(|topic| &topic.possible_min_isr).filter(|range| range.start() < range.end());
+        let lowest = ranges.clone().map(|range| *range.start()).min().unwrap_or(0);
+        let highest = ranges.map(|range| *range.end()).max().unwrap_or(0);
+        let min_isrs = (lowest + 1..=highest).filter(|value| *value <= USUAL_MIN_ISR || *value == highest);
+        let isr_unknown =
+            layout.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| partition.isr_unknown);
+        let (down, running): (Vec<i32>, Vec<i32>) =
+            open.brokers.iter().partition(|id| layout.broker(**id).is_some_and(|broker| broker.down));
+        let alone = open.brokers.iter().take(MAX_VARIED_INDIVIDUALLY).map(|id| vec![*id]);
+        let flips = alone.chain([down, running.clone()]);
+
+        let mut all = vec![likely.clone()];
+        all.extend(min_isrs.map(|min_isr| Interpretation { min_isr, ..likely.clone() }));
+        all.push(Interpretation { only_leaders_in_sync: isr_unknown, ..likely.clone() });
+        all.extend(flips.map(|flipped_brokers| Interpretation { flipped_brokers, ..likely.clone() }));
+        all.push(Interpretation { planned_brokers_absent: !open.planned_brokers.is_empty(), ..likely.clone() });
+        all.extend(
+            voter_sets.iter().map(|set| Interpretation { voters_down: set.clone(), ..Interpretation::default() }),
+        );
+        // Facts that are harmless one by one can do harm together, so the worst values are also tried at once.
+        let worst =
+            Interpretation { min_isr: highest, only_leaders_in_sync: isr_unknown, flipped_brokers: running, ..likely };
+        all.extend(voter_sets.into_iter().map(|voters_down| Interpretation { voters_down, ..worst.clone() }));
+        all.into_iter().fold(Vec::new(), |mut distinct, interpretation| {
+            distinct.extend((!distinct.contains(&interpretation)).then_some(interpretation));
+            distinct
+        })
+    }
+
+    pub fn min_isr_of(&self, topic: &Topic) -> usize {
+        self.min_isr.clamp(*topic.possible_min_isr.start(), *topic.possible_min_isr.end())
+    }
+
+    pub fn nodes_down(&self, layout: &Layout) -> BTreeSet<i32> {
+        let brokers = layout.brokers.iter().filter(|broker| broker.down != self.flipped_brokers.contains(&broker.id));
+        brokers.map(|broker| broker.id).chain(layout.quorum.silent.iter().chain(&self.voters_down).copied()).collect()
+    }
+
+    pub fn differences(&self, other: &Interpretation) -> Vec<MissingFact> {
+        let facts = [
+            (MissingFact::MinIsr, self.min_isr != other.min_isr),
+            (MissingFact::Isr, self.only_leaders_in_sync != other.only_leaders_in_sync),
+            (MissingFact::BrokerState, self.flipped_brokers != other.flipped_brokers),
+            (MissingFact::BrokerExistence, self.planned_brokers_absent != other.planned_brokers_absent),
+            (MissingFact::VoterState, self.voters_down != other.voters_down),
+            (MissingFact::Roles, self.combined != other.combined),
+        ];
+        facts.into_iter().filter(|(_, differs)| *differs).map(|(fact, _)| fact).collect()
+    }
+
+    /// The value that this interpretation assumes for a fact, worded to follow "If".
+    pub fn assumption(&self, fact: MissingFact, layout: &Layout) -> String {
+        let are = |ids: &[i32], what| format!("{} {} {what}", words::brokers(ids), agree(ids.len(), "is", "are"));
+        match fact {
+            MissingFact::MinIsr => {
+                let values = open_topics(layout).map(|topic| self.min_isr_of(topic));
+                format!("min.insync.replicas is {}", values.min().unwrap_or(1))
+            }
+            MissingFact::Isr if self.only_leaders_in_sync => "only the leaders are in sync".into(),
+            MissingFact::Isr => "all replicas are in sync".into(),
+            MissingFact::BrokerState => {
+                let nodes_down = self.nodes_down(layout);
+                let (down, up): (Vec<i32>, Vec<i32>) =
+                    layout.open.brokers.iter().partition(|id| nodes_down.contains(id));
+                let groups = [(down, "down"), (up, "running")];
+                list(groups.iter().filter(|(ids, _)| !ids.is_empty()).map(|(ids, what)| are(ids, *what)))
+            }
+            MissingFact::BrokerExistence => {
+                are(&layout.open.planned_brokers, if self.planned_brokers_absent { "not there" } else { "there" })
+            }
+            MissingFact::VoterState => match &self.voters_down[..] {
+                [] => "they all run".into(),
+                [only] => format!("controller {only} is down"),
+                several => format!("controllers {} are down", list(several)),
+            },
+            MissingFact::Roles if self.combined.is_empty() => "the controllers are separate".into(),
+            MissingFact::Roles => are(&Vec::from_iter(BTreeSet::from_iter(self.combined.clone())), "the controllers"),
+        }
+    }
+}
+
+fn open_topics(layout: &Layout) -> impl Iterator<Item = &Topic> {
+    layout.topics.iter().filter(|topic| topic.possible_min_isr.start() < topic.possible_min_isr.end())
+}
+
+impl MissingFact {
+    /// The fact, worded to follow "The text does not say".
+    pub fn describe(self, layout: &Layout) -> String {
+        let whether =
+            |ids: &[i32], one, many| format!("whether {} {}", words::brokers(ids), agree(ids.len(), one, many));
+        match self {
+            MissingFact::MinIsr => {
+                format!("what min.insync.replicas is for {}", list(open_topics(layout).map(|topic| &topic.name)))
+            }
+            MissingFact::Isr => "which replicas are in sync".into(),
+            MissingFact::BrokerState => whether(&layout.open.brokers, "runs", "run"),
+            MissingFact::BrokerExistence => whether(&layout.open.planned_brokers, "exists", "exist"),
+            MissingFact::VoterState => "which controllers run".into(),
+            MissingFact::Roles => "whether the brokers are also the controllers".into(),
+        }
+    }
+}
+
+/// The sets of doubtful voters that can be down, the smallest first. Tools only print while a majority runs.
+fn voter_sets(layout: &Layout) -> Vec<Vec<i32>> {
+    let (quorum, open) = (&layout.quorum, &layout.open);
+    let known_down =
+        Interpretation::default().nodes_down(layout).into_iter().filter(|id| quorum.voters.contains(id)).count();
+    let least = usize::from(open.has_dead_voter);
+    let most = (quorum.voters.len().saturating_sub(1) / 2).saturating_sub(known_down).max(least);
+    let subset = |bits: usize| (0..open.voters.len()).filter(move |at| bits >> at & 1 == 1).map(|at| open.voters[at]);
+    let of_size = |size| (0..1 << open.voters.len()).filter(move |bits: &usize| bits.count_ones() as usize == size);
+    (least..=most).flat_map(of_size).map(|bits| subset(bits).collect()).collect()
+}

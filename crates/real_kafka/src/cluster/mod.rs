@@ -1,0 +1,412 @@
+//! A running Kafka cluster: its processes and proxy. It performs acts and waits for conditions; the submodules read its
+//! state and run Kafka's tools and clients.
+//!
+//! The lab's own requests go to a broker's client listener, which bypasses the proxy. Before it kills a broker, the lab
+//! waits for the next high watermark checkpoint, so that the value the broker restarts with does not depend on timing.
+
+mod coordinators;
+mod java_clients;
+pub mod observe;
+mod quorum;
+mod tools;
+mod voters;
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use kafka_protocol::records::Record;
+use lab::act::{Act, FIRST_CONTROLLER, Link};
+use lab::recording::WaitCondition;
+use serde_json::{Value, json};
+use tokio::task::JoinHandle;
+use tokio::time::{sleep, timeout};
+
+use crate::error::{LabError, LabResult};
+use crate::java_host::{JavaClient, JavaHost};
+use crate::kafka::Kafka;
+use crate::metadata_log::MetadataLog;
+use crate::processes::Processes;
+use crate::proxy::Proxy;
+use crate::requests;
+use crate::spec::{ClusterSpec, TRANSACTION_VERSION};
+use crate::wire::partition_of;
+
+/// How long anything is waited for.
+const WAIT_TIMEOUT: Duration = Duration::from_secs(40);
+/// Longer than `replica.high.watermark.checkpoint.interval.ms` below.
+const CHECKPOINT: Duration = Duration::from_millis(450);
+
+/// The cluster counts as settled after this long without a change.
+pub const SETTLE_TIME: Duration = Duration::from_millis(500);
+/// A lag time longer than any story.
+pub const NO_LAG: &str = "3600000";
+
+/// Properties of every node: time-outs short enough to wait for but safe on a busy machine, and no automatic actions.
+pub fn properties() -> BTreeMap<String, String> {
+    let properties = [
+        ("auto.create.topics.enable", "false"),
+        ("auto.leader.rebalance.enable", "false"),
+        ("broker.heartbeat.interval.ms", "200"),
+        ("broker.session.timeout.ms", "6000"),
+        ("controller.quorum.election.backoff.max.ms", "200"),
+        ("controller.quorum.election.timeout.ms", "500"),
+        ("controller.quorum.fetch.timeout.ms", "1000"),
+        ("initial.broker.registration.timeout.ms", "60000"),
+        ("log.cleaner.dedupe.buffer.size", "2100000"),
+        ("log.initial.task.delay.ms", "600000"),
+        ("num.io.threads", "2"),
+        ("num.network.threads", "2"),
+        ("num.replica.fetchers", "1"),
+        ("offsets.topic.replication.factor", "1"),
+        ("replica.fetch.backoff.ms", "200"),
+        ("replica.fetch.wait.max.ms", "100"),
+        ("replica.high.watermark.checkpoint.interval.ms", "200"),
+        ("replica.lag.time.max.ms", "5000"),
+        ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
+        // A Fetch that the proxy holds must not be given up.
+        ("request.timeout.ms", "600000"),
+        ("share.coordinator.state.topic.replication.factor", "1"),
+        ("transaction.state.log.replication.factor", "1"),
+        ("unclean.leader.election.interval.ms", "500"),
+    ];
+    properties.map(|(name, value)| (name.into(), value.into())).into()
+}
+
+/// The state of the quorum as its latest leader described it. It is kept while there is no leader.
+#[derive(Debug, Default)]
+pub struct KnownQuorum {
+    pub leader: i32,
+    pub epoch: i32,
+    pub voters: Vec<i32>,
+    pub committed: Vec<Record>,
+}
+
+#[derive(Debug)]
+pub struct Cluster {
+    pub processes: Processes,
+    pub proxy: Proxy,
+    /// The names of all partitions created so far.
+    pub partitions: Vec<String>,
+    /// Produce requests not answered yet, by the act's number.
+    open: BTreeMap<u32, JoinHandle<LabResult<Value>>>,
+    /// How many metadata changes, Fetches and proposals earlier snapshots have covered.
+    pub(crate) reported: [usize; 3],
+    /// The number of proposals at the time of the last `hold`.
+    proposals_before: usize,
+    /// The links that are cut. Administrative requests avoid brokers that cannot reach the controllers.
+    isolated: Vec<Link>,
+    /// The session granted last to an `Act::SessionFetch`.
+    fetch_session: i32,
+    pub(crate) quorum: KnownQuorum,
+    /// Only stories with a quorum, groups or transactions have one, so that the others need no JDK.
+    pub(crate) java_host: Option<JavaHost>,
+    pub(crate) java_clients: BTreeMap<String, JavaClient>,
+}
+
+impl Cluster {
+    /// Prepares folders, ports and the proxy, without starting a node.
+    pub async fn prepare(kafka: &Kafka, spec: ClusterSpec) -> LabResult<Cluster> {
+        let processes = Processes::prepare(kafka, spec)?;
+        let proxy = Proxy::open(&processes).await?;
+        Ok(Cluster {
+            quorum: KnownQuorum { voters: processes.spec.controllers.clone(), ..KnownQuorum::default() },
+            java_host: None,
+            java_clients: BTreeMap::new(),
+            processes,
+            proxy,
+            partitions: Vec::new(),
+            open: BTreeMap::new(),
+            reported: [0; 3],
+            proposals_before: 0,
+            isolated: Vec::new(),
+            fetch_session: 0,
+        })
+    }
+
+    /// Starts a cluster, and waits until every broker lists all the others.
+    pub async fn start(kafka: &Kafka, spec: ClusterSpec, has_java_clients: bool) -> LabResult<Cluster> {
+        let mut cluster = Cluster::prepare(kafka, spec.clone()).await?;
+        if has_java_clients || spec.has_quorum() {
+            cluster.java_host = Some(JavaHost::start(kafka).await?);
+        }
+        if spec.has_dynamic_voters() || spec.properties.contains_key(TRANSACTION_VERSION) {
+            cluster.format_controllers().await?;
+        }
+        // A story begins with c1 active. All later elections are free.
+        cluster.proxy.allow_only_candidate(Some(FIRST_CONTROLLER));
+        for node in cluster.processes.nodes().into_iter().filter(|node| spec.process(*node) == *node) {
+            cluster.processes.start(node)?;
+        }
+        cluster.ready().await?;
+        if spec.has_quorum() {
+            cluster.await_quorum().await?;
+            // The first tool in a JVM takes seconds, longer than a leader lasts without its majority.
+            cluster.output_of("kafka-topics.sh --list").await?;
+        }
+        cluster.proxy.allow_only_candidate(None);
+        Ok(cluster)
+    }
+
+    pub async fn ready(&mut self) -> LabResult<()> {
+        let brokers = self.processes.spec.brokers.clone();
+        let begin = Instant::now();
+        for node in brokers.iter().copied() {
+            while !self.lists(node, &brokers).await {
+                for node in self.processes.nodes() {
+                    if self.processes.state(node) == "down" {
+                        return Err(LabError(format!("node {node} ended{}", self.processes.log_tail(node))));
+                    }
+                }
+                if begin.elapsed() > 2 * WAIT_TIMEOUT {
+                    return Err(LabError(format!("broker {node} is not ready{}", self.processes.log_tail(node))));
+                }
+                sleep(self.poll_interval()).await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a broker answers and lists these brokers as alive.
+    async fn lists(&self, broker: i32, wanted: &[i32]) -> bool {
+        let pending = requests::metadata(self.processes.client_port(broker));
+        match timeout(Duration::from_secs(5), pending).await {
+            Ok(Ok(metadata)) => {
+                let listed: Vec<i32> = metadata.brokers.iter().map(|broker| *broker.node_id).collect();
+                wanted.iter().all(|id| listed.contains(id))
+            }
+            _ => false,
+        }
+    }
+
+    /// The committed metadata log.
+    pub fn metadata(&mut self) -> MetadataLog {
+        let log = match self.processes.spec.controllers[..] {
+            [only] => MetadataLog::of(&self.metadata_records(only)),
+            _ => self.committed_metadata(),
+        };
+        self.proxy.name_topics(&log.topics);
+        log
+    }
+
+    /// The leader in the controller's record, if it is running.
+    pub(crate) fn live_leader(&mut self, partition: &str) -> LabResult<Option<i32>> {
+        let (topic, number) = partition_of(partition)?;
+        let log = self.metadata();
+        let record = log.partitions.get(&(topic.to_string(), number));
+        let leader = record.map(|record| record.leader).filter(|leader| *leader > 0);
+        Ok(leader.filter(|leader| self.processes.state(*leader) == "up"))
+    }
+
+    /// A live broker that can reach the controllers.
+    fn any_broker(&mut self) -> LabResult<i32> {
+        let brokers = self.processes.spec.brokers.clone();
+        let live = self.processes.live(&brokers);
+        let controllers = &self.processes.spec.controllers;
+        let is_cut = |broker, controller| {
+            self.isolated
+                .iter()
+                .any(|link| [(link.from, link.to), (link.to, link.from)].contains(&(broker, controller)))
+        };
+        let isolated =
+            |id: &i32| 2 * controllers.iter().filter(|other| is_cut(*id, **other)).count() >= controllers.len();
+        let found = live.iter().find(|id| !isolated(id)).or(live.first());
+        found.copied().ok_or_else(|| LabError("no broker is running".into()))
+    }
+
+    /// Performs an act, and returns its result as a recording keeps it.
+    pub async fn act(&mut self, n: u32, act: &Act) -> LabResult<Value> {
+        let port = |cluster: &Self, broker: &i32| cluster.processes.client_port(*broker);
+        match act {
+            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered } => {
+                let (port, partition, records) = (port(self, to), partition.clone(), records.clone());
+                let (acks, limit, numbered) = (*acks, *timeout_ms, *numbered);
+                let mut pending =
+                    tokio::spawn(
+                        async move { requests::produce(port, &partition, acks, &records, limit, numbered).await },
+                    );
+                let patience = Duration::from_millis((*patience_ms).into());
+                match timeout(patience, &mut pending).await {
+                    Ok(answer) => return answer.map_err(|error| LabError(error.to_string()))?,
+                    Err(_) => self.open.insert(n, pending),
+                };
+                return Ok(json!({"open": true}));
+            }
+            Act::Answer { of } => {
+                let pending = self.open.remove(of).ok_or_else(|| LabError(format!("no request {of} is open")))?;
+                return pending.await.map_err(|error| LabError(error.to_string()))?;
+            }
+            Act::SessionFetch { partition, to, session_epoch, offset } => {
+                let port = port(self, to);
+                return requests::session_fetch(port, partition, &mut self.fetch_session, *session_epoch, *offset)
+                    .await;
+            }
+            Act::Fetch { to, .. }
+            | Act::ListOffsets { to, .. }
+            | Act::EpochEndOffset { to, .. }
+            | Act::DeleteRecords { to, .. } => {
+                let answer = requests::answer(port(self, to), act).await?;
+                return Ok(answer.unwrap_or_default());
+            }
+            Act::CreateTopic { .. }
+            | Act::CreatePartitions { .. }
+            | Act::Elect { .. }
+            | Act::Reassign { .. }
+            | Act::ReassignPlan { .. }
+            | Act::Unregister { .. }
+            | Act::Config { .. } => {
+                let answer = requests::answer(self.any_port()?, act).await?;
+                if let Some(request) = lab::tool::request(act) {
+                    self.learn_partitions(&request).await?;
+                }
+                return answer.ok_or_else(|| LabError(format!("the lab does not ask for {act:?}")));
+            }
+            Act::Tool(tool) => return self.run_tool(tool).await,
+            Act::AddController { node } => self.add_controller(*node).await?,
+            Act::ChangeVoter { node, add } => return self.change_voter(*node, *add).await,
+            Act::Line { text } => return Err(LabError(format!("write `{text}` as a line of the story"))),
+            Act::Describe { topic } => return self.describe(topic).await,
+            Act::Crash { node } => {
+                if self.processes.spec.process(*node) < FIRST_CONTROLLER {
+                    sleep(CHECKPOINT).await;
+                }
+                self.processes.crash(*node)?;
+            }
+            Act::LoseDisk { node } => self.processes.lose_disk(*node)?,
+            Act::Stop { node } => self.processes.stop(*node).await?,
+            Act::Start { node } => self.start_node(*node).await?,
+            Act::Pause { node } => self.processes.pause(*node, true)?,
+            Act::Resume { node } => self.processes.pause(*node, false)?,
+            Act::Hold { links } => {
+                self.proposals_before = self.proxy.proposals().len();
+                self.proxy.hold(links);
+            }
+            Act::Release { links } => {
+                // Let the proxy notice the closed sockets of a node that was just killed, so that it drops that node's messages.
+                sleep(Duration::from_millis(50)).await;
+                self.proxy.release(links);
+            }
+            Act::Cut { links } => {
+                self.isolated.extend(links);
+                self.proxy.cut(links);
+            }
+            Act::Heal { links } => {
+                let covers = |a: &Link, b: &Link| (a.from, a.to) == (b.from, b.to) || (a.from, a.to) == (b.to, b.from);
+                self.isolated.retain(|cut| !links.iter().any(|link| covers(link, cut)));
+                self.proxy.heal(links);
+            }
+            Act::Reset { links } => self.proxy.reset(links),
+            Act::Lose { link } => self.proxy.lose(*link),
+            Act::Step { link } => return self.proxy.step(*link).await,
+        }
+        Ok(Value::Null)
+    }
+
+    /// Reading a quorum or Java clients takes much more processor time than reading partitions.
+    pub(crate) fn poll_interval(&self) -> Duration {
+        Duration::from_millis(if self.java_host.is_some() { 300 } else { 30 })
+    }
+
+    pub(crate) fn any_port(&mut self) -> LabResult<u16> {
+        let broker = self.any_broker()?;
+        Ok(self.processes.client_port(broker))
+    }
+
+    /// The act numbers of pending Produce requests, and whether each has its response yet.
+    pub fn open(&self) -> Vec<(u32, bool)> {
+        self.open.iter().map(|(n, pending)| (*n, pending.is_finished())).collect()
+    }
+
+    /// Waits until every running broker has created its replicas of a topic.
+    pub(crate) async fn await_replicas(&mut self, topic: &str, assignment: &[Vec<i32>]) -> LabResult<()> {
+        let begin = Instant::now();
+        for (n, brokers) in assignment.iter().enumerate() {
+            for broker in self.processes.live(brokers) {
+                while !self.processes.replica(broker, topic, n as i32).exists() {
+                    if begin.elapsed() > WAIT_TIMEOUT {
+                        return Err(LabError(format!("broker {broker} did not create {topic}-{n}")));
+                    }
+                    sleep(self.poll_interval()).await;
+                }
+            }
+        }
+        self.metadata();
+        Ok(())
+    }
+
+    /// Starts a node. For a broker, waits until its new incarnation is unfenced and serves metadata.
+    async fn start_node(&mut self, node: i32) -> LabResult<()> {
+        let node = self.processes.spec.process(node);
+        let registered = |log: &MetadataLog| {
+            let of = |change: &&Value| change["broker"] == node && change["rec"] == "RegisterBrokerRecord";
+            log.changes.iter().filter(of).count()
+        };
+        let before = registered(&self.metadata());
+        self.processes.start(node)?;
+        if node >= FIRST_CONTROLLER || self.processes.spec.has_quorum() && !self.has_majority() {
+            return Ok(());
+        }
+        let begin = Instant::now();
+        loop {
+            let log = self.metadata();
+            let unfenced = registered(&log) > before && log.brokers.get(&node) == Some(&false);
+            if unfenced && self.lists(node, &[node]).await {
+                return Ok(());
+            }
+            if begin.elapsed() > 2 * WAIT_TIMEOUT || self.processes.state(node) == "down" {
+                return Err(LabError(format!("broker {node} did not start{}", self.processes.log_tail(node))));
+            }
+            sleep(self.poll_interval()).await;
+        }
+    }
+
+    /// The output of `kafka-topics --describe`; null if no broker is running.
+    async fn describe(&mut self, topic: &str) -> LabResult<Value> {
+        let brokers = self.processes.spec.brokers.clone();
+        if self.processes.live(&brokers).is_empty() {
+            return Ok(Value::Null);
+        }
+        match self.output_of(&format!("kafka-topics.sh --describe --topic {topic}")).await? {
+            (output, 0) => Ok(output.into()),
+            (output, _) => Err(LabError(format!("kafka-topics.sh: {output}"))),
+        }
+    }
+
+    /// Waits for a condition; false on time-out.
+    pub async fn wait(&mut self, condition: &WaitCondition) -> LabResult<bool> {
+        match condition {
+            WaitCondition::Held { link } => return Ok(self.proxy.held(*link, WAIT_TIMEOUT).await),
+            WaitCondition::Proposed { broker } => {
+                return Ok(self.proxy.proposed(*broker, self.proposals_before, WAIT_TIMEOUT).await);
+            }
+            WaitCondition::Quorum { active } => return Ok(self.await_quorum().await? == *active),
+            WaitCondition::Facts { subject, facts } => return self.await_facts(subject, facts).await,
+            WaitCondition::Rest => {
+                self.settle(SETTLE_TIME).await?;
+                return Ok(true);
+            }
+            WaitCondition::Time { for_ms } => {
+                sleep(Duration::from_millis((*for_ms).into())).await;
+                return Ok(true);
+            }
+            _ => {}
+        }
+        let begin = Instant::now();
+        loop {
+            let log = self.metadata();
+            let is_met = match condition {
+                WaitCondition::Partition { partition, facts } => {
+                    let (topic, number) = partition_of(partition)?;
+                    let record = log.partitions.get(&(topic.to_string(), number));
+                    record.is_some_and(|record| lab::recording::has_facts(record, facts))
+                }
+                WaitCondition::Fenced { broker } => log.brokers.get(broker) == Some(&true),
+                WaitCondition::Unfenced { broker } => log.brokers.get(broker) == Some(&false),
+                _ => true,
+            };
+            if is_met || begin.elapsed() > WAIT_TIMEOUT {
+                return Ok(is_met);
+            }
+            sleep(self.poll_interval()).await;
+        }
+    }
+}

@@ -1,0 +1,201 @@
+//! Takes a snapshot: reads each partition's record and each replica's state once the cluster has settled.
+//!
+//! Logs and epochs are read from disk, so dead brokers are included. A live replica's high watermark comes from a
+//! consumer Fetch, which followers serve too (KIP-392).
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use lab::facts::{self, Facts};
+use lab::internal_log::without_idle_changes;
+use lab::recording::{Partition, Replica, Snapshot};
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use super::Cluster;
+use crate::error::{LabError, LabResult};
+use crate::proxy::decode::Exchange;
+use crate::requests::{FetchParams, fetch, list_offsets};
+use crate::wire::partition_of;
+use crate::{disk, internal_records};
+
+/// The settling time after a `heal`. It exceeds a node's longest reconnect backoff, 500 ms plus 20 % jitter.
+pub const SETTLE_TIME_AFTER_HEAL: Duration = Duration::from_millis(1_000);
+/// The settling time after a `step`, when the held link keeps anything else from changing.
+pub const SETTLE_TIME_AFTER_STEP: Duration = Duration::from_millis(150);
+const POLL: Duration = Duration::from_millis(50);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
+/// The most Fetches that one snapshot keeps.
+const MAX_FETCHES: usize = 40;
+
+const LATEST: i64 = -1;
+const EARLIEST: i64 = -2;
+
+impl Cluster {
+    /// Waits until nothing has changed for `quiet`, and returns the state.
+    pub async fn settle(&mut self, mut quiet: Duration) -> LabResult<(BTreeMap<String, Partition>, Facts)> {
+        if !self.java_clients.is_empty() {
+            quiet = quiet.max(Duration::from_millis(facts::SETTLE_TIME_MS.into()));
+        }
+        let begin = Instant::now();
+        let mut last = self.read_state().await?;
+        let mut since = Instant::now();
+        while since.elapsed() < quiet || facts::is_busy(&last.1) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
+        {
+            sleep(POLL.max(self.poll_interval())).await;
+            let now = self.read_state().await?;
+            let [before, after] = [&last, &now].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
+            if before != after {
+                since = Instant::now();
+                if begin.elapsed() > WAIT_TIMEOUT {
+                    return Err(LabError(format!("the cluster does not settle: {before:?} became {after:?}")));
+                }
+            }
+            last = now;
+        }
+        Ok(last)
+    }
+
+    /// Waits until a subject has these facts; false on time-out.
+    pub(crate) async fn await_facts(&mut self, subject: &str, wanted: &BTreeMap<String, String>) -> LabResult<bool> {
+        let begin = Instant::now();
+        while begin.elapsed().as_millis() < facts::WAIT_TIMEOUT_MS.into() {
+            let found = self.read_state().await?.1.remove(subject).unwrap_or_default();
+            if wanted.iter().all(|(name, value)| facts::is_met(value, found.get(name).map_or("none", String::as_str))) {
+                return Ok(true);
+            }
+            sleep(self.poll_interval()).await;
+        }
+        Ok(false)
+    }
+
+    pub(crate) async fn read_state(&mut self) -> LabResult<(BTreeMap<String, Partition>, Facts)> {
+        let log = self.metadata();
+        let mut partitions = BTreeMap::new();
+        for (&(ref topic, number), record) in &log.partitions {
+            let name = format!("{topic}-{number}");
+            // A topic can come into being long after the request for it has timed out.
+            if !self.partitions.contains(&name) {
+                self.partitions.push(name.clone());
+            }
+            let mut record = record.clone();
+            for broker in record.replicas.clone() {
+                let mut replica = self.replica(broker, &name).await?;
+                // A broker that is down may still have a deleted topic's log under this name.
+                if disk::is_of_another_topic(&self.processes.replica(broker, topic, number), log.topics[topic]) {
+                    replica = Replica { log: Vec::new(), leo: 0, epochs: Vec::new(), ..replica };
+                }
+                record.on.insert(broker, replica);
+            }
+            partitions.insert(name, record);
+        }
+        let facts = self.facts(&partitions).await?;
+        Ok((partitions, facts))
+    }
+
+    async fn replica(&mut self, broker: i32, partition: &str) -> LabResult<Replica> {
+        let (topic, number) = partition_of(partition)?;
+        let folder = self.processes.replica(broker, topic, number);
+        let records = disk::records(&folder);
+        let state = self.processes.state(broker);
+        let mut replica = Replica {
+            state: state.into(),
+            leo: records.last().map_or(0, |record| record.offset + 1),
+            log: Vec::new(),
+            hw: Value::Null,
+            hw_checkpoint: disk::checkpoint(&self.processes.data(broker), topic, number),
+            epochs: disk::epochs(&folder),
+        };
+        let mut start_offset = None;
+        if state == "up" {
+            let port = self.processes.client_port(broker);
+            let live = list_offsets(port, partition, crate::requests::DEBUGGING, LATEST, None).await;
+            if let Ok(live) = live
+                && live["error"] == "NONE"
+            {
+                replica.leo = live["offset"].as_i64().unwrap_or(replica.leo);
+            }
+            let start = list_offsets(port, partition, crate::requests::DEBUGGING, EARLIEST, None).await;
+            start_offset = start.ok().and_then(|start| start["offset"].as_i64()).filter(|start| *start >= 0);
+            replica.hw = high_watermark(port, partition, start_offset.unwrap_or(0)).await;
+        }
+        // A segment file can still hold records below the log start offset.
+        let start = start_offset.or_else(|| disk::log_start(&self.processes.data(broker), topic, number)).unwrap_or(0);
+        replica.log = records
+            .iter()
+            .map(|record| internal_records::entry(topic, record))
+            .filter(|entry| entry.0 >= start)
+            .collect();
+        Ok(replica)
+    }
+
+    /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot.
+    pub async fn snapshot(&mut self, n: u32, line: u32, quiet: Duration, ms: impl Fn() -> u64) -> LabResult<Snapshot> {
+        let (partitions, facts) = self.settle(quiet).await?;
+        let quorum = self.read_quorum().await;
+        let log = self.metadata();
+        let (exchanges, proposals) = (self.proxy.exchanges(), self.proxy.proposals());
+        let [changes, fetches, proposed] = self.reported;
+        self.reported = [log.changes.len(), exchanges.len(), proposals.len()];
+        let notable_fetches = notable_fetches(&exchanges);
+        let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
+        let brokers = self.processes.spec.brokers.iter().filter(|_| any_deleted);
+        let renamed_logs =
+            brokers.map(|id| (format!("b{id}"), disk::renamed_logs(&self.processes.data(*id)))).collect();
+        Ok(Snapshot {
+            n,
+            line,
+            partitions,
+            renamed_logs,
+            quorum,
+            facts,
+            changes: log.changes[changes..].to_vec(),
+            proposals: proposals[proposed..].iter().map(|proposal| proposal.json.clone()).collect(),
+            fetches: notable_fetches
+                .into_iter()
+                .filter(|(at, _)| *at >= fetches)
+                .map(|(_, json)| json)
+                .take(MAX_FETCHES)
+                .collect(),
+            ms: ms(),
+        })
+    }
+}
+
+/// The high watermark from a consumer Fetch at the log start, or its error.
+async fn high_watermark(port: u16, partition: &str, start: i64) -> Value {
+    let response = fetch(port, partition, FetchParams::at(start)).await;
+    match response {
+        Ok(answer) if answer["error"] == "NONE" => answer["hw"].clone(),
+        Ok(answer) => answer["error"].clone(),
+        Err(_) => "DISCONNECTED".into(),
+    }
+}
+
+/// The Fetches that brought records, a divergence, an error or a new high watermark, each with its index.
+fn notable_fetches(exchanges: &[Exchange]) -> Vec<(usize, Value)> {
+    let mut last_high_watermarks: BTreeMap<(i32, i32, &str), i64> = BTreeMap::new();
+    let mut found = Vec::new();
+    for (at, exchange) in exchanges.iter().enumerate() {
+        for (name, (request, response)) in &exchange.partitions {
+            if response.is_null() {
+                continue;
+            }
+            let hw = response["hw"].as_i64().unwrap_or(-1);
+            let hw_changed = last_high_watermarks.insert((exchange.from, exchange.to, name), hw) != Some(hw);
+            let records = response["records"].as_array().is_some_and(|records| !records.is_empty());
+            if hw_changed || records || response["error"] != "NONE" || !response["diverging"].is_null() {
+                let mut response = response.clone();
+                if let Some(records) = response["records"].as_array() {
+                    let offsets: Vec<Value> = records.iter().map(|record| record[0].clone()).collect();
+                    response["records"] = offsets.into();
+                }
+                found.push((
+                    at,
+                    json!({"from": exchange.from, "to": exchange.to, "partition": name, "req": request, "resp": response}),
+                ));
+            }
+        }
+    }
+    found
+}

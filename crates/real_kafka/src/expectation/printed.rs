@@ -1,0 +1,83 @@
+//! Checks `expect printed` and `expect printed-line` against what Kafka's tool printed.
+
+use lab::act::Act;
+use lab::expectation::{Expect, Fact, FactResult, SkipReason};
+use lab::recording::{Line, RecordedAct};
+use lab::tool_text::{has_line, is_same_output};
+use scenario::language::command::{Command, Line as StoryLine};
+use scenario::language::raft::QuorumCommand;
+use scenario::language::txn::TxnCommand;
+use scenario::printed::Tool;
+use scenario::story::Story;
+use serde_json::Value;
+
+/// `recorded` is the recording so far, and `n` the number of its last act.
+pub fn judge(
+    story: &Story,
+    line: &StoryLine,
+    wanted: &[String],
+    among_others: bool,
+    recorded: &[Line],
+    n: u32,
+) -> Expect {
+    let output = printing_line(story, line).and_then(|printing| output_of(printing, recorded));
+    let checked = match output {
+        Some((command, printed)) => FactResult::Observed {
+            holds: match among_others {
+                true => wanted.iter().all(|wanted| has_line(&command, &printed, wanted)),
+                false => is_same_output(&command, &printed, wanted),
+            },
+            found: if printed.is_empty() { String::new() } else { quoted(&printed) },
+            engine: None,
+        },
+        None => FactResult::Skipped {
+            not_checked: SkipReason::Unobservable,
+            why: Some("no tool of Kafka printed it".into()),
+        },
+    };
+    let fact = Fact { fact: "printed".into(), wanted: quoted(wanted), checked };
+    Expect { n, line: line.at.0, text: line.text.clone(), facts: vec![fact] }
+}
+
+fn quoted(lines: &[String]) -> String {
+    Vec::from_iter(lines.iter().map(|line| format!("{line:?}"))).join(" ")
+}
+
+/// The line whose tool printed last before an expectation. For `print NAME` that is the line which sent the request.
+fn printing_line<'a>(story: &'a Story, expectation: &StoryLine) -> Option<&'a StoryLine> {
+    let mut earlier = story.lines.iter().rev().map(|line| &**line).filter(|line| line.at < expectation.at);
+    let last = earlier.find(|line| match &line.command {
+        Command::Group(command) => command.command_line().is_some(),
+        command => line.tool.is_some() || matches!(command, Command::Print(_)),
+    })?;
+    match &last.command {
+        Command::Print(Tool::Answer(name)) => earlier.find(|line| answer_name(&line.command) == Some(name)),
+        _ => Some(last),
+    }
+}
+
+fn answer_name(command: &Command) -> Option<&String> {
+    match command {
+        Command::Admin(admin) => admin.name.as_ref(),
+        Command::Quorum(QuorumCommand::ChangeVoter { name, .. }) => name.as_ref(),
+        Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => Some(name),
+        _ => None,
+    }
+}
+
+/// The command and its output. A `describe` of several topics is recorded topic by topic.
+fn output_of(line: &StoryLine, recorded: &[Line]) -> Option<(String, Vec<String>)> {
+    let outputs = recorded.iter().filter_map(|recorded| match recorded {
+        Line::Act(recorded_act) if recorded_act.line == line.at.0 => printed_by(recorded_act),
+        _ => None,
+    });
+    outputs.reduce(|(command, earlier), (_, later)| (command, [earlier, later].concat()))
+}
+
+fn printed_by(recorded_act: &RecordedAct) -> Option<(String, Vec<String>)> {
+    if let (Act::Describe { .. }, Value::String(text)) = (&recorded_act.act, &recorded_act.result) {
+        return Some(("kafka-topics.sh --describe".into(), text.lines().map(String::from).collect()));
+    }
+    let lines = recorded_act.result["printed"].as_array()?.iter().filter_map(Value::as_str);
+    Some((recorded_act.result["command"].as_str()?.into(), lines.map(String::from).collect()))
+}

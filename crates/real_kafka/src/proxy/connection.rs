@@ -1,0 +1,289 @@
+//! One proxied connection: a reader and a forwarding task for each direction.
+//!
+//! The reader is separate so that it notices a closed socket while a message from it is still held. That message is
+//! then dropped, as it would be in a socket buffer.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+
+use bytes::{Buf, BufMut, Bytes, BytesMut};
+use kafka_protocol::messages::ApiKey;
+use lab::act::{FIRST_CONTROLLER, Purpose};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
+use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
+use tokio::sync::{mpsc, watch};
+
+use super::decode::{Session, metadata_high_watermark, proposals};
+use super::rules::{Route, Verdict};
+use super::{Inner, State};
+use crate::wire::RequestFrame;
+
+/// The largest frame that the proxy accepts.
+const MAX_FRAME_BYTES: i32 = 64 << 20;
+
+/// What a connection remembers of requests not yet answered.
+#[derive(Default)]
+struct Pending {
+    by_correlation: BTreeMap<i32, (RequestFrame, Route)>,
+    session: Session,
+}
+
+/// Proxies an accepted connection to `to` until either side closes.
+pub async fn forward(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
+    let Ok(server) = TcpStream::connect(("127.0.0.1", port)).await else {
+        return;
+    };
+    if client.set_nodelay(true).and(server.set_nodelay(true)).is_err() {
+        return;
+    }
+    let number = {
+        let mut inner = state.lock();
+        inner.connections += 1;
+        inner.connections
+    };
+    let (from_client, to_client) = client.into_split();
+    let (from_server, to_server) = server.into_split();
+    let pending = Arc::new(Mutex::new(Pending::default()));
+    let connection = Connection { state: state.clone(), number, pending, last_route: watch::Sender::new(None) };
+    let request = reader(state.clone(), from_client);
+    let response = reader(state, from_server);
+    tokio::select! {
+        () = connection.requests(request, to_server, to) => {}
+        () = connection.responses(response, to_client) => {}
+        () = connection.until_broken() => {}
+    }
+}
+
+struct Connection {
+    state: Arc<State>,
+    number: u64,
+    pending: Arc<Mutex<Pending>>,
+    /// The route of the last request, which says what this connection is for.
+    last_route: watch::Sender<Option<Route>>,
+}
+
+impl Connection {
+    async fn requests(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf, to: i32) {
+        while let Some(frame) = frames.recv().await {
+            let Ok(header) = RequestFrame::read(&frame) else {
+                return;
+            };
+            if header.api != Some(ApiKey::ApiVersions) {
+                let (process, purpose) = (sender(&header.client), purpose(header.api, to));
+                let from = if purpose == Purpose::Metadata { self.state.spec.raft_node(process) } else { process };
+                if header.api == Some(ApiKey::Vote) && self.state.lock().only_candidate.is_some_and(|only| only != from)
+                {
+                    return;
+                }
+                let route = Inner::route(from, to, purpose, true);
+                self.last_route.send_replace(Some(route));
+                self.track_request(&header, route);
+                if !self.await_permission(route, &frames).await {
+                    return;
+                }
+            }
+            if write(&mut out, &frame).await.is_err() {
+                return;
+            }
+        }
+    }
+
+    /// Remembers what is needed to decode the response.
+    fn track_request(&self, header: &RequestFrame, route: Route) {
+        let mut pending = self.pending.lock().expect("no task panics while it holds this");
+        match header.api {
+            Some(ApiKey::Fetch) if route.to < FIRST_CONTROLLER => pending.session.on_request(header),
+            Some(ApiKey::AlterPartition) => {
+                let mut inner = self.state.lock();
+                let new = proposals(header, &inner.names);
+                inner.proposals.extend(new);
+                drop(inner);
+                self.state.notify();
+            }
+            _ => {}
+        }
+        pending.by_correlation.insert(header.correlation, (header.clone(), route));
+    }
+
+    async fn responses(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf) {
+        while let Some(frame) = frames.recv().await {
+            let correlation = (&frame[..]).try_get_i32().unwrap_or(-1);
+            let request = {
+                let mut pending = self.pending.lock().expect("no task panics while it holds this");
+                let request = pending.by_correlation.remove(&correlation);
+                if let Some((header, route)) = &request
+                    && header.api == Some(ApiKey::Fetch)
+                {
+                    let mut inner = self.state.lock();
+                    if route.to < FIRST_CONTROLLER {
+                        let exchange = pending.session.on_response(header, route.from, route.to, &frame, &inner.names);
+                        inner.exchanges.extend(exchange);
+                        self.state.notify();
+                    } else if let Some(offset) = metadata_high_watermark(header, &frame) {
+                        inner.metadata_high_watermark = inner.metadata_high_watermark.max((offset, route.to));
+                    }
+                }
+                request
+            };
+            if let Some((_, route)) = request
+                && !self.await_permission(route.back(), &frames).await
+            {
+                return;
+            }
+            if write(&mut out, &frame).await.is_err() {
+                return;
+            }
+        }
+    }
+
+    /// Waits while the link is held; false if the message is dropped.
+    async fn await_permission(&self, route: Route, frames: &mpsc::UnboundedReceiver<Bytes>) -> bool {
+        let mut changed = self.state.changed.subscribe();
+        let mut waits = false;
+        let passes = loop {
+            changed.mark_unchanged();
+            {
+                let mut inner = self.state.lock();
+                if frames.is_closed() {
+                    break false;
+                }
+                match inner.rules.decide(route) {
+                    Verdict::Pass => break true,
+                    Verdict::Break => break false,
+                    Verdict::Wait if !waits => {
+                        waits = true;
+                        inner.rules.begin_waiting(route);
+                        drop(inner);
+                        self.state.notify();
+                    }
+                    Verdict::Wait => {}
+                }
+            }
+            let waiting = HeldMessageGuard { state: &self.state, route, armed: true };
+            let more = changed.changed().await;
+            waiting.forget();
+            if more.is_err() {
+                break false;
+            }
+        };
+        if waits {
+            self.state.lock().rules.end_waiting(route);
+            self.state.notify();
+        }
+        passes
+    }
+
+    /// Returns when the story cuts or resets the link of this connection.
+    async fn until_broken(&self) {
+        let mut changed = self.state.changed.subscribe();
+        loop {
+            changed.mark_unchanged();
+            let route = *self.last_route.borrow();
+            if let Some(route) = route
+                && self.state.lock().rules.is_broken(route, self.number)
+            {
+                return;
+            }
+            if changed.changed().await.is_err() {
+                return;
+            }
+        }
+    }
+}
+
+/// Unregisters a held message when its connection ends.
+struct HeldMessageGuard<'a> {
+    state: &'a State,
+    route: Route,
+    armed: bool,
+}
+
+impl HeldMessageGuard<'_> {
+    fn forget(mut self) {
+        self.armed = false;
+    }
+}
+
+impl Drop for HeldMessageGuard<'_> {
+    fn drop(&mut self) {
+        if self.armed {
+            self.state.lock().rules.end_waiting(self.route);
+            self.state.notify();
+        }
+    }
+}
+
+/// Reads frames, without their length prefix, until the socket closes.
+fn reader(state: Arc<State>, mut from: OwnedReadHalf) -> mpsc::UnboundedReceiver<Bytes> {
+    let (to, frames) = mpsc::unbounded_channel();
+    tokio::spawn(async move {
+        loop {
+            let read = tokio::select! {
+                read = frame(&mut from) => read,
+                () = to.closed() => break,
+            };
+            let Ok(read) = read else { break };
+            if to.send(read).is_err() {
+                break;
+            }
+        }
+        drop(to);
+        state.notify();
+    });
+    frames
+}
+
+async fn frame(from: &mut OwnedReadHalf) -> std::io::Result<Bytes> {
+    let length = from.read_i32().await?;
+    if !(0..=MAX_FRAME_BYTES).contains(&length) {
+        return Err(std::io::ErrorKind::InvalidData.into());
+    }
+    let mut frame = vec![0; length as usize];
+    from.read_exact(&mut frame).await?;
+    Ok(frame.into())
+}
+
+async fn write(to: &mut OwnedWriteHalf, frame: &Bytes) -> std::io::Result<()> {
+    let mut whole = BytesMut::with_capacity(frame.len() + 4);
+    whole.put_i32(frame.len() as i32);
+    whole.extend_from_slice(frame);
+    to.write_all(&whole).await
+}
+
+/// `broker-2-fetcher-0`, `raft-client-2` and `2` are node 2.
+fn sender(client: &str) -> i32 {
+    let mut numbers = client.split(['-', '_']).filter_map(|word| word.parse().ok());
+    numbers.next().unwrap_or(0)
+}
+
+fn purpose(api: Option<ApiKey>, to: i32) -> Purpose {
+    if to < FIRST_CONTROLLER {
+        return match api {
+            Some(ApiKey::WriteTxnMarkers) => Purpose::TxnMarkers,
+            Some(ApiKey::AddPartitionsToTxn) => Purpose::TxnVerification,
+            _ => Purpose::Fetch,
+        };
+    }
+    match api {
+        Some(
+            ApiKey::Fetch | ApiKey::FetchSnapshot | ApiKey::Vote | ApiKey::BeginQuorumEpoch | ApiKey::EndQuorumEpoch,
+        ) => Purpose::Metadata,
+        Some(ApiKey::BrokerHeartbeat | ApiKey::BrokerRegistration) => Purpose::Heartbeat,
+        Some(ApiKey::AlterPartition) => Purpose::AlterPartition,
+        _ => Purpose::Forwarding,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nodes_name_themselves_in_their_client_ids() {
+        assert_eq!(sender("broker-2-fetcher-0"), 2);
+        assert_eq!(sender("raft-client-101"), 101);
+        assert_eq!(sender("3"), 3);
+        assert_eq!(sender("highwater-lab"), 0);
+    }
+}

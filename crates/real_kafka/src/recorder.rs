@@ -1,0 +1,49 @@
+//! The lines of a recording while it is being made.
+
+use std::time::Instant;
+
+use lab::recording::Line;
+
+/// Collects the lines, numbers the acts and waits, and keeps the time.
+#[derive(Debug)]
+pub struct Recorder {
+    lines: Vec<Line>,
+    number: u32,
+    begun: Instant,
+    watch: Option<fn(&Line)>,
+}
+
+impl Recorder {
+    pub fn new(watch: Option<fn(&Line)>) -> Self {
+        Recorder { watch, lines: Vec::new(), number: 0, begun: Instant::now() }
+    }
+
+    /// The number of the next act or wait.
+    pub fn next_number(&mut self) -> u32 {
+        self.number += 1;
+        self.number
+    }
+
+    pub fn number(&self) -> u32 {
+        self.number
+    }
+
+    pub fn begun(&self) -> Instant {
+        self.begun
+    }
+
+    pub fn ms(&self) -> u64 {
+        self.begun.elapsed().as_millis() as u64
+    }
+
+    pub fn lines(&self) -> &[Line] {
+        &self.lines
+    }
+
+    pub fn write(&mut self, line: Line) {
+        if let Some(watch) = self.watch {
+            watch(&line);
+        }
+        self.lines.push(line);
+    }
+}

@@ -1,0 +1,84 @@
+//! The context of one coordinator operation on one group: its inputs, and the records and timeouts that it produces.
+//!
+//! Source: CoordinatorResult, CoordinatorTimer.
+
+use std::sync::Arc;
+
+use crate::base::config::NodeConfig;
+use crate::base::group::{Assignment, MemberId};
+use crate::base::group_event::{GroupEvent, RebalanceCause};
+use crate::base::id::ClientId;
+use crate::base::map::Map;
+use crate::base::time::{Millis, SimTime};
+use crate::base::why::Why;
+use crate::broker::delayed::Requester;
+use crate::log::group_record::GroupEntry;
+use crate::message::Response;
+use crate::outbox::Outbox;
+use crate::quorum::image::MetadataImage;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Deadline {
+    Session(MemberId),
+    /// Classic: the end of the join phase.
+    Join,
+    /// Classic: every member has to have sent its SyncGroup.
+    Sync,
+    /// Consumer protocol: the member has to have given up its partitions. A classic one has to have joined again.
+    Revocation(MemberId),
+    /// A classic member of a group of the consumer protocol has to have sent its SyncGroup.
+    MemberSync(MemberId),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Rebalance {
+    pub cause: RebalanceCause,
+    pub member: Option<ClientId>,
+    pub at: SimTime,
+}
+
+/// What is done once the high watermark has passed everything written so far.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Deferred {
+    Reply(Requester, Response),
+    /// Hands a classic generation its assignment.
+    Assign(i32, Map<MemberId, Assignment>),
+}
+
+pub(super) struct GroupContext<'a> {
+    pub name: &'a Arc<str>,
+    pub at: SimTime,
+    pub config: &'a NodeConfig,
+    pub image: &'a MetadataImage,
+    pub out: &'a mut Outbox,
+    pub deadlines: Map<Deadline, SimTime>,
+    pub last_rebalance: Option<Rebalance>,
+    /// Whether the group exists. An operation that creates or deletes it says so here.
+    pub exists: bool,
+    pub entries: Vec<GroupEntry>,
+    pub deferred: Option<Deferred>,
+}
+
+impl GroupContext<'_> {
+    pub fn schedule(&mut self, deadline: Deadline, after: Millis) {
+        self.deadlines.insert(deadline, self.at + after);
+    }
+
+    pub fn cancel(&mut self, deadline: Deadline) {
+        self.deadlines.remove(&deadline);
+    }
+
+    pub fn reply(&mut self, to: Requester, response: Response) {
+        self.out.reply(to.connection, to.correlation, response);
+    }
+
+    pub fn report(&mut self, event: GroupEvent) {
+        self.out.explain(Why::Group(self.name.clone(), Box::new(event)));
+    }
+
+    pub fn report_rebalance(&mut self, cause: RebalanceCause, member: Option<MemberId>) {
+        let member = member.map(|member| member.client);
+        self.last_rebalance = Some(Rebalance { cause, member, at: self.at });
+        self.report(GroupEvent::Rebalance { cause, member });
+    }
+}

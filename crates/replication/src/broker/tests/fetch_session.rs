@@ -1,0 +1,136 @@
+//! Incremental fetch sessions, on both sides. Source: FetchManager, FetchSessionCacheShard, FetchSessionHandler; KIP-227.
+
+use crate::base::error_code::ErrorCode;
+use crate::base::offset::Offset;
+use crate::base::time::Millis;
+use crate::broker::harness::*;
+use crate::message::Response;
+use crate::message::fetch::FetchResponse;
+use crate::message::fetch_session::{FetchMetadata, SessionId};
+
+/// Broker 1 leads with records of epochs 0 and 2, 3 of them committed.
+fn leader() -> BrokerHarness {
+    let mut log = crate::log::log::Log::default();
+    log.append(batch(0, 2, 0));
+    log.append(batch(2, 1, 2));
+    let mut harness = BrokerHarness::with_log(log);
+    harness.partition(0, &[1, 2, 3], &[1, 2], Some(1), 2, 2);
+    harness.fetch(follower(2, 3));
+    assert_eq!(harness.high_watermark(), 3);
+    harness
+}
+
+/// Sends a fetch in a session, which it advances as a reader would.
+fn exchange(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> FetchResponse {
+    let (_, answer) = harness.send_fetch(Fetch { session: *session, epoch: Some(2), ..fetch });
+    let Some(Response::Fetch(response)) = answer else { panic!("no answer") };
+    *session = FetchMetadata { id: response.session_id, epoch: session.epoch + 1 };
+    response
+}
+
+fn open(harness: &mut BrokerHarness, fetch: Fetch) -> FetchMetadata {
+    let mut session = FetchMetadata::default();
+    assert_eq!(exchange(harness, &mut session, fetch).partitions.len(), 1);
+    session
+}
+
+/// The high watermark in the answer; `None` if the partition is omitted.
+fn news(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> Option<Offset> {
+    let response = exchange(harness, session, fetch);
+    assert_eq!(response.error, ErrorCode::None);
+    response.partitions.first().map(|fetched| fetched.high_watermark)
+}
+
+/// A request of broker 2 that names no partition.
+fn unchanged() -> Fetch {
+    Fetch { at: Vec::new(), ..follower(2, 0) }
+}
+
+#[test]
+fn what_was_told_with_a_divergence_is_not_told_again() {
+    let (mut harness, mut session) = (leader(), FetchMetadata::default());
+    let first =
+        exchange(&mut harness, &mut session, Fetch { last_epoch: Some(1), ..follower(3, 4) }).partitions.remove(0);
+    assert_eq!((first.high_watermark, first.diverging_epoch.is_some()), (Offset(3), true));
+    assert_eq!(news(&mut harness, &mut session, follower(3, 3)), None);
+}
+
+#[test]
+fn records_and_another_high_watermark_are_news() {
+    let mut harness = leader();
+    let mut session = open(&mut harness, follower(2, 3));
+    assert_eq!(news(&mut harness, &mut session, unchanged()), None);
+    harness.append(1);
+    assert_eq!(exchange(&mut harness, &mut session, unchanged()).records(), 1);
+    assert_eq!(news(&mut harness, &mut session, follower(2, 4)), None);
+    assert_eq!(harness.high_watermark(), 4);
+    assert_eq!(news(&mut harness, &mut session, unchanged()), Some(Offset(4)));
+    assert_eq!(news(&mut harness, &mut session, unchanged()), None);
+}
+
+#[test]
+fn a_new_session_and_the_end_of_an_error_are_told_all() {
+    let mut harness = leader();
+    let mut session = FetchMetadata { epoch: 0, ..open(&mut harness, follower(2, 3)) };
+    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
+    assert_eq!(exchange(&mut harness, &mut session, follower(2, 9)).partitions[0].error, ErrorCode::OffsetOutOfRange);
+    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
+    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), None);
+}
+
+#[test]
+fn an_unnamed_partition_counts_as_fetched_and_its_records_complete_the_request() {
+    let mut harness = leader();
+    let mut session = open(&mut harness, follower(2, 3));
+    exchange(&mut harness, &mut session, unchanged());
+    assert!(harness.broker.has_idle_partitions(session.id));
+    harness.at = harness.at + Millis(700);
+    let parked = harness.park(Fetch { session, min_bytes: 1, ..unchanged() });
+    assert_eq!(harness.remote(2), (3, Some(700)));
+    harness.at = harness.at + Millis(100);
+    harness.append(1);
+    assert_eq!(harness.fetched(parked).map(|fetched| fetched.records.len()), Some(1));
+    assert_eq!(harness.remote(2), (3, Some(700)));
+}
+
+#[test]
+fn a_wrong_epoch_is_refused_and_forgetting_the_last_partition_closes_the_session() {
+    let mut harness = leader();
+    let session = open(&mut harness, follower(2, 3));
+    let mut send = |epoch, fetch| {
+        let response = exchange(&mut harness, &mut FetchMetadata { epoch, ..session }, fetch);
+        (response.error, response.session_id)
+    };
+    assert_eq!(send(2, unchanged()), (ErrorCode::InvalidFetchSessionEpoch, SessionId::NONE));
+    assert_eq!(send(1, Fetch { forgotten: vec![0], ..unchanged() }), (ErrorCode::None, SessionId::NONE));
+    assert_eq!(send(2, unchanged()), (ErrorCode::FetchSessionIdNotFound, SessionId::NONE));
+}
+
+#[test]
+fn a_full_cache_gives_up_a_session_only_after_two_unused_minutes() {
+    let mut harness = leader();
+    let mut sessions: Vec<_> = (0..1_000).map(|_| open(&mut harness, follower(2, 3))).collect();
+    harness.at = harness.at + Millis(120_000);
+    assert_eq!(open(&mut harness, follower(2, 3)).id, SessionId::NONE);
+    harness.at = harness.at + Millis(1);
+    assert_ne!(open(&mut harness, follower(2, 3)).id, SessionId::NONE);
+    let errors = sessions.iter_mut().map(|session| exchange(&mut harness, session, unchanged()).error);
+    assert_eq!(Vec::from_iter(errors.filter(|error| error.is_error())), [ErrorCode::FetchSessionIdNotFound]);
+}
+
+#[test]
+fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_is_refused() {
+    for (error, closes) in [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 7)] {
+        let mut harness = BrokerHarness::with_log(Default::default());
+        harness.partition(0, &[2, 1], &[2, 1], Some(2), 0, 0);
+        let mut next_after = |error, partitions| {
+            harness.answer_fetch_with(2, FetchResponse { error, session_id: SessionId(7), partitions });
+            let request = harness.last_fetch_to(2).expect("a Fetch");
+            (request.session.id.0, request.session.epoch, request.partitions.len())
+        };
+        assert_eq!(next_after(ErrorCode::None, vec![answer(0, Vec::new())]), (7, 1, 0));
+        assert_eq!(next_after(ErrorCode::None, vec![answer(0, vec![batch(0, 1, 0)])]), (7, 2, 1));
+        assert_eq!(next_after(ErrorCode::None, Vec::new()), (7, 3, 0));
+        assert_eq!(next_after(error, Vec::new()), (closes, 0, 1));
+    }
+}

@@ -1,0 +1,217 @@
+//! Start, registration, heartbeats, controlled shutdown. Source: BrokerLifecycleManager.
+
+use crate::base::config::Acks;
+use crate::base::epoch::BrokerEpoch;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{CorrelationId, NodeId};
+use crate::base::offset::Offset;
+use crate::broker::harness::*;
+use crate::broker::lifecycle::BrokerState;
+use crate::input::Input;
+use crate::log::disk::Disk;
+use crate::log::metadata_record::MetadataRecord;
+use crate::message::broker_lifecycle::{BrokerHeartbeatRequest, BrokerRegistrationResponse};
+use crate::message::{Connection, Purpose, Request, Response};
+use crate::outbox::Effect;
+
+fn last(harness: &BrokerHarness) -> (CorrelationId, Request) {
+    harness.last_requests[&BrokerHarness::controller(Purpose::Heartbeat)].clone()
+}
+
+fn heartbeat(harness: &BrokerHarness) -> BrokerHeartbeatRequest {
+    match last(harness).1 {
+        Request::BrokerHeartbeat(heartbeat) => heartbeat,
+        other => panic!("not a heartbeat: {other:?}"),
+    }
+}
+
+fn ended(harness: &BrokerHarness) -> bool {
+    harness.effects.contains(&Effect::Exit)
+}
+
+#[test]
+fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    assert!(matches!(last(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(-1)));
+    harness.register(7);
+    assert_eq!((heartbeat(&harness).want_fence, heartbeat(&harness).current_metadata_offset), (true, -1));
+    harness.heartbeat(false, true, false);
+    assert_eq!(harness.broker.lifecycle.state, BrokerState::Starting);
+    harness.metadata(vec![registered(1, 7, true, false)]);
+    harness.run(10);
+    assert_eq!((heartbeat(&harness).want_fence, heartbeat(&harness).current_metadata_offset), (true, 0));
+    harness.heartbeat(true, true, false);
+    assert_eq!(harness.broker.lifecycle.state, BrokerState::Recovery);
+    assert!(!heartbeat(&harness).want_fence, "at once");
+    harness.heartbeat(true, false, false);
+    assert_eq!(harness.broker.lifecycle.state, BrokerState::Running);
+    let before = last(&harness).0;
+    harness.run(1_999);
+    assert_eq!(last(&harness).0, before);
+    harness.run(1);
+    assert_ne!(last(&harness).0, before);
+}
+
+#[test]
+fn a_refused_registration_is_tried_again_after_the_heartbeat_interval_and_given_up_after_a_minute() {
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    let refusal = || {
+        Response::BrokerRegistration(BrokerRegistrationResponse {
+            error: ErrorCode::DuplicateBrokerRegistration,
+            broker_epoch: BrokerEpoch(-1),
+        })
+    };
+    for _ in 0..29 {
+        let before = last(&harness).0;
+        harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
+        harness.run(1_999);
+        assert_eq!(last(&harness).0, before);
+        harness.run(1);
+        assert_ne!(last(&harness).0, before);
+    }
+    harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
+    harness.run(2_000);
+    assert_eq!(harness.broker.lifecycle.state, BrokerState::ShuttingDown);
+}
+
+#[test]
+fn a_broker_that_has_not_caught_up_refuses_connections() {
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    assert_eq!(harness.produce(0, 1, Acks::Leader).1, None);
+    assert!(harness.disconnected());
+}
+
+#[test]
+fn nothing_is_done_with_metadata_before_the_controller_says_that_it_is_all() {
+    use crate::message::metadata_fetch::MetadataFetchResponse;
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    harness.register(7);
+    let topic = MetadataRecord::Topic { topic: TOPIC, name: "t".into() };
+    let part = |base_offset, record: MetadataRecord| {
+        Response::MetadataFetch(MetadataFetchResponse {
+            leader: None,
+            base_offset,
+            records: vec![record.into()],
+            high_watermark: 3,
+        })
+    };
+    let metadata = BrokerHarness::controller(Purpose::Metadata);
+    harness.answer(metadata, part(0, topic));
+    harness.answer(metadata, part(1, registration(0, &[1], &[1], Some(1), 0, 0)));
+    harness.answer(metadata, part(2, registration(0, &[1], &[1], Some(1), 1, 1)));
+    assert!(harness.broker.partitions.is_empty());
+    harness.heartbeat(true, true, false);
+    assert_eq!(harness.replica().leader_epoch.0, 1);
+}
+
+#[test]
+fn without_an_answer_the_request_is_repeated() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.run(2_000);
+    let first = last(&harness).0;
+    harness.input(Input::Disconnected(Connection {
+        from: NodeId::Broker(crate::base::id::BrokerId(LOCAL)),
+        to: BrokerHarness::controller(Purpose::Heartbeat).0,
+        purpose: Purpose::Heartbeat,
+    }));
+    harness.run(100);
+    assert_ne!(last(&harness).0, first);
+    let second = last(&harness).0;
+    harness.run(2_000);
+    assert_eq!(last(&harness).0, second, "a heartbeat interval later it is given up");
+    harness.run(2_000);
+    assert_ne!(last(&harness).0, second, "and a new one follows at the usual interval");
+}
+
+#[test]
+fn a_stopping_broker_waits_for_leave_and_writes_everything() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
+    harness.append(1);
+    harness.fetch(follower(2, 1));
+    harness.run(2_000);
+    harness.heartbeat(true, false, false);
+    harness.input(Input::Stop);
+    assert_eq!(harness.broker.lifecycle.state, BrokerState::PendingControlledShutdown);
+    assert!(heartbeat(&harness).want_shut_down, "at once");
+    harness.heartbeat(true, false, false);
+    let before = last(&harness).0;
+    harness.run(50);
+    assert_ne!(last(&harness).0, before, "first after 50 ms");
+    harness.heartbeat(true, false, true);
+    assert!(ended(&harness));
+    assert_eq!(harness.disk.clean_shutdown, Some(BrokerEpoch(101)));
+    assert_eq!(harness.disk.high_watermark_checkpoint[&id(0)], Offset(1));
+    assert_eq!(harness.disk.recovery_point_checkpoint[&id(0)], Offset(1));
+    assert_eq!(harness.log().recovery_point(), Offset(1));
+}
+
+#[test]
+fn a_broker_that_does_not_run_yet_stops_at_once() {
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    harness.input(Input::Stop);
+    assert!(ended(&harness));
+    assert_eq!(harness.disk.clean_shutdown, None, "its logs were never opened");
+}
+
+#[test]
+fn without_a_controller_metadata_is_asked_for_ever_more_slowly() {
+    let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    for wait in [50, 100, 200, 400, 500, 500] {
+        let (to, purpose) = BrokerHarness::controller(Purpose::Metadata);
+        let before = harness.last_requests[&(to, purpose)].0;
+        let from = NodeId::Broker(crate::base::id::BrokerId(LOCAL));
+        harness.input(Input::Disconnected(Connection { from, to, purpose }));
+        harness.run(wait - 1);
+        assert_eq!(harness.last_requests[&(to, purpose)].0, before);
+        harness.run(1);
+        assert_ne!(harness.last_requests[&(to, purpose)].0, before);
+    }
+}
+
+#[test]
+fn the_marker_of_a_clean_stop_serves_once() {
+    let disk = Disk { clean_shutdown: Some(BrokerEpoch(9)), ..Disk::default() };
+    let mut harness = BrokerHarness::starting(disk, &[]);
+    assert!(matches!(last(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(9)));
+    harness.register(7);
+    harness.metadata(Vec::new());
+    harness.heartbeat(true, true, false);
+    assert_eq!(harness.disk.clean_shutdown, None);
+}
+
+/// Observed on 4.3.1: an epoch without records is gone after any restart, and the high watermark is the checkpoint.
+#[test]
+fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_high_watermark() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
+    harness.append(2);
+    harness.fetch(follower(2, 1));
+    harness.run(5_000);
+    harness.fetch(follower(2, 2));
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 1, 1);
+    assert_eq!((harness.high_watermark(), harness.epochs()), (2, vec![(0, 0), (1, 2)]));
+    let mut again = BrokerHarness::starting(harness.disk, &[]);
+    again.metadata(vec![
+        MetadataRecord::Topic { topic: TOPIC, name: "t".into() },
+        registered(2, 102, false, false),
+        registration(0, &[1, 2], &[2], Some(2), 2, 2),
+    ]);
+    again.register(103);
+    again.heartbeat(true, true, false);
+    assert_eq!((again.log_end_offset(), again.high_watermark()), (2, 1));
+    assert_eq!(again.epochs(), [(0, 0)]);
+    assert_eq!(again.asked_of(2), Some((2, 2, Some(0))));
+}
+
+#[test]
+fn logs_that_are_not_assigned_any_more_go_at_the_start() {
+    let mut disk = Disk::default();
+    disk.logs.insert(id(0), log(&[(0, 0)], 3).into());
+    let mut harness = BrokerHarness::starting(disk, &[]);
+    harness.metadata(vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }]);
+    assert!(!harness.disk.logs.is_empty(), "not before it is registered");
+    harness.register(7);
+    harness.heartbeat(true, true, false);
+    assert!(harness.disk.logs.is_empty());
+}

@@ -1,0 +1,94 @@
+//! Tests of a broker's JMX metrics.
+
+use crate::base::error_code::ErrorCode;
+use crate::broker::harness::*;
+
+fn of(harness: &BrokerHarness, name: &str) -> i64 {
+    let metrics = harness.broker.metrics(&harness.disk);
+    metrics.iter().find(|metric| metric.name == name).expect("it is reported").value
+}
+
+#[test]
+fn a_partition_is_under_replicated_while_an_assigned_replica_is_not_in_the_isr() {
+    let mut harness = BrokerHarness::leader(5, &[1, 2], &[]);
+    assert_eq!(of(&harness, "UnderReplicatedPartitions"), 1);
+    harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 5, 2);
+    assert_eq!(of(&harness, "UnderReplicatedPartitions"), 0);
+}
+
+#[test]
+fn only_the_leader_of_a_partition_reports_its_isr() {
+    let mut harness = BrokerHarness::leader(5, &[1, 2], &[]);
+    harness.partition(1, &[2, 1, 3], &[2], Some(2), 0, 0);
+    let counts = |harness: &BrokerHarness| {
+        [
+            "LeaderCount",
+            "PartitionCount",
+            "UnderReplicatedPartitions",
+            "UnderMinIsrPartitionCount",
+            "AtMinIsrPartitionCount",
+        ]
+        .map(|name| of(harness, name))
+    };
+    assert_eq!(counts(&harness), [1, 2, 1, 0, 0]);
+    harness.topic_config("min.insync.replicas", "2");
+    assert_eq!(counts(&harness), [1, 2, 1, 0, 1]);
+    harness.topic_config("min.insync.replicas", "3");
+    assert_eq!(counts(&harness), [1, 2, 1, 1, 0]);
+    harness.partition(0, &[1, 2, 3], &[2], Some(2), 6, 2);
+    assert_eq!(counts(&harness), [0, 2, 0, 0, 0]);
+}
+
+/// A change of the ISR counts when the controller's answer confirms it, and a refusal counts as failed.
+#[test]
+fn isr_changes_are_counted_when_they_are_confirmed() {
+    let meters = |harness: &BrokerHarness| {
+        ["IsrShrinksPerSec", "IsrExpandsPerSec", "FailedIsrUpdatesPerSec"].map(|name| of(harness, name))
+    };
+    let mut harness = BrokerHarness::leader(5, &[1, 2, 3], &[]);
+    harness.wait(31_000);
+    harness.append(1);
+    harness.shrink_check();
+    assert_eq!(harness.proposed_isr(), Some(vec![1]));
+    assert_eq!(meters(&harness), [0, 0, 0]);
+    harness.alter_partition(ErrorCode::None, 2);
+    assert_eq!(meters(&harness), [1, 0, 0]);
+    harness.fetch(follower(2, 11));
+    harness.alter_partition(ErrorCode::InvalidUpdateVersion, 2);
+    assert_eq!(meters(&harness), [1, 0, 1]);
+}
+
+/// Relative to the leader's high watermark in the last answer, so it may be 0 while records are not copied yet.
+#[test]
+fn the_lag_of_a_follower_is_measured_against_the_high_watermark() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
+    harness.answer_fetch(2, answer(5, vec![batch(0, 2, 0)]));
+    assert_eq!(of(&harness, "MaxLag"), 3);
+    harness.answer_fetch(2, answer(2, Vec::new()));
+    assert_eq!(of(&harness, "MaxLag"), 0);
+}
+
+#[test]
+fn parked_requests_are_counted_while_they_wait_and_when_their_time_is_over() {
+    let mut harness = BrokerHarness::leader(5, &[1, 2, 3], &[]);
+    harness.park(follower(2, 10).waits(1));
+    harness.park(consumer(0).waits(1));
+    let sizes: Vec<i64> = harness
+        .broker
+        .metrics(&harness.disk)
+        .iter()
+        .filter(|metric| metric.name == "PurgatorySize")
+        .map(|metric| metric.value)
+        .collect();
+    assert_eq!(sizes, [0, 2]);
+    harness.run(600);
+    let expired: Vec<i64> = harness
+        .broker
+        .metrics(&harness.disk)
+        .iter()
+        .filter(|metric| metric.name == "ExpiresPerSec")
+        .map(|metric| metric.value)
+        .collect();
+    assert_eq!(expired, [0, 1, 1]);
+}

@@ -1,0 +1,139 @@
+//! Tests of becoming leader or follower, and of leader epochs. LEO is the log end offset, HW the high watermark.
+
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{BrokerId, NodeId};
+use crate::base::offset::Offset;
+use crate::broker::harness::*;
+use crate::message::Purpose;
+
+#[test]
+fn a_leader_notes_its_epoch_before_any_record() {
+    let mut harness = BrokerHarness::with_log(log(&[(0, 0), (5, 2)], 4));
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 8, 1);
+    assert_eq!(harness.epochs(), [(0, 0), (5, 2), (8, 4)]);
+}
+
+#[test]
+fn without_a_new_leader_epoch_nothing_begins_anew() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1], Some(1), 8, 1);
+    harness.append(2);
+    harness.fetch(follower(2, 0));
+    harness.partition(0, &[1, 2], &[1], Some(1), 8, 2);
+    assert_eq!((harness.led().epoch_start_offset, harness.epochs()), (Offset(0), vec![(8, 0)]));
+    assert_eq!(harness.remote(2).0, 0);
+    assert_eq!(harness.replica().partition_epoch.0, 2);
+}
+
+#[test]
+fn older_metadata_is_ignored() {
+    for leader in [1, 2] {
+        let mut harness = BrokerHarness::new(&[]);
+        harness.partition(0, &[1, 2, 3], &[1, 2], Some(leader), 3, 5);
+        let before = harness.replica().clone();
+        harness.partition(0, &[1, 2], &[1], Some(3 - leader), 4, 4);
+        assert_eq!(*harness.replica(), before);
+    }
+}
+
+#[test]
+fn fetching_begins_anew_only_with_a_new_leader_epoch() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
+    harness.answer_fetch(2, answer(0, vec![batch(0, 2, 0)]));
+    let asked = |harness: &BrokerHarness| {
+        harness.last_requests.get(&(NodeId::Broker(BrokerId(2)), Purpose::Fetch)).map(|a| a.0)
+    };
+    let before = asked(&harness);
+    harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 1);
+    assert_eq!(asked(&harness), before);
+    assert_eq!(harness.broker.fetchers[&BrokerId(2)].state(id(0)).map(|s| s.lag), Some(Some(0)));
+    harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 1, 2);
+    let anew = harness.broker.fetchers[&BrokerId(2)].state(id(0)).expect("a fetch state");
+    assert_eq!((anew.current_leader_epoch.0, anew.fetch_offset, anew.lag), (1, Offset(2), None));
+    harness.partition(0, &[1, 2, 3], &[1, 3], Some(3), 2, 3);
+    assert!(!harness.broker.fetchers.contains_key(&BrokerId(2)));
+    assert!(harness.disconnected(), "the idle fetcher gives up its parked fetch");
+    assert_eq!(harness.asked_of(3), Some((2, 2, Some(0))));
+}
+
+#[test]
+fn a_follower_remembers_no_replicas_and_a_new_leader_none_of_its_former_ones() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
+    harness.fetch(follower(2, 0));
+    assert_eq!(harness.remote(2).0, 0);
+    harness.partition(0, &[1, 2], &[1, 2], Some(2), 1, 1);
+    assert!(harness.replica().as_leader().is_none());
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 2, 2);
+    assert_eq!(harness.remote(2), (-1, Some(0)));
+}
+
+#[test]
+fn a_leader_elected_again_keeps_what_it_knows() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
+    harness.append(1);
+    harness.fetch(follower(2, 1));
+    harness.wait(100);
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 1, 1);
+    assert_eq!(harness.remote(2), (1, Some(100)));
+    assert_eq!(harness.led().remote_replicas.len(), 1);
+    assert_eq!(harness.epochs(), [(0, 0), (1, 1)]);
+}
+
+#[test]
+fn a_stopping_broker_does_not_follow_where_it_lost_its_place() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 0);
+    harness.partition(1, &[1, 3], &[1], Some(1), 0, 0);
+    harness.partition(2, &[1, 3], &[3], Some(3), 0, 0);
+    harness.input(crate::input::Input::Stop);
+    harness.metadata(vec![registration(0, &[1, 2, 3], &[2], Some(2), 1, 1), registration(1, &[1, 3], &[], None, 1, 1)]);
+    let epoch = |harness: &BrokerHarness, n| harness.broker.partitions[&id(n)].leader_epoch.0;
+    assert_eq!((epoch(&harness, 0), epoch(&harness, 1), epoch(&harness, 2)), (1, 1, 0));
+    assert!(!harness.broker.fetchers.contains_key(&BrokerId(2)));
+    assert!(harness.broker.fetchers[&BrokerId(3)].state(id(2)).is_some());
+}
+
+#[test]
+fn without_a_leader_nothing_is_fetched_and_the_epoch_is_known() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
+    harness.partition(0, &[1, 2], &[], None, 1, 1);
+    assert!(harness.broker.fetchers.is_empty());
+    assert_eq!((harness.replica().leader_epoch.0, harness.replica().leader()), (1, None));
+    assert_eq!(harness.fetch(consumer(0).epoch(0)).error, ErrorCode::FencedLeaderEpoch);
+}
+
+/// Recording a_new_leader_with_an_older_high_watermark. The new leader has three records and HW 1; follower 3 has HW 3.
+#[test]
+fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_have_fetched() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
+    harness.answer_fetch(2, answer(1, vec![batch(0, 3, 0)]));
+    assert_eq!((harness.log_end_offset(), harness.high_watermark()), (3, 1));
+    harness.metadata(vec![registered(2, 102, true, false), registration(0, &[1, 2, 3], &[1, 3], Some(1), 1, 1)]);
+    assert_eq!((harness.high_watermark(), harness.epochs()), (1, vec![(0, 0), (1, 3)]));
+    let latest = crate::message::list_offsets::OffsetSpec::Latest;
+    assert_eq!(harness.list_offset(consumer(0).reader, latest, None).0, ErrorCode::OffsetNotAvailable);
+    let parked = harness.park(follower(3, 3).epoch(1).last_epoch(0).waits(1));
+    assert_eq!(harness.high_watermark(), 3);
+    assert_eq!(harness.list_offset(consumer(0).reader, latest, None), (ErrorCode::None, 3));
+    harness.run(500);
+    assert_eq!(harness.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(3)));
+}
+
+#[test]
+fn a_partition_taken_away_answers_what_waited_for_it_and_leaves_no_log() {
+    let mut harness = BrokerHarness::new(&[]);
+    harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
+    let (produce, _) = harness.produce(0, 1, crate::base::config::Acks::All);
+    let fetch = harness.park(follower(2, 0).epoch(0).waits(1 << 30));
+    harness.partition(0, &[2], &[2], Some(2), 1, 1);
+    let produced = harness.produced(produce).expect("an answer");
+    assert_eq!((produced.error, produced.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
+    assert_eq!(harness.fetched(fetch).map(|a| a.error), Some(ErrorCode::NotLeaderOrFollower));
+    assert!(harness.disk.log(id(0)).is_none());
+    assert!(harness.broker.partitions.is_empty());
+}

@@ -1,0 +1,55 @@
+//! Reads the facts that a story can test about a group, its offsets and its members.
+//!
+//! The parser has already checked each fact's name against `language::condition`, so the last arm of each match is the one
+//! remaining fact.
+
+use replication::base::group::CommittedOffset;
+use replication::client::consumer::group::GroupClient;
+use simulation::cluster::Cluster;
+use simulation::names::Label;
+
+use crate::language::condition::FactValue;
+use crate::language::value::PartitionName;
+
+#[inline(never)]
+pub fn of_group(cluster: &Cluster, group: &str, fact: &str) -> Option<FactValue> {
+    if fact == "coordinator" {
+        return Some(FactValue::Broker(cluster.group_coordinator(group).map(|broker| broker.0)));
+    }
+    let group = cluster.group(group)?;
+    let state = group.state?;
+    Some(match fact {
+        "state" => FactValue::Text(state.name().into()),
+        "protocol" => FactValue::Text(group.protocol.name().into()),
+        "epoch" => FactValue::Number(group.epoch.into()),
+        _ => FactValue::Number(group.members.len() as i64),
+    })
+}
+
+#[inline(never)]
+pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact: &str) -> Option<FactValue> {
+    let (group, name) = (cluster.group(group), partition.named());
+    let number =
+        |committed: Option<&CommittedOffset>| FactValue::Number(committed.map_or(-1, |committed| committed.offset.0));
+    Some(match fact {
+        "saved" => number(group.as_ref().and_then(|group| group.offsets.get(&name))),
+        "pending" => number(group.as_ref().and_then(|group| group.pending.get(&name))),
+        "owner" => FactValue::Text(group?.owner(&name)?.id.client.label(cluster)),
+        _ => {
+            let (_, leader) = cluster.acting_leader(cluster.partition_named(&name.topic, name.partition)?)?;
+            FactValue::Number(leader.high_watermark.0 - group?.offsets.get(&name)?.offset.0)
+        }
+    })
+}
+
+#[inline(never)]
+pub fn of_member(member: &GroupClient, fact: &str) -> Option<FactValue> {
+    Some(match fact {
+        "epoch" => FactValue::Number(member.generation.into()),
+        "commit" if member.awaits_manual_commit() => FactValue::Text("waiting".into()),
+        "commit" => {
+            FactValue::Text(member.last_manual_commit?.map_or_else(|failure| failure.exception, |()| "ok").into())
+        }
+        _ => FactValue::Text(member.error.as_deref()?.into()),
+    })
+}

@@ -1,0 +1,51 @@
+//! Facts about the fate of records, from the ledger.
+
+use replication::base::id::ClientId;
+use simulation::ground_truth::BatchTruth;
+use simulation::history::History;
+use simulation::ledger::{Fate, Ledger, appends};
+
+use crate::language::condition::FactValue;
+
+/// `lost` and `duplicated`; `None` for any other fact.
+pub fn of_producer(history: &History, producer: ClientId, name: &str) -> Option<FactValue> {
+    let counts: fn(&Ledger<'_>, &BatchTruth) -> bool = match name {
+        "lost" => |ledger, batch| ledger.is_acknowledged(batch) && ledger.fate(batch) == Fate::Lost,
+        "duplicated" => |ledger, batch| ledger.appends_at_leader(batch).count() > 1,
+        _ => return None,
+    };
+    let ledger = Ledger::new(history.world(), history.track());
+    let batches = history.world().truth.senders.get(&producer).into_iter().flat_map(|sender| sender.batches.iter());
+    Some(FactValue::Number(batches.filter(|batch| counts(&ledger, batch)).map(|batch| i64::from(batch.records)).sum()))
+}
+
+/// `read-then-lost` and `duplicated`; `None` for any other fact.
+pub fn of_consumer(history: &History, consumer: ClientId, name: &str) -> Option<FactValue> {
+    let wants_lost = match name {
+        "read-then-lost" => true,
+        "duplicated" => false,
+        _ => return None,
+    };
+    let ledger = Ledger::new(history.world(), history.track());
+    let mut count = 0;
+    for batch in history.world().truth.senders.values().flat_map(|sender| sender.batches.iter()) {
+        if !wants_lost || ledger.fate(&batch) == Fate::Lost {
+            let least = if wants_lost { 1 } else { 2 };
+            count += (0..batch.records).filter(|index| times_read(history, consumer, &batch, *index) >= least).count();
+        }
+    }
+    Some(FactValue::Number(count as i64))
+}
+
+/// How often a consumer was given one record of a batch, from any place at which a leader has appended the batch.
+fn times_read(history: &History, consumer: ClientId, batch: &BatchTruth, index: u32) -> usize {
+    let truth = &history.world().truth;
+    let Some(partition) = batch.partition else { return 0 };
+    let Some(reads) = truth.reads.get(&(consumer, partition)) else { return 0 };
+    let delivered = appends(batch).filter(|place| !truth.has_skipped(consumer, partition, place.base_offset));
+    let times = delivered.map(|place| {
+        let offset = place.base_offset + i64::from(index);
+        reads.iter().filter(|read| read.epoch == place.epoch && (read.from..read.next).contains(&offset)).count()
+    });
+    times.sum()
+}

@@ -1,0 +1,51 @@
+//! The facts of a controller quorum and of its members.
+
+use replication::base::id::{ControllerId, NodeId};
+use replication::log::metadata_record::MetadataRecord;
+use simulation::cluster::Cluster;
+
+use crate::language::condition::FactValue;
+
+fn controllers(ids: &[ControllerId]) -> FactValue {
+    FactValue::list(&Vec::from_iter(ids.iter().map(ToString::to_string)))
+}
+
+#[inline(never)]
+pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
+    let quorum = cluster.quorum.as_ref()?;
+    Some(match name {
+        "state" => FactValue::Text(cluster.quorum_state().into()),
+        "leader" => controllers(cluster.active_controller().as_slice()),
+        "epoch" => FactValue::Number(quorum.leaders.last()?.0.0.into()),
+        "hw" => FactValue::Number(quorum.committed.end_offset()),
+        "voters" => controllers(&cluster.voters()),
+        "voter-count" => FactValue::Number(cluster.voters().len() as i64),
+        "topics" => FactValue::list(&Vec::from_iter(cluster.metadata()?.topic_ids.keys().map(ToString::to_string))),
+        _ => return None,
+    })
+}
+
+#[inline(never)]
+pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValue> {
+    let node = cluster.other_half(node).map_or(node, |other| other.min(node));
+    let stored = cluster.raft_disk(node)?;
+    Some(match name {
+        "role" => FactValue::Text(
+            node.controller().map_or(cluster.node(node).and(Some("observer")), |id| cluster.raft_role(id))?.into(),
+        ),
+        "epoch" => FactValue::Number(stored.election.epoch.0.into()),
+        "leader" => controllers(cluster.believed_leader(node).as_slice()),
+        "voted-for" => controllers(&[stored.election.voted_for?.id]),
+        "leo" => FactValue::Number(stored.log.end_offset()),
+        "hw" => FactValue::Number(cluster.raft(node)?.high_watermark),
+        "uncommitted" => FactValue::Number(cluster.uncommitted(node.controller()?).len() as i64),
+        "uncommitted-topics" => {
+            let topics = cluster.uncommitted(node.controller()?).into_iter().filter_map(|record| match &*record {
+                MetadataRecord::Topic { name, .. } => Some(name.to_string()),
+                _ => None,
+            });
+            FactValue::list(&Vec::from_iter(topics))
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,138 @@
+//! Plays a session in slices, so that the page can draw and handle input between them.
+//!
+//! It plays the story, then the user's recorded actions, then the time up to the moment that is to be shown.
+//! New lines in an open session are played the same way.
+
+use std::iter::Enumerate;
+use std::sync::Arc;
+use std::vec::IntoIter;
+
+use super::Session;
+use super::user_actions::OpenOptions;
+use crate::language::command::{Command, Line};
+use crate::language::error::{Code, StoryError};
+use crate::language::limits;
+use crate::story::Story;
+use crate::work_budget::WorkBudget;
+
+/// In the estimate of progress, a line weighs as much as this much model time, in µs.
+const LINE_WEIGHT: u64 = 1_000_000;
+/// What starting a line counts for, in the units of `History::cost`. A line may take time without taking a step.
+const LINE_COST: u64 = 50;
+
+#[derive(Debug)]
+pub struct SessionLoader {
+    session: Session,
+    story: IntoIter<Arc<Line>>,
+    /// The lines of `story` are a new act of the user.
+    is_act: bool,
+    /// The model time at the start, in µs.
+    start_time: u64,
+    user_actions: Enumerate<IntoIter<String>>,
+    /// The time to extend the run to, in µs since the story's `begin`; `None` once that is queued.
+    until: Option<u64>,
+    /// The bound on work for a shipped story, which applies only once the story itself is played.
+    budget_after_story: Option<WorkBudget>,
+    lines: u64,
+    /// The model time of the `run` and `run to` lines, in µs, for the estimate of progress.
+    planned_time: u64,
+}
+
+impl SessionLoader {
+    /// Parses the story. Nothing is played yet.
+    pub fn new(text: &str, options: OpenOptions<'_>) -> Result<SessionLoader, StoryError> {
+        let story = Story::parse(text)?;
+        if text.len() + options.user_actions.len() > limits::TEXT_BYTES {
+            let found = format!("{} bytes", text.len() + options.user_actions.len());
+            let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
+            return Err(StoryError::new(Code::TextTooLong, (1, 1), found, expected));
+        }
+        let mut session = Session::unplayed(text, &story);
+        let OpenOptions { is_shipped, .. } = options;
+        session.runner.budget = WorkBudget::new(options.work_limit.filter(|_| !is_shipped));
+        let user_actions = Vec::from_iter(options.user_actions.lines().map(String::from));
+        let loader = SessionLoader::of_lines(session, story.lines, false);
+        Ok(SessionLoader {
+            lines: loader.lines + user_actions.len() as u64,
+            user_actions: user_actions.into_iter().enumerate(),
+            until: Some(options.until),
+            budget_after_story: is_shipped.then(|| WorkBudget::new(options.work_limit)),
+            planned_time: loader.planned_time.max(options.until).min(limits::MODEL_TIME),
+            ..loader
+        })
+    }
+
+    pub(super) fn of_lines(session: Session, lines: Vec<Arc<Line>>, is_act: bool) -> SessionLoader {
+        let start_time = session.runner.mark().time;
+        let planned_time = lines.iter().fold(0u64, |planned, line| match line.command {
+            Command::Run(time) => planned.saturating_add(time),
+            Command::RunTo { time, .. } => planned.max(time.saturating_sub(start_time)),
+            _ => planned,
+        });
+        SessionLoader {
+            session,
+            lines: lines.len() as u64,
+            story: lines.into_iter(),
+            is_act,
+            start_time,
+            user_actions: Vec::new().into_iter().enumerate(),
+            until: None,
+            budget_after_story: None,
+            planned_time: planned_time.min(limits::MODEL_TIME),
+        }
+    }
+
+    /// Plays about `work` units (see `History::cost`). Returns whether everything is played.
+    pub fn advance(&mut self, work: u64) -> Result<bool, StoryError> {
+        let mut left = work;
+        while left > 0 {
+            let before = self.session.history().cost();
+            if !self.session.runner.resume(before.saturating_add(left))? {
+                break;
+            }
+            if !self.start_next()? {
+                return Ok(true);
+            }
+            left = left.saturating_sub(LINE_COST + self.session.history().cost().saturating_sub(before));
+        }
+        Ok(false)
+    }
+
+    /// Returns whether there was something left to start.
+    fn start_next(&mut self) -> Result<bool, StoryError> {
+        let session = &mut self.session;
+        if let Some(line) = self.story.next() {
+            return session.runner.start_line(line, self.is_act).map(|()| true);
+        }
+        if let Some(budget) = self.budget_after_story.take() {
+            session.runner.budget = budget;
+        }
+        match self.user_actions.next() {
+            Some((0, anchor)) => session.go_to_anchor(1, &anchor)?,
+            Some((n, text)) => session.replay_line(n as u32 + 1, &text)?,
+            None => {
+                let Some(until) = self.until.take() else { return Ok(false) };
+                // Everything that is due up to that time, without a step that only moves the clock.
+                let after = session.begin().time.saturating_add(until).saturating_add(1);
+                session.runner.queue_run_to(after, Some(0))?;
+            }
+        }
+        Ok(true)
+    }
+
+    /// An estimate in percent. A run that is heading for the limit on steps reaches 100 there.
+    pub fn progress(&self) -> u32 {
+        let mark = self.session.runner.mark();
+        let lines_started = self.lines - (self.story.len() + self.user_actions.len()) as u64;
+        let played = lines_started * LINE_WEIGHT + (mark.time - self.start_time).min(self.planned_time);
+        let all = (self.lines + 1) * LINE_WEIGHT + self.planned_time;
+        (100 * played / all).max(100 * mark.position / limits::STEPS) as u32
+    }
+
+    /// Plays whatever is left.
+    pub fn finish(mut self) -> Result<Session, StoryError> {
+        self.advance(u64::MAX)?;
+        self.session.runner.budget = WorkBudget::new(None);
+        Ok(self.session)
+    }
+}

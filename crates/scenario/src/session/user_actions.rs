@@ -1,0 +1,106 @@
+//! The user's actions in a story, as a separate text. A shared link holds this text beside the story.
+//!
+//! The first line is an anchor such as `run to 3.2s steps=2`: the model time at which the user first acted. It is a
+//! time and
+//! not a line number, so that a link stays valid when the story gets another caption. `steps` counts the steps taken at
+//! exactly
+//! that microsecond. The user's lines follow, in the story language.
+
+use replication::base::time::SimTime;
+use simulation::history::Position;
+
+use crate::language::command::Command;
+use crate::language::error::{Code, StoryError};
+use crate::language::value::print_duration;
+use crate::language::{limits, line};
+use crate::runner::Mark;
+use crate::session::Session;
+use crate::session::loader::SessionLoader;
+
+/// What to play after the story itself, and the limit on work.
+#[derive(Clone, Copy, Default, Debug)]
+pub struct OpenOptions<'a> {
+    /// The user's actions, as `Session::user_actions` returns them.
+    pub user_actions: &'a str,
+    /// The run is extended to this time, in µs since the story's `begin`.
+    pub until: u64,
+    /// The limit in units of `WorkBudget`; unlimited if `None`.
+    pub work_limit: Option<u64>,
+    /// A shipped story is trusted, so only what comes after it counts towards `work_limit`.
+    pub is_shipped: bool,
+}
+
+impl Session {
+    /// Plays a story, replays the user's actions and extends the run, all within the work limit.
+    pub fn open_with(text: &str, options: OpenOptions<'_>) -> Result<Session, StoryError> {
+        SessionLoader::new(text, options)?.finish()
+    }
+
+    /// The user's actions as text. Opening the story with that text reproduces this run up to the last action.
+    pub fn user_actions(&mut self) -> String {
+        let first = self.runner.executed.iter().position(|executed| executed.is_user_action);
+        let Some(first) = first else { return String::new() };
+        let executed = &self.runner.executed[first];
+        let is_place = matches!(executed.line.command, Command::RunTo { .. });
+        let (at, skipped) = if is_place { (executed.to, 1) } else { (executed.from, 0) };
+        let mut lines = vec![self.anchor(at)];
+        let executed = self.runner.executed[first + skipped..].iter();
+        lines.extend(executed.map(|executed| executed.line.text.clone()));
+        lines.join("\n")
+    }
+
+    fn anchor(&mut self, at: Mark) -> String {
+        let steps = at.position - self.last_before(at.time);
+        let since_begin = at.time.saturating_sub(self.begin().time);
+        format!("run to {} steps={steps}", print_duration(since_begin))
+    }
+
+    /// The last position whose time is before `time`, or 0 if there is none.
+    fn last_before(&mut self, time: u64) -> Position {
+        let Some(before) = time.checked_sub(1) else { return 0 };
+        let history = &mut self.runner.history;
+        let here = history.position();
+        history.seek_time(SimTime(before));
+        let found = history.position();
+        history.seek(here);
+        found
+    }
+
+    /// Seeks to the user's first act and drops the rest of the story.
+    pub(super) fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
+        let anchor = line(number, text, &mut self.declared.clone())?;
+        let Some((time, steps)) = anchor.as_ref().and_then(|anchor| match anchor.command {
+            Command::RunTo { time, steps } => Some((self.begin().time + time, steps.unwrap_or(1))),
+            _ => None,
+        }) else {
+            let expected = "recorded actions begin with a line such as run to 3.2s steps=1";
+            return Err(StoryError::new(Code::NotPossible, (number, 1), format!("replay {text}"), expected));
+        };
+        let end = self.end();
+        let base = if time > end.time { end.position } else { self.last_before(time) };
+        let position = base.saturating_add(steps);
+        if position <= end.position {
+            // The link may come from another version of the engine, which took more steps at that time.
+            let last = self.last_before(time + 1);
+            self.go_back(self.between_lines(position.min(last).max(self.begin().position)));
+            return Ok(());
+        }
+        self.go_back(end.position);
+        let more = position - end.position;
+        let place = format!("run to {} steps={more}", print_duration(time - self.begin().time));
+        self.replay_line(number, &place)
+    }
+
+    /// Starts to replay one of the user's lines.
+    pub(super) fn replay_line(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
+        if number as usize > limits::LINES {
+            let expected = format!("a story has at most {} lines", limits::LINES);
+            return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
+        }
+        let Some(line) = line(number, text, &mut self.declared)? else {
+            return Ok(());
+        };
+        Session::check_user_action(&line)?;
+        self.runner.start_line(line.into(), true)
+    }
+}

@@ -1,0 +1,71 @@
+//! A work limit for untrusted runs, such as a stranger's link.
+//!
+//! Work is counted, not timed, so the same run costs the same on every machine. One unit is a step of a small cluster.
+//! A step of a large cluster costs more units, because it is more expensive to checkpoint and to draw.
+
+use replication::client::producer::Producer;
+use replication::node::Node;
+use simulation::cluster::Cluster;
+
+/// The number of connections, replicas or queued records that add one unit to a step.
+const LINKS: u64 = 150;
+const REPLICAS: u64 = 100;
+const PENDING: u64 = 50;
+/// The cost of a step is recomputed at this interval.
+const RECOUNT_STEPS: u64 = 32;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct WorkBudget {
+    /// Units that may still be spent; unlimited if `None`.
+    left: Option<u64>,
+    /// The cost of one step at the cluster's current size.
+    step_cost: u64,
+}
+
+impl WorkBudget {
+    pub fn new(limit: Option<u64>) -> WorkBudget {
+        WorkBudget { left: limit, step_cost: 1 }
+    }
+
+    /// Charges one step. Fails, with the step's cost, if that exceeds what is left.
+    pub fn spend(&mut self, cluster: &Cluster) -> Result<(), BudgetExceeded> {
+        let Some(left) = self.left else { return Ok(()) };
+        if cluster.steps.is_multiple_of(RECOUNT_STEPS) {
+            self.step_cost = units(cluster);
+        }
+        match left.checked_sub(self.step_cost) {
+            Some(left) => {
+                self.left = Some(left);
+                Ok(())
+            }
+            None => Err(BudgetExceeded { step_cost: self.step_cost }),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct BudgetExceeded {
+    /// The cost of the step that did not fit.
+    pub step_cost: u64,
+}
+
+fn units(cluster: &Cluster) -> u64 {
+    let links = cluster.network.links().count() as u64;
+    let registrations = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
+    let replicas: usize = registrations.map(|(_, of)| of.replicas.len()).sum();
+    let processes = cluster.slots.values().filter_map(|slot| slot.process.as_deref());
+    let pending: usize = processes
+        .map(|process| match process {
+            Node::Producer(producer) => pending(producer),
+            _ => 0,
+        })
+        .sum();
+    1 + links / LINKS + replicas as u64 / REPLICAS + pending as u64 / PENDING
+}
+
+/// Records passed to `send()` that are still queued in the producer.
+fn pending(producer: &Producer) -> usize {
+    let queues = producer.accumulator().queues().values();
+    let queued: usize = queues.flat_map(|queue| &queue.batches).map(|batch| batch.records().len()).sum();
+    producer.calls().len() + queued
+}

@@ -1,0 +1,122 @@
+//! Changes that leave no trace in a process: messages sent, reasons given, results handed to an application.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::id::NodeId;
+use replication::base::offset::Offset;
+use replication::base::why::Why;
+use replication::message::{Body, Envelope, Request, Response};
+
+use crate::event::Step;
+use crate::network::{Content, Link};
+use crate::observe::Change;
+
+/// Changes that leave no trace in the state, taken from the reasons that the process reported.
+pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
+    if step.explained.is_empty() {
+        return;
+    }
+    let change = |why: &Why| match (why, step.actor()?) {
+        (
+            Why::DuplicateBatch { partition, producer, base_sequence, last_sequence, base_offset },
+            NodeId::Broker(broker),
+        ) => Some(Change::DuplicateRecognised {
+            broker,
+            partition: *partition,
+            producer: *producer,
+            base_sequence: *base_sequence,
+            last_sequence: *last_sequence,
+            base_offset: *base_offset,
+        }),
+        (&Why::PositionTruncated { partition, position, end_offset, .. }, NodeId::Client(consumer)) => {
+            Some(Change::PositionTruncated { consumer, partition, from: position, to: end_offset })
+        }
+        (&Why::PositionReset { partition, from, to }, NodeId::Client(consumer)) => {
+            Some(Change::PositionReset { consumer, partition, from, to })
+        }
+        (Why::Group(group, event), node) => crate::group::changes::change(node, group, event),
+        (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
+        // NEW_LEADER_ELECTED is no refusal: the proposal was accepted, and moved the leadership.
+        (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
+            Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })
+        }
+        (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
+            Some(Change::ProducerEpochBumped { client, producer: *producer })
+        }
+        _ => None,
+    };
+    changes.extend(step.explained.iter().filter_map(|why| match why {
+        Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
+        // A call can end within the act that makes it, and an act has no actor.
+        Why::Txn(event) => crate::txn::events::change(event, step.actor()),
+        _ => change(why),
+    }));
+}
+
+/// The results that a client returned to its application.
+pub(super) fn completion_changes(step: &Step, changes: &mut Vec<Change>) {
+    let Some(client) = step.actor().and_then(NodeId::client) else {
+        return;
+    };
+    for completion in &step.completed {
+        changes.push(Change::Completed { client, completion: completion.clone() });
+    }
+}
+
+/// The messages that this step put on a link.
+pub(super) fn sent_changes(link: &Link, step: &Step, changes: &mut Vec<Change>) {
+    for lane in [&link.requests, &link.responses] {
+        for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step.number) {
+            if let Content::Message(envelope) = &packet.content {
+                message_changes(envelope, changes);
+            }
+        }
+    }
+}
+
+fn message_changes(envelope: &Envelope, changes: &mut Vec<Change>) {
+    let (from, to) = (envelope.sender(), envelope.receiver());
+    match (&envelope.body, from, to) {
+        (Body::Request(Request::Produce(produce)), NodeId::Client(client), NodeId::Broker(to)) => {
+            for (partition, batch) in &produce.batches {
+                changes.push(Change::ProduceSent {
+                    client,
+                    to,
+                    partition: *partition,
+                    first: batch.records[0].id,
+                    records: batch.records.len() as u32,
+                    acks: produce.acks,
+                    attempt: batch.attempt,
+                });
+            }
+        }
+        (Body::Response(Response::Produce(produce)), NodeId::Broker(broker), NodeId::Client(client)) => {
+            for answer in &produce.partitions {
+                changes.push(Change::ProduceAnswered {
+                    broker,
+                    client,
+                    partition: answer.partition,
+                    base_offset: answer.base_offset,
+                    error: answer.error,
+                });
+            }
+        }
+        (Body::Response(Response::Fetch(fetch)), NodeId::Broker(broker), reader) => {
+            for answer in &fetch.partitions {
+                if answer.records.is_empty() && answer.diverging_epoch.is_none() && !answer.error.is_error() {
+                    continue;
+                }
+                changes.push(Change::FetchAnswered {
+                    broker,
+                    reader,
+                    partition: answer.partition,
+                    base_offset: answer.records.first().map_or(Offset::UNKNOWN, |batch| batch.base_offset),
+                    records: answer.records.iter().map(|batch| batch.records.len() as u32).sum(),
+                    high_watermark: answer.high_watermark,
+                    diverging_epoch: answer.diverging_epoch,
+                    error: answer.error,
+                });
+            }
+        }
+        _ => {}
+    }
+}

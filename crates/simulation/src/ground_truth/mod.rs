@@ -1,0 +1,313 @@
+//! The ground truth: facts that no Kafka process can know but that the ledger and the invariants need, such as the fate
+//! of each record and the highest offset ever committed.
+//!
+//! It is updated after every input, for the partitions that the input can change, and never influences the run. It
+//! grows by a few bytes per record and some more per batch, and is shared between clones.
+
+mod rows;
+mod updates;
+
+use std::borrow::Cow;
+use std::sync::Arc;
+
+use replication::base::chunks::Chunks;
+use replication::base::config::Acks;
+use replication::base::epoch::{LeaderEpoch, PartitionEpoch};
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::offset::Offset;
+use replication::base::set::Set;
+use replication::base::time::SimTime;
+use replication::log::metadata_record::PartitionRegistration;
+use replication::log::record_batch::RecordBatch;
+use replication::message::application::SendError;
+
+use crate::cluster::End;
+use crate::exemption::Recovery;
+use crate::gaps::Gaps;
+use crate::group::ground_truth::GroupTruth;
+use crate::packed::PackedList;
+use crate::txn::ground_truth::TxnTruth;
+
+/// Everything that is recorded about a run besides the cluster's current state.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct GroundTruth {
+    /// Per client that sends records.
+    pub senders: Map<ClientId, Sender>,
+    pub partitions: Arc<Map<TopicPartition, Arc<PartitionTruth>>>,
+    /// The offset ranges that each consumer has received.
+    pub reads: Map<(ClientId, TopicPartition), Arc<Vec<Read>>>,
+    /// Consumer positions that jumped without a seek: the expected and the actual offset.
+    pub jumps: Chunks<Jump>,
+    /// Consumers and partition numbers whose position was set by an assignment, reset or truncation, and that have read
+    /// nothing since. Their next read is not a jump.
+    pub(crate) assigned: Set<(ClientId, i32)>,
+    /// Every removal of records from a log.
+    pub losses: Chunks<Arc<Loss>>,
+    /// How and when each process last ended, oldest first.
+    pub ends: Chunks<ProcessEnd>,
+    /// How many records of the metadata log have been processed.
+    pub(crate) metadata_end: u64,
+    /// The batches sent so far, by sender and receiver.
+    pub traffic: Arc<Map<(NodeId, NodeId), Traffic>>,
+    /// Raw Produce requests without an answer yet: the first record of each batch.
+    pub(crate) raw: Map<(ClientId, CorrelationId), Vec<(TopicPartition, RecordId)>>,
+    /// `None` until the first transaction.
+    pub txn: Option<Arc<TxnTruth>>,
+    /// Records handed to each consumer's application, repeats included.
+    pub received: Map<ClientId, u64>,
+    /// Consumers that have restarted or moved to their group's offset, and have read nothing since. Their next read is
+    /// not a jump.
+    pub(crate) restarted: Set<(ClientId, TopicPartition)>,
+    pub groups: Option<Arc<GroupTruth>>,
+}
+
+/// The records of one client.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Sender {
+    /// By `RecordId::n`.
+    pub records: PackedList<RecordTruth>,
+    pub batches: PackedList<BatchTruth>,
+    /// Records whose result the application has received, or never will because it ended.
+    pub completed: u32,
+    /// How many of the completed records succeeded.
+    pub acknowledged: u32,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct RecordTruth {
+    /// When the application called `send()`.
+    pub sent_at: SimTime,
+    /// Index into `Sender::batches`, once the record is in a batch.
+    pub batch: Option<u32>,
+}
+
+/// The history of a batch, which all its records share.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct BatchTruth {
+    pub first: RecordId,
+    pub records: u32,
+    /// `None` if the batch failed before it was assigned a partition.
+    pub partition: Option<TopicPartition>,
+    pub acks: Option<Acks>,
+    /// When it was first sent; `None` if never.
+    pub sent_at: Option<SimTime>,
+    /// How many times it was sent.
+    pub attempts: u32,
+    /// The broker that received the last attempt.
+    pub sent_to: Option<BrokerId>,
+    /// With acks=0: the last broker that silently refused the batch.
+    pub rejected_by: Option<Rejection>,
+    /// A raw request repeated the sequence numbers of an earlier batch, so the leader returned that batch's offset and
+    /// wrote nothing.
+    pub is_raw_copy: bool,
+    pub result: Option<FinalResult>,
+    /// Where a leader appended it first.
+    pub append: Option<Append>,
+    /// Further appends of the same batch, after retries.
+    pub copies: Vec<Append>,
+    /// The time and step at which a high watermark first passed it.
+    pub committed: Option<(SimTime, u64)>,
+}
+
+/// A broker received a batch and did not append it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Rejection {
+    pub broker: BrokerId,
+    /// Whether it was the leader according to its own metadata.
+    pub led: bool,
+}
+
+/// What one process sent to another. Simplified: only record batches are counted, not the requests and responses around
+/// them.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Traffic {
+    pub batches: u64,
+    pub bytes: u64,
+}
+
+/// A leader wrote a batch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Append {
+    pub broker: BrokerId,
+    pub base_offset: Offset,
+    pub epoch: LeaderEpoch,
+    pub at: SimTime,
+    pub step: u64,
+}
+
+/// The final result that a producer gave its application.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct FinalResult {
+    pub outcome: Outcome,
+    pub at: SimTime,
+    pub step: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Outcome {
+    Acknowledged {
+        base_offset: Option<Offset>,
+    },
+    Failed(SendError),
+    /// The error in the response to a raw request.
+    Refused(ErrorCode),
+    /// A raw request's connection was lost, or it expects no answer.
+    Unknown,
+}
+
+/// The history of a partition: its highest committed offset, its leaders, and the failures that affect its guarantees.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct PartitionTruth {
+    /// The highest high watermark that any leader has reached. An unclean election lowers it to the new leader's log
+    /// end.
+    pub true_high_watermark: Offset,
+    /// Each leader epoch that the controller wrote, oldest first.
+    pub leaderships: Vec<Leadership>,
+    /// Failures since the ISR was last full and caught up.
+    pub failures: FailureCount,
+    /// The most simultaneous failures that included lost records, since the partition was last healthy.
+    pub worst_failures: FailureCount,
+    /// Replicas whose disks have lost records since the partition was last healthy.
+    pub damaged: Set<BrokerId>,
+    pub damaged_replica_has_led: bool,
+    /// The least safe election since the partition was last healthy, not counting `Election::WithoutConsent`.
+    pub riskiest_election: Election,
+    /// The lowest effective `min.insync.replicas` that the partition has ever had.
+    pub least_min_isr: i32,
+    /// The effective `min.insync.replicas` in the controller's metadata.
+    pub min_isr: i32,
+    /// The leader's epochs when new metadata made it drop an unanswered ISR proposal. The controller may have accepted
+    /// the proposal; until the leader learns that, it does not wait for the new members. Source: Partition.makeLeader.
+    pub dropped_proposal: Option<(LeaderEpoch, PartitionEpoch)>,
+    /// Whether the leader has committed records while it had those epochs.
+    pub committed_after_drop: bool,
+    /// Followers that a leader has proposed for the ISR without a broker epoch, since the controller last changed the partition.
+    pub proposed_without_epoch: Set<BrokerId>,
+    /// The gaps in Kafka's guarantees that have opened since the partition was last healthy.
+    pub gaps: Gaps,
+    pub recovery: Option<Recovery>,
+    /// Brokers whose checkpoint was above the high watermark at that recovery, and has not been written since.
+    pub stale_checkpoints: Set<BrokerId>,
+    /// Below this offset, logs keep the traces of `Gaps::reused_offsets` after they have recovered.
+    pub reused_below: Offset,
+    /// The highest log start offset that any replica has had, even if its disk has been lost since.
+    pub deleted_below: Offset,
+    /// When the controller deleted its topic.
+    pub deleted_at: Option<SimTime>,
+    /// The controller's record as last written.
+    pub registration: Arc<PartitionRegistration>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Leadership {
+    pub epoch: LeaderEpoch,
+    /// `None`: the controller wrote that there is no leader.
+    pub leader: Option<BrokerId>,
+    pub election: Election,
+    /// Requested by kafka-leader-election, so no setting could have prevented it.
+    pub asked: bool,
+    pub at: SimTime,
+    pub step: u64,
+    /// The leader's log end offset when it became leader; `None` until it has.
+    pub start_offset: Option<Offset>,
+}
+
+/// How a leader was elected.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Election {
+    /// From the ISR or ELR, or there is no leader.
+    Clean,
+    /// The ISR and ELR were empty, and the last known leader was elected.
+    LastKnownLeader,
+    /// From outside ISR and ELR, allowed by the topic or requested by an operator.
+    Unclean,
+    /// From outside ISR and ELR without permission. Kafka never does this.
+    WithoutConsent,
+}
+
+/// Counts the failures among a partition's replicas.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct FailureCount {
+    /// Processes that ended without a clean shutdown, whatever became of their disks.
+    pub unclean_ends: u32,
+    /// Disks that lost records of the partition, or everything.
+    pub lossy_disks: u32,
+}
+
+/// A consumer received the offsets `from..next`, all of one leader epoch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Read {
+    pub from: Offset,
+    pub next: Offset,
+    pub epoch: LeaderEpoch,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Jump {
+    pub client: ClientId,
+    pub partition: TopicPartition,
+    pub from: Offset,
+    pub to: Offset,
+    pub at: SimTime,
+    pub step: u64,
+}
+
+/// The removal of records from the end of one replica's log.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Loss {
+    pub broker: BrokerId,
+    pub partition: TopicPartition,
+    /// The log end offset before the removal.
+    pub from: Offset,
+    /// The log end offset after it.
+    pub to: Offset,
+    pub at: SimTime,
+    pub step: u64,
+    pub cause: LossCause,
+    /// The high watermark that the replica had, if its process ran.
+    pub high_watermark: Option<Offset>,
+    pub batches: Vec<Arc<RecordBatch>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum LossCause {
+    /// The replica cut its log to match its leader's.
+    Truncation,
+    PowerLoss,
+    DiskLoss,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct ProcessEnd {
+    pub node: NodeId,
+    pub end: End,
+    pub at: SimTime,
+    pub step: u64,
+}
+
+impl GroundTruth {
+    pub fn gaps(&self, partition: TopicPartition) -> Gaps {
+        self.partitions.get(&partition).map(|tracked| tracked.gaps).unwrap_or_default()
+    }
+
+    /// Whether a power loss or a lost disk has ever taken records from this replica.
+    pub fn disk_lost_records(&self, broker: BrokerId, partition: TopicPartition) -> bool {
+        let mut losses = self.losses.iter().filter(|loss| loss.cause != LossCause::Truncation);
+        losses.any(|loss| loss.broker == broker && loss.partition == partition)
+    }
+
+    /// Whether a consumer skipped this batch because its transaction was aborted.
+    pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
+        self.txn.as_ref().is_some_and(|txn| txn.has_skipped(consumer, partition, base_offset))
+    }
+
+    /// The history of a record and of its batch.
+    pub fn record(&self, id: RecordId) -> Option<(RecordTruth, Option<Cow<'_, BatchTruth>>)> {
+        let sender = self.senders.get(&id.producer)?;
+        let record = *sender.records.get(id.n as usize)?;
+        let batch = record.batch.and_then(|index| sender.batches.get(index as usize));
+        Some((record, batch))
+    }
+}

@@ -1,0 +1,98 @@
+//! Column encodings that compress the history of records and batches. They cover only the common case: a batch that was
+//! appended once, committed and acknowledged. Any other batch is stored uncompressed (see `packed.rs`).
+
+use replication::base::config::Acks;
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{BrokerId, ClientId, RecordId, TopicId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::time::SimTime;
+
+use crate::ground_truth::{Append, BatchTruth, FinalResult, Outcome, RecordTruth};
+use crate::packed::Row;
+
+const ACKS: [Acks; 3] = [Acks::None, Acks::Leader, Acks::All];
+
+impl Row for RecordTruth {
+    type Columns = [u64; 2];
+
+    fn to_columns(&self) -> Option<Self::Columns> {
+        Some([self.sent_at.0, self.batch?.into()])
+    }
+
+    fn from_columns(&[sent_at, batch]: &Self::Columns) -> Self {
+        RecordTruth { sent_at: SimTime(sent_at), batch: Some(batch as u32) }
+    }
+}
+
+impl Row for BatchTruth {
+    type Columns = [u64; 17];
+
+    /// Later times are stored relative to the time of sending, which takes fewer bits.
+    fn to_columns(&self) -> Option<Self::Columns> {
+        let (partition, sent_at, append, result) = (self.partition?, self.sent_at?, self.append?, self.result?);
+        let (committed_at, committed_step) = self.committed?;
+        Some([
+            self.first.producer.0.into(),
+            self.first.n.into(),
+            self.records.into(),
+            partition.topic.0.into(),
+            partition.partition as u64,
+            ACKS.iter().position(|acks| self.acks == Some(*acks))? as u64,
+            self.attempts.into(),
+            append.broker.0 as u64,
+            append.base_offset.0 as u64,
+            append.epoch.0 as u64,
+            sent_at.0,
+            append.at.0.checked_sub(sent_at.0)?,
+            append.step,
+            committed_at.0.checked_sub(sent_at.0)?,
+            committed_step,
+            result.at.0.checked_sub(sent_at.0)?,
+            result.step,
+        ])
+    }
+
+    fn from_columns(columns: &Self::Columns) -> Self {
+        let [producer, n, records, topic, partition, acks, attempts, broker, offset, epoch, times @ ..] = *columns;
+        let [sent_at, appended, append_step, committed, committed_step, result, result_step] = times;
+        let (acks, broker, base_offset) = (ACKS[acks as usize], BrokerId(broker as i32), Offset(offset as i64));
+        let after = |micros| SimTime(sent_at + micros);
+        let outcome = Outcome::Acknowledged { base_offset: (acks != Acks::None).then_some(base_offset) };
+        let epoch = LeaderEpoch(epoch as i32);
+        BatchTruth {
+            first: RecordId { producer: ClientId(producer as u16), n: n as u32 },
+            records: records as u32,
+            partition: Some(TopicPartition::new(TopicId(topic as u32), partition as i32)),
+            acks: Some(acks),
+            sent_at: Some(SimTime(sent_at)),
+            attempts: attempts as u32,
+            sent_to: Some(broker),
+            rejected_by: None,
+            is_raw_copy: false,
+            result: Some(FinalResult { outcome, at: after(result), step: result_step }),
+            append: Some(Append { broker, base_offset, epoch, at: after(appended), step: append_step }),
+            copies: Vec::new(),
+            committed: Some((after(committed), committed_step)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::borrow::Cow;
+
+    use replication::base::time::Micros;
+
+    use super::*;
+    use crate::workload::{Workload, WorkloadConfig};
+
+    #[test]
+    fn the_old_batches_of_a_healthy_run_are_compressed() {
+        for acks in ACKS {
+            let mut run = Workload::start(WorkloadConfig { acks, ..WorkloadConfig::default() });
+            run.produce_for(Micros(9_000_000));
+            let (_, batch) = run.history.world().truth.record(RecordId { producer: run.producer, n: 400 }).unwrap();
+            assert!(matches!(batch, Some(Cow::Owned(_))), "{batch:?}");
+        }
+    }
+}

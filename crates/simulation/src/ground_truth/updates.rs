@@ -1,0 +1,337 @@
+//! Updates of the ground truth, one for each kind of event that `recorder.rs` detects.
+
+use std::sync::Arc;
+
+use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
+use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::set::Set;
+use replication::log::log::Log;
+use replication::log::metadata_record::PartitionRegistration;
+use replication::log::record_batch::RecordBatch;
+use replication::message::Envelope;
+use replication::message::alter_partition::AlterPartitionRequest;
+
+use crate::cluster::StepTime;
+use crate::gaps::Gaps;
+use crate::ground_truth::{
+    Append, BatchTruth, Election, FailureCount, FinalResult, GroundTruth, Leadership, Outcome, PartitionTruth,
+    RecordTruth, Sender,
+};
+use crate::queries::{LeaderState, Replica};
+
+impl Sender {
+    pub(crate) fn note_send(&mut self, id: RecordId, when: &StepTime) {
+        while self.records.len() <= id.n as usize {
+            self.records.push(RecordTruth { sent_at: when.at, batch: None });
+        }
+    }
+
+    /// The entry of this batch, created when the batch is first sent.
+    pub(crate) fn batch_of(&mut self, batch: &RecordBatch, when: &StepTime) -> &mut BatchTruth {
+        let ids: Vec<RecordId> = batch.records.iter().map(|record| record.id).collect();
+        let index = self.index_of(&ids, when);
+        self.batches.get_mut(index).expect("a place is within the list")
+    }
+
+    /// The index of the batch that holds exactly these records. A missing entry is created.
+    fn index_of(&mut self, ids: &[RecordId], when: &StepTime) -> usize {
+        let first = ids[0];
+        let known = self.records.get(first.n as usize).and_then(|record| record.batch);
+        if let Some(index) = known
+            && let Some(tracked) = self.batches.get(index as usize)
+            && (tracked.first, tracked.records) == (first, ids.len() as u32)
+        {
+            return index as usize;
+        }
+        let index = self.batches.len();
+        self.batches.push(BatchTruth {
+            first,
+            records: ids.len() as u32,
+            partition: None,
+            acks: None,
+            sent_at: None,
+            attempts: 0,
+            sent_to: None,
+            rejected_by: None,
+            is_raw_copy: false,
+            result: None,
+            append: None,
+            copies: Vec::new(),
+            committed: None,
+        });
+        // The records of a raw request have not been through `send()`. The last has the highest number.
+        self.note_send(ids[ids.len() - 1], when);
+        for id in ids {
+            if let Some(record) = self.records.get_mut(id.n as usize) {
+                record.batch = Some(index as u32);
+            }
+        }
+        index
+    }
+}
+
+impl GroundTruth {
+    pub(crate) fn partition_mut(&mut self, partition: TopicPartition) -> Option<&mut PartitionTruth> {
+        Arc::make_mut(&mut self.partitions).get_mut(&partition).map(Arc::make_mut)
+    }
+
+    pub(crate) fn on_proposed(&mut self, request: &AlterPartitionRequest) {
+        for proposal in &request.partitions {
+            for (member, _) in proposal.new_isr.iter().filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN) {
+                if let Some(tracked) = self.partition_mut(proposal.partition)
+                    && !tracked.registration.isr.contains(member)
+                {
+                    tracked.proposed_without_epoch.insert(*member);
+                }
+            }
+        }
+    }
+
+    /// Counts a batch that was sent.
+    pub(crate) fn count_traffic(&mut self, envelope: &Envelope, bytes: i64) {
+        let traffic = Arc::make_mut(&mut self.traffic);
+        let between = traffic.entry((envelope.sender(), envelope.receiver())).or_default();
+        between.batches += 1;
+        between.bytes += bytes as u64;
+    }
+
+    /// The batch that a raw Produce request carries for a partition.
+    pub(crate) fn raw_batch(&mut self, request: &Envelope, partition: TopicPartition) -> Option<&mut BatchTruth> {
+        let batches = self.raw.get(&(request.sender().client()?, request.correlation))?;
+        let (_, first) = *batches.iter().find(|(of, _)| *of == partition)?;
+        self.batch_mut(first)
+    }
+
+    pub(crate) fn batch_mut(&mut self, first: RecordId) -> Option<&mut BatchTruth> {
+        let sender = self.senders.get_mut(&first.producer)?;
+        let index = sender.records.get(first.n as usize)?.batch?;
+        sender.batches.get_mut(index as usize)
+    }
+
+    /// Records that a leader has appended the batches from offset `from` on.
+    pub(crate) fn on_appended(&mut self, when: &StepTime, broker: BrokerId, log: &Log, from: Offset) {
+        for batch in log.batches_from(from) {
+            let Some(tracked) = self.batch_mut(batch.records[0].id) else {
+                continue;
+            };
+            let append = Append {
+                broker,
+                base_offset: batch.base_offset,
+                epoch: batch.leader_epoch,
+                at: when.at,
+                step: when.step,
+            };
+            match tracked.append {
+                None => tracked.append = Some(append),
+                Some(_) => tracked.copies.push(append),
+            }
+        }
+    }
+
+    /// Records that a leader's high watermark has moved.
+    pub(crate) fn on_committed(&mut self, when: &StepTime, partition: TopicPartition, log: &Log, leader: &Replica) {
+        let Some(tracked) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
+            return;
+        };
+        let (from, to) = (tracked.true_high_watermark, leader.high_watermark);
+        if to <= from {
+            return;
+        }
+        let tracked = Arc::make_mut(tracked);
+        tracked.true_high_watermark = to;
+        let record = &tracked.registration;
+        let has_dropped_proposal = tracked.dropped_proposal == Some((leader.leader_epoch, leader.partition_epoch));
+        tracked.committed_after_drop |= has_dropped_proposal;
+        let dropped_proposal_was_accepted = has_dropped_proposal
+            && record.leader_epoch == leader.leader_epoch
+            && record.partition_epoch > leader.partition_epoch;
+        // The ISR is large enough for an earlier setting, but not for the current one.
+        let min_isr_was_raised =
+            !record.elr.is_empty() && (tracked.least_min_isr..tracked.min_isr).contains(&(record.isr.len() as i32));
+        tracked.gaps.committed_without_candidate |= dropped_proposal_was_accepted || min_isr_was_raised;
+        if to == log.log_end_offset() && tracked.registration.isr.len() == tracked.registration.replicas.len() {
+            tracked.failures = FailureCount::default();
+        }
+        let whole = log.batches_from(from).take_while(|batch| batch.next_offset() <= to);
+        for batch in whole {
+            if let Some(tracked) = self.batch_mut(batch.records[0].id) {
+                tracked.committed.get_or_insert((when.at, when.step));
+            }
+        }
+    }
+
+    /// Records that new metadata made a leader drop its pending ISR proposal.
+    pub(crate) fn on_proposal_dropped(&mut self, partition: TopicPartition, leader: &Replica) {
+        if let Some(tracked) = self.partition_mut(partition) {
+            let state = Some((leader.leader_epoch, leader.partition_epoch));
+            tracked.committed_after_drop &= std::mem::replace(&mut tracked.dropped_proposal, state) == state;
+        }
+    }
+
+    /// Records that a broker has become leader. After an unclean election, only what this leader has counts as
+    /// committed.
+    pub(crate) fn on_became_leader(&mut self, partition: TopicPartition, broker: BrokerId, replica: &Replica) {
+        let Some(tracked) = self.partition_mut(partition) else {
+            return;
+        };
+        let mine = |leadership: &&mut Leadership| {
+            leadership.epoch == replica.leader_epoch && leadership.leader == Some(broker)
+        };
+        let Some(leadership) = tracked.leaderships.iter_mut().rev().find(mine) else {
+            return;
+        };
+        leadership.start_offset = Some(replica.log_end_offset);
+        if matches!(leadership.election, Election::LastKnownLeader | Election::Unclean) {
+            tracked.true_high_watermark = tracked.true_high_watermark.min(replica.log_end_offset);
+        }
+    }
+
+    /// Records that a leader was re-elected before it learnt that it had been deposed. Its follower state is stale if
+    /// another leader began in between with a shorter log, because the followers may have truncated to that.
+    pub(crate) fn on_reelected(
+        &mut self,
+        partition: TopicPartition,
+        broker: BrokerId,
+        since: LeaderEpoch,
+        leading: &LeaderState,
+    ) {
+        let Some(tracked) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
+            return;
+        };
+        let others = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > since);
+        let others = others.filter(|leadership| leadership.leader != Some(broker));
+        let least = others.filter_map(|leadership| leadership.start_offset).min();
+        let most = leading.followers.iter().map(|follower| follower.log_end_offset).max();
+        if least.zip(most).is_some_and(|(least, most)| most > least) {
+            Arc::make_mut(tracked).gaps.stale_follower_state = true;
+        }
+    }
+
+    /// Records a partition state that the controller has written.
+    pub(crate) fn on_registered(
+        &mut self,
+        when: &StepTime,
+        partition: TopicPartition,
+        new: PartitionRegistration,
+        election: Election,
+        asked: bool,
+    ) {
+        let leadership = Leadership {
+            epoch: new.leader_epoch,
+            leader: new.leader,
+            election,
+            asked,
+            at: when.at,
+            step: when.step,
+            start_offset: None,
+        };
+        let registration = Arc::new(new);
+        match Arc::make_mut(&mut self.partitions).get_mut(&partition) {
+            None => {
+                let tracked = PartitionTruth {
+                    true_high_watermark: Offset::ZERO,
+                    leaderships: vec![leadership],
+                    failures: FailureCount::default(),
+                    worst_failures: FailureCount::default(),
+                    damaged: Set::new(),
+                    damaged_replica_has_led: false,
+                    riskiest_election: Election::Clean,
+                    least_min_isr: i32::MAX,
+                    min_isr: i32::MAX,
+                    dropped_proposal: None,
+                    committed_after_drop: false,
+                    proposed_without_epoch: Set::new(),
+                    gaps: Gaps::default(),
+                    recovery: None,
+                    stale_checkpoints: Set::new(),
+                    reused_below: Offset::ZERO,
+                    deleted_below: Offset::ZERO,
+                    deleted_at: None,
+                    registration,
+                };
+                Arc::make_mut(&mut self.partitions).insert(partition, Arc::new(tracked));
+            }
+            Some(tracked) => {
+                let tracked = Arc::make_mut(tracked);
+                let old = &tracked.registration;
+                let counts_as_complete = |member: &BrokerId| {
+                    registration.leader == Some(*member)
+                        || registration.elr.contains(member)
+                            && registration.replicas.contains(member)
+                            && !registration.adding_replicas.contains(member)
+                };
+                tracked.gaps.trusted_while_added |=
+                    old.adding_replicas.iter().filter(|member| old.elr.contains(member)).any(counts_as_complete);
+                let was_moving = !old.adding_replicas.is_empty() || !old.removing_replicas.is_empty();
+                let has_new_member = registration.isr.iter().any(|member| !old.isr.contains(member));
+                tracked.gaps.reverted_to_fenced |= was_moving && registration.leader.is_none() && has_new_member;
+                // The dropped proposal arrives only now.
+                tracked.gaps.committed_without_candidate |= has_new_member
+                    && tracked.committed_after_drop
+                    && tracked.dropped_proposal == Some((old.leader_epoch, old.partition_epoch));
+                if election != Election::WithoutConsent {
+                    tracked.riskiest_election = tracked.riskiest_election.max(election);
+                }
+                tracked.proposed_without_epoch = Set::new();
+                let newer = tracked.leaderships.last().is_none_or(|last| last.epoch < leadership.epoch);
+                tracked.registration = registration;
+                if newer {
+                    tracked.leaderships.push(leadership);
+                }
+            }
+        }
+    }
+
+    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, now: i32) {
+        if self.partitions.get(&partition).is_none_or(|tracked| tracked.min_isr == now) {
+            return;
+        }
+        if let Some(tracked) = self.partition_mut(partition) {
+            (tracked.least_min_isr, tracked.min_isr) = (tracked.least_min_isr.min(now), now);
+        }
+    }
+
+    /// Counts a failure for every partition that the broker hosts.
+    pub(crate) fn count_broker_failure(&mut self, broker: BrokerId, count: impl Fn(&mut FailureCount)) {
+        let hosted = |tracked: &PartitionTruth| tracked.registration.replicas.contains(&broker);
+        let partitions: Vec<_> =
+            self.partitions.iter().filter(|(_, tracked)| hosted(tracked)).map(|(p, _)| *p).collect();
+        for partition in partitions {
+            self.count_failure(partition, &count);
+        }
+    }
+
+    pub(crate) fn count_failure(&mut self, partition: TopicPartition, count: impl Fn(&mut FailureCount)) {
+        let Some(tracked) = self.partition_mut(partition) else {
+            return;
+        };
+        count(&mut tracked.failures);
+        if tracked.failures.lossy_disks > 0 {
+            tracked.worst_failures.lossy_disks = tracked.worst_failures.lossy_disks.max(tracked.failures.lossy_disks);
+            tracked.worst_failures.unclean_ends =
+                tracked.worst_failures.unclean_ends.max(tracked.failures.unclean_ends);
+        }
+    }
+
+    /// Records the result of a batch. The first result is final.
+    pub(crate) fn record_result(&mut self, when: &StepTime, records: &[RecordId], outcome: Outcome) {
+        let Some(first) = records.first() else { return };
+        let sender = self.senders.entry(first.producer).or_default();
+        let index = match records {
+            // A raw request names its batch by the first record only.
+            [only] => sender.records.get(only.n as usize).and_then(|record| record.batch).map(|index| index as usize),
+            _ => None,
+        };
+        let index = index.unwrap_or_else(|| sender.index_of(records, when));
+        if let Some(tracked) = sender.batches.get_mut(index)
+            && tracked.result.is_none()
+        {
+            tracked.result = Some(FinalResult { outcome, at: when.at, step: when.step });
+            sender.completed += tracked.records;
+            if let Outcome::Acknowledged { .. } = outcome {
+                sender.acknowledged += tracked.records;
+            }
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Phrases for the trace lines of events.
+
+use replication::base::id::{BrokerId, TopicPartition};
+use replication::message::application::{Answer, Completion, SendOutcome};
+
+use crate::cluster::Cluster;
+use crate::names::{node_name, partition_name, print_duration, purpose_name, send_error};
+use crate::network::{Condition, Path};
+
+pub fn ids(brokers: &[BrokerId]) -> String {
+    if brokers.is_empty() {
+        return "none".into();
+    }
+    let ids: Vec<String> = brokers.iter().map(|id| id.0.to_string()).collect();
+    ids.join(",")
+}
+
+pub fn path_text(cluster: &Cluster, path: &Path) -> String {
+    let purpose = path.purpose.map(|purpose| format!(":{}", purpose_name(purpose))).unwrap_or_default();
+    format!("{}>{}{purpose}", node_name(cluster, path.from), node_name(cluster, path.to))
+}
+
+pub fn condition_text(condition: &Condition) -> String {
+    let mut words = Vec::new();
+    words.extend(condition.cut.then(|| "cut".to_string()));
+    words.extend(
+        condition.held.then(|| if condition.responses_pass { "held for requests" } else { "held" }.to_string()),
+    );
+    words.extend(condition.lose.then(|| "about to lose the next message".to_string()));
+    words.extend(condition.slow.map(|by| format!("slower by {}", print_duration(by.0))));
+    if words.is_empty() { "whole".into() } else { words.join(", ") }
+}
+
+pub fn plural(records: u64) -> String {
+    match records {
+        1 => "1 record".into(),
+        n => format!("{n} records"),
+    }
+}
+
+pub fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
+    let of =
+        |partition: &Option<TopicPartition>| partition.map_or("no partition".into(), |p| partition_name(cluster, p));
+    match completion {
+        Completion::Sent { records, partition, outcome, .. } => {
+            let count = plural(records.len() as u64);
+            match outcome {
+                SendOutcome::Acknowledged { base_offset: Some(base) } => {
+                    format!("is told: {count} acknowledged, from {base} of {}", of(partition))
+                }
+                SendOutcome::Acknowledged { base_offset: None } => {
+                    format!("calls {count} sent to {} done", of(partition))
+                }
+                SendOutcome::Failed { error, .. } => {
+                    format!("is told: {count} to {} failed, {}", of(partition), send_error(*error))
+                }
+            }
+        }
+        Completion::Received { partition, from, next, .. } => {
+            format!("reads {} from {from}, position {next}", partition_name(cluster, *partition))
+        }
+        Completion::ReadFailed { partition, .. } => format!("cannot read {}", partition_name(cluster, *partition)),
+        Completion::Answered { answer: Answer::NotExpected, .. } => "expects no answer".into(),
+        Completion::Answered { answer: Answer::Disconnected, .. } => "loses the connection of its request".into(),
+        Completion::Answered { answer: Answer::Response(response), .. } => {
+            format!("has the answer to {}", response.api().name())
+        }
+    }
+}
+
+pub fn leader_text(leader: &Option<BrokerId>) -> String {
+    leader.map_or("none".into(), |id| id.to_string())
+}

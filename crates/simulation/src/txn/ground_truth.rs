@@ -1,0 +1,90 @@
+//! The ground truth of transactions: which records belong together, which outcome their producer saw, and which batches
+//! consumers skipped.
+
+use std::sync::Arc;
+
+use replication::base::config::Isolation;
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{ClientId, RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::offset::Offset;
+use replication::base::set::Set;
+use replication::base::txn::TxnEvent;
+use replication::base::why::Why;
+use replication::message::application::Completion;
+use replication::message::fetch::Reader;
+use replication::message::{Body, Envelope, Request};
+use replication::outbox::Effect;
+
+use super::Outcome;
+use crate::ground_truth::GroundTruth;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct TxnTruth {
+    /// By the first record of each transaction: whether it committed, once its producer knows.
+    outcomes: Map<RecordId, Option<bool>>,
+    /// The base offsets of the batches that a consumer skipped as aborted.
+    skipped: Set<(ClientId, TopicPartition, Offset)>,
+    /// Producer ids for which an operator has sent a marker. Kafka promises nothing about their transactions.
+    pub ended_by_hand: Set<i64>,
+    /// Consumers that have fetched with read_uncommitted; a story may change the setting later.
+    pub read_uncommitted: Set<ClientId>,
+    /// Log ends of restarted brokers that took up their old leadership before they accepted requests.
+    pub led_at_startup: Set<(TopicPartition, LeaderEpoch, Offset)>,
+}
+
+impl TxnTruth {
+    /// The first record of a record's transaction, and the outcome that its producer knows.
+    pub fn transaction_of(&self, record: RecordId) -> Option<(RecordId, Option<Outcome>)> {
+        let (first, outcome) = self.outcomes.range(RecordId { n: 0, ..record }..=record).next_back()?;
+        Some((*first, outcome.map(|committed| if committed { Outcome::Committed } else { Outcome::Aborted })))
+    }
+
+    #[inline(never)]
+    pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
+        self.skipped.contains(&(consumer, partition, base_offset))
+    }
+}
+
+#[inline(never)]
+pub(crate) fn note_starting_leader(
+    truth: &mut Arc<TxnTruth>,
+    partition: TopicPartition,
+    epoch: LeaderEpoch,
+    end: Offset,
+) {
+    Arc::make_mut(truth).led_at_startup.insert((partition, epoch, end));
+}
+
+/// Records an effect of a client that concerns transactions.
+#[inline(never)]
+pub(crate) fn note(truth: &mut GroundTruth, client: ClientId, effect: &Effect) {
+    let truth = truth.txn.get_or_insert_default();
+    match effect {
+        Effect::Explain(Why::Txn(event)) => {
+            let (first, outcome) = match **event {
+                TxnEvent::FirstRecord(first) => (first, None),
+                TxnEvent::Ended { first_record, committed } => (first_record, Some(committed)),
+                _ => return,
+            };
+            Arc::make_mut(truth).outcomes.insert(first, outcome);
+        }
+        Effect::Complete(Completion::Received { partition, batches, left_out, .. }) => {
+            for batch in batches.iter().filter(|batch| batch.control.is_none()) {
+                if left_out.binary_search(&batch.base_offset).is_ok() {
+                    Arc::make_mut(truth).skipped.insert((client, *partition, batch.base_offset));
+                }
+            }
+        }
+        Effect::Send(Envelope { body: Body::Request(Request::Fetch(fetch)), .. })
+            if matches!(fetch.reader, Reader::Consumer { isolation: Isolation::ReadUncommitted, .. })
+                && !truth.read_uncommitted.contains(&client) =>
+        {
+            Arc::make_mut(truth).read_uncommitted.insert(client);
+        }
+        Effect::Send(Envelope { body: Body::Request(Request::WriteTxnMarkers(request)), .. }) => {
+            Arc::make_mut(truth).ended_by_hand.extend(request.markers.iter().map(|marker| marker.producer.id));
+        }
+        _ => {}
+    }
+}

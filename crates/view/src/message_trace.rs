@@ -1,0 +1,102 @@
+//! Traces the messages of an interval for sequence diagrams: who sent what to whom, and whether it arrived.
+
+use replication::base::map::Map;
+use serde::Serialize;
+use simulation::cluster::Cluster;
+use simulation::history::History;
+
+use crate::board::MessageView;
+use crate::name;
+use crate::read_message::{messages, messages_on};
+use crate::time::Clock;
+use crate::viewport::{Viewport, VisiblePartitions};
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MessageTrace {
+    pub message: MessageView,
+    /// The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
+    pub ended: Option<u64>,
+    /// It was not delivered: its connection closed, or its receiver was down.
+    pub lost: bool,
+}
+
+pub type Filter<'a> = &'a dyn Fn(&MessageView) -> bool;
+
+/// Up to `most` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
+pub fn trace_messages(
+    history: &mut History,
+    clock: Clock,
+    from: u64,
+    to: u64,
+    wanted: Filter<'_>,
+    limit: usize,
+) -> Vec<MessageTrace> {
+    let here = history.position();
+    history.seek(from);
+    let mut before = history.world().cluster.clone();
+    let mut interval = Interval::default();
+    interval.begin(messages(&before, clock, &Viewport::default(), &VisiblePartitions::everything()), wanted, limit);
+    for position in from..to.min(history.end()) {
+        history.seek(position + 1);
+        let after = history.world().cluster.clone();
+        interval.step(&before, &after, clock, wanted, limit);
+        before = after;
+    }
+    history.seek(here);
+    interval.list
+}
+
+#[derive(Default)]
+struct Interval {
+    list: Vec<MessageTrace>,
+    /// Index in `list` of each message in flight, by key.
+    in_flight: Map<String, usize>,
+}
+
+impl Interval {
+    fn begin(&mut self, messages: Vec<MessageView>, wanted: Filter<'_>, limit: usize) {
+        for message in messages {
+            if self.list.len() < limit && wanted(&message) {
+                self.in_flight.insert(message.key.clone(), self.list.len());
+                self.list.push(MessageTrace { message, ended: None, lost: false });
+            }
+        }
+    }
+
+    /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
+    fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, limit: usize) {
+        let mut earlier = before.network.links();
+        let (viewport, visible) = (Viewport::default(), VisiblePartitions::everything());
+        let messages_on = |cluster, link| messages_on(cluster, clock, link, &viewport, &visible);
+        for link in after.network.links() {
+            let old = earlier.next();
+            if old.is_some_and(|old| std::ptr::eq(old, link)) {
+                continue;
+            }
+            let gone = old.map_or_else(Vec::new, |old| messages_on(before, old));
+            let there = messages_on(after, link);
+            for message in &gone {
+                if there.iter().all(|other| other.key != message.key) {
+                    self.end(message, before, after, clock);
+                }
+            }
+            let sent = there.into_iter().filter(|message| gone.iter().all(|other| other.key != message.key));
+            self.begin(sent.collect(), wanted, limit);
+        }
+    }
+
+    fn end(&mut self, message: &MessageView, before: &Cluster, after: &Cluster, clock: Clock) {
+        let Some(index) = self.in_flight.remove(&message.key) else {
+            return;
+        };
+        let now = clock.time(after.now);
+        self.list[index].ended = Some(after.steps);
+        // A message that disappears before its arrival time, or while held, was not delivered.
+        let is_early = message.deliver_at.is_none_or(|at| now < at);
+        let is_receiver = |id| name::node(before, id) == message.to;
+        let is_down = before.slots.keys().any(|id| before.node(*id).is_none() && is_receiver(*id));
+        self.list[index].lost = is_early || is_down;
+    }
+}

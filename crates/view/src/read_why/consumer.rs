@@ -1,0 +1,221 @@
+//! What a consumer waits for, and whether it may read a record.
+
+use replication::base::config::{ConsumerConfig, Isolation, ProcessConfig};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::timer::Timer;
+use replication::base::why::NotRead;
+use replication::client::consumer::{Consumer, SentRequest as ConsumerRequest};
+use replication::client::network::RequestKind;
+use replication::message::admin::NamedPartition;
+use replication::node::Node;
+
+use super::client::{PendingRequests, client_connection};
+use super::{Chain, WhyContext, branch, one};
+use crate::read_board::hosted_partition;
+use crate::why::Because;
+
+/// A consumer's limit of unanswered requests per connection. Source:
+/// ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
+const IN_FLIGHT: i32 = 100;
+
+impl<'a> WhyContext<'a> {
+    pub(super) fn consumer_waits(self, client: ClientId) -> Option<Chain> {
+        let node = NodeId::Client(client);
+        if let Some(obstacle) = self.process_obstacle(node) {
+            return Some(one(obstacle));
+        }
+        let (consumer, config) = self.consumer(client)?;
+        let mut branches: Vec<Chain> = Vec::new();
+        for name in consumer.assigned().keys() {
+            branches.push(self.partition_waits(client, consumer, config, name));
+        }
+        branches.dedup_by(|a, b| consumer.group().is_some() && a == b);
+        match branches.len() {
+            0 if consumer.is_subscribed() => self.member_waits(client),
+            0 => Some(one(Because::NothingWaits { node: self.node_name(node) })),
+            1 => branches.pop(),
+            _ => {
+                let head = one(Because::ConsumerAssigned {
+                    consumer: self.node_name(node),
+                    partitions: consumer.assigned().len() as u32,
+                });
+                Some(branch(head, branches))
+            }
+        }
+    }
+
+    pub(super) fn consumer(self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
+        match self.process(client)? {
+            (Node::Consumer(consumer), ProcessConfig::Consumer(config)) => Some((consumer, config)),
+            _ => None,
+        }
+    }
+
+    pub(super) fn partition_waits(
+        self,
+        client: ClientId,
+        consumer: &Consumer,
+        config: &ConsumerConfig,
+        name: &NamedPartition,
+    ) -> Chain {
+        let node = self.node_name(NodeId::Client(client));
+        let partition = format!("{}-{}", name.topic, name.partition);
+        let pending_requests = PendingRequests::of(client, consumer.client());
+        let unsettled =
+            |resets| Because::PositionUnsettled { consumer: node.clone(), partition: partition.clone(), resets };
+        let id = self.partition_named(&partition);
+        match consumer.why_not_read(name, self.now(), config) {
+            Some(NotRead::FetchInFlight { broker, since }) => {
+                let request = consumer.client().connections().get(&broker).and_then(|connection| {
+                    let fetches = |asked: &_| matches!(asked, RequestKind::Application(ConsumerRequest::Fetch(_)));
+                    connection.in_flight.iter().find(|request| fetches(&request.kind))
+                });
+                let connection = client_connection(client, broker);
+                let waits = request.map_or(Chain::new(), |request| self.request(connection, request.correlation));
+                if matches!(waits.first().map(|first| &first.because), Some(Because::Asked { .. })) {
+                    return waits;
+                }
+                let asked = Because::Asked {
+                    api: "Fetch".to_string(),
+                    from: node,
+                    to: self.node_name(connection.to),
+                    ago: self.time_since(since),
+                };
+                std::iter::once(asked.into()).chain(waits).collect()
+            }
+            Some(NotRead::NotInMetadata) => {
+                let knows = Because::KnowsNoLeader { node, partition };
+                std::iter::once(knows.into()).chain(self.metadata_request(&pending_requests)).collect()
+            }
+            Some(NotRead::NoLeader) => {
+                let record = id.and_then(|id| self.image.partitions.get(&id));
+                let rest = match id.filter(|_| record.is_some_and(|record| record.leader.is_none())) {
+                    Some(id) => self.no_leader(id),
+                    None => self.metadata_request(&pending_requests),
+                };
+                let knows = Because::KnowsNoLeader { node, partition };
+                std::iter::once(knows.into()).chain(rest).collect()
+            }
+            Some(because @ (NotRead::AwaitsReset | NotRead::AwaitsValidation)) => {
+                let head = unsettled(because == NotRead::AwaitsReset);
+                std::iter::once(head.into()).chain(self.position_request(client, consumer, id)).collect()
+            }
+            Some(NotRead::NodeNotReady { broker, because }) => {
+                self.not_ready(&pending_requests, broker, because, IN_FLIGHT)
+            }
+            Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
+            Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
+            None => Chain::new(),
+        }
+    }
+
+    /// The state of the request that resets or validates a position: in flight or backing off.
+    fn position_request(self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
+        let again = id.and_then(|id| self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id)));
+        if let Some(ends_in) = again {
+            return one(Because::TriesAgain {
+                node: self.node_name(NodeId::Client(client)),
+                setting: "retry.backoff.ms".to_string(),
+                ends_in,
+            });
+        }
+        let asks = |asked: &_| {
+            let mut partitions = match asked {
+                RequestKind::Application(ConsumerRequest::ListOffsets(list)) => {
+                    list.iter().map(|one| one.id).collect::<Vec<_>>()
+                }
+                RequestKind::Application(ConsumerRequest::Validation(list)) => list.iter().map(|one| one.id).collect(),
+                _ => Vec::new(),
+            }
+            .into_iter();
+            partitions.any(|asked| Some(asked) == id)
+        };
+        let mut requests = consumer.client().connections().iter().flat_map(|(broker, connection)| {
+            let of_partition = connection.in_flight.iter().filter(|request| asks(&request.kind));
+            of_partition.map(|request| (*broker, request.correlation))
+        });
+        requests
+            .next()
+            .map_or(Chain::new(), |(broker, correlation)| self.request(client_connection(client, broker), correlation))
+    }
+
+    /// Explains a record that is below the high watermark but not below the last stable offset, for a `read_committed`
+    /// consumer. Source: UnifiedLog.lastStableOffset; KIP-98.
+    pub(super) fn not_stable(
+        self,
+        client: ClientId,
+        isolation: Isolation,
+        id: TopicPartition,
+        leader: BrokerId,
+        offset: i64,
+    ) -> Option<Chain> {
+        let leading = hosted_partition(self.cluster, leader, id).filter(|_| isolation == Isolation::ReadCommitted)?;
+        let last_stable_offset = leading.last_stable_offset(self.cluster.log(leader, id)?).0;
+        (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| {
+            let head = Because::RecordNotStable {
+                consumer: self.node_name(NodeId::Client(client)),
+                offset,
+                last_stable_offset,
+            };
+            // Without a transactional producer, the story itself plays the coordinator.
+            let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
+            [one(head), holder.unwrap_or_default()].concat()
+        })
+    }
+
+    /// Whether a consumer has read a record or may read it, and otherwise what it waits for.
+    pub(super) fn readable(self, consumer: &str, id: TopicPartition, offset: i64) -> Option<Chain> {
+        let client = self.client(consumer)?;
+        let consumer = consumer.to_string();
+        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
+            return Some(one(obstacle));
+        }
+        let (process, config) = self.consumer(client)?;
+        let name = process.assigned().keys().find(|name| self.partition_named(&named(name)) == Some(id));
+        let Some(name) = name else {
+            return Some(one(Because::NotAssigned { consumer, partition: self.partition_name(id) }));
+        };
+        let position = process.assigned().get(name).and_then(|assigned| assigned.position());
+        let position = position.map(|position| position.offset.0);
+        if let Some(position) = position.filter(|position| *position > offset) {
+            let reads = self.truth.reads.get(&(client, id));
+            let read =
+                reads.is_some_and(|reads| reads.iter().any(|read| read.from.0 <= offset && offset < read.next.0));
+            if read
+                && self.truth.txn.is_some()
+                && let Some(left_out) = self.left_out(client, id, offset)
+            {
+                return Some(left_out);
+            }
+            return Some(one(if read {
+                Because::ConsumerHasRead { consumer, offset, position }
+            } else {
+                Because::ConsumerPassedOver { consumer, offset, position }
+            }));
+        }
+        let Some(leader) = self.leader(id) else {
+            let head = Because::RecordUndecided { partition: self.partition_name(id), offset };
+            return Some(std::iter::once(head.into()).chain(self.no_leader(id)).collect());
+        };
+        if let Some(deleted) = self.deleted(id, leader, offset) {
+            return Some(one(deleted));
+        }
+        if let Some(unstable) = self.not_stable(client, config.isolation, id, leader, offset) {
+            return Some(unstable);
+        }
+        let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
+        Some(if offset >= high_watermark {
+            let mut chain = one(Because::RecordNotReadable { consumer, offset, high_watermark });
+            chain.extend(self.not_committed(id, leader, offset));
+            chain
+        } else {
+            let mut chain = one(Because::RecordReadable { consumer, offset, high_watermark, position });
+            chain.extend(self.partition_waits(client, process, config, name));
+            chain
+        })
+    }
+}
+
+fn named(name: &NamedPartition) -> String {
+    format!("{}-{}", name.topic, name.partition)
+}

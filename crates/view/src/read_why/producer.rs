@@ -1,0 +1,253 @@
+//! Explains what a producer waits for, from the application's `send()` to the broker's response.
+
+use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, TopicPartition};
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+use replication::base::why::{BatchWaits, Why};
+use replication::client::network::RequestKind;
+use replication::client::producer::batch::ProducerBatch;
+use replication::client::producer::transaction_manager::IdState;
+use replication::client::producer::{Producer, SentRequest as ProducerRequest};
+use replication::node::Node;
+
+use super::client::{PendingRequests, client_connection};
+use super::{Chain, WhyContext, branch, one};
+use crate::why::Because;
+
+/// A Produce request without an answer.
+type InFlight<'a> = (BrokerId, CorrelationId, SimTime, &'a [ProducerBatch]);
+
+impl<'a> WhyContext<'a> {
+    pub(super) fn producer_waits(self, client: ClientId) -> Option<Chain> {
+        let node = NodeId::Client(client);
+        if let Some(obstacle) = self.process_obstacle(node) {
+            return Some(one(obstacle));
+        }
+        let Some((producer, config)) = self.producer(client) else {
+            return self.raw_waits(client);
+        };
+        let records = self.records_wait(client, producer, config);
+        let waits = if producer.txn().is_some() { self.transaction_waits(client, producer, records) } else { records };
+        waits.or_else(|| Some(one(Because::NothingWaits { node: self.node_name(node) })))
+    }
+
+    /// `None` if the producer has no record without a result.
+    fn records_wait(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
+        let node = NodeId::Client(client);
+        let queued: Vec<&ProducerBatch> =
+            producer.accumulator().queues().values().flat_map(|queue| &queue.batches).collect();
+        let count = |batches: &[&ProducerBatch]| batches.iter().map(|batch| batch.records().len() as u32).sum::<u32>();
+        let in_flight: Vec<InFlight<'_>> = in_flight(producer).collect();
+        let sent: u32 =
+            in_flight.iter().flat_map(|(.., batches)| batches.iter()).map(|batch| batch.records().len() as u32).sum();
+        let waiting = count(&queued) + producer.calls().len() as u32;
+        if waiting + sent == 0 {
+            return None;
+        }
+        let head = one(Because::ProducerHas { producer: self.node_name(node), waiting, in_flight: sent });
+        let mut branches = vec![self.call_waits(client, producer, config)];
+        let queues = producer.accumulator().queues();
+        let partitions = queues.iter().filter(|(_, queue)| !queue.batches.is_empty());
+        branches.extend(partitions.map(|(partition, _)| self.batch_waits(client, producer, config, *partition)));
+        branches.extend(in_flight.iter().map(|request| self.in_flight(client, *request)));
+        Some(branch(head, branches))
+    }
+
+    pub(super) fn producer(self, client: ClientId) -> Option<(&'a Producer, &'a ProducerConfig)> {
+        match self.process(client)? {
+            (Node::Producer(producer), ProcessConfig::Producer(config)) => Some((producer, config)),
+            _ => None,
+        }
+    }
+
+    /// For a client that sends raw requests: each of its unanswered requests.
+    pub(super) fn raw_waits(self, client: ClientId) -> Option<Chain> {
+        let node = NodeId::Client(client);
+        let (process, _) = self.process(client)?;
+        if !matches!(process, Node::Admin(_)) {
+            return None;
+        }
+        let links = self.cluster.network.links().filter(|link| link.connection.from == node);
+        let open = links.flat_map(|link| link.unanswered.iter().map(|asked| (link.connection, asked.correlation)));
+        let branches: Vec<Chain> =
+            open.map(|(connection, correlation)| self.request(connection, correlation)).collect();
+        let head = one(if branches.is_empty() {
+            Because::NothingWaits { node: self.node_name(node) }
+        } else {
+            Because::ProducerHas { producer: self.node_name(node), waiting: 0, in_flight: branches.len() as u32 }
+        });
+        Some(branch(head, branches))
+    }
+
+    /// Why the application's oldest call has not returned.
+    pub(super) fn call_waits(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Chain {
+        if producer.txn().is_some_and(|txn| txn.blocked_in().is_some() && txn.awaits_coordinator()) {
+            return self.transaction_waits(client, producer, None).unwrap_or_default();
+        }
+        let Some(Why::SendWaitsForMetadata { topic, until }) = producer.why_send_waits(config) else {
+            return Chain::new();
+        };
+        let mut chain = one(Because::SendWaitsForMetadata {
+            producer: self.node_name(NodeId::Client(client)),
+            topic: topic.to_string(),
+            ends_in: self.time_until(until),
+            behind: producer.calls().len() as u32 - 1,
+        });
+        chain.extend(self.metadata_request(&PendingRequests::of(client, producer.client())));
+        chain
+    }
+
+    /// Why the first batch in a partition's queue has not been sent.
+    pub(super) fn batch_waits(
+        self,
+        client: ClientId,
+        producer: &Producer,
+        config: &ProducerConfig,
+        id: TopicPartition,
+    ) -> Chain {
+        let queue = producer.accumulator().queues().get(&id);
+        let Some(batch) = queue.and_then(|queue| queue.batches.front()) else {
+            return Chain::new();
+        };
+        let node = self.node_name(NodeId::Client(client));
+        let partition = self.partition_name(id);
+        let mut chain = one(Because::BatchQueued {
+            partition: partition.clone(),
+            records: batch.records().len() as u32,
+            attempts: batch.attempts,
+        });
+        let Some(Why::BatchWaits { because, .. }) = producer.why_batch_waits(id, self.now(), config) else {
+            chain.extend(self.stopped_by_another(client, producer, config, id));
+            return chain;
+        };
+        let pending_requests = PendingRequests::of(client, producer.client());
+        chain.extend(match because {
+            BatchWaits::NoLeader => {
+                let knows = Because::KnowsNoLeader { node, partition };
+                let record = self.image.partitions.get(&id);
+                // If the partition really has no leader, a metadata update would not help.
+                let rest = match record.is_some_and(|record| record.leader.is_none()) {
+                    true => self.no_leader(id),
+                    false => self.metadata_request(&pending_requests),
+                };
+                std::iter::once(knows.into()).chain(rest).collect()
+            }
+            BatchWaits::Lingers { until } => one(Because::Lingers { partition, ends_in: self.time_until(until) }),
+            BatchWaits::BacksOff { .. } => {
+                let timer = self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id));
+                timer.map_or(Chain::new(), |ends_in| {
+                    one(Because::TriesAgain { node, setting: "retry.backoff.ms".to_string(), ends_in })
+                })
+            }
+            BatchWaits::NoProducerId => {
+                let head = one(Because::NoProducerId { node });
+                if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
+                    return [head, one(obstacle)].concat();
+                }
+                head.into_iter().chain(self.producer_id_waits(client, producer, &pending_requests)).collect()
+            }
+            BatchWaits::Muted
+            | BatchWaits::EarlierEpochInFlight
+            | BatchWaits::UnresolvedSequence
+            | BatchWaits::EarlierSequenceInFlight { .. } => {
+                let of_partition = |(.., batches): &InFlight<'_>| batches.iter().any(|batch| batch.partition == id);
+                let before = in_flight(producer).find(of_partition);
+                let behind = Because::BatchBehindAnother { partition, numbered: because != BatchWaits::Muted };
+                let rest = before.map_or(Chain::new(), |request| self.in_flight(client, request));
+                std::iter::once(behind.into()).chain(rest).collect()
+            }
+            BatchWaits::NodeNotReady { leader, because } => {
+                self.not_ready(&pending_requests, leader, because, config.max_in_flight)
+            }
+        });
+        chain
+    }
+
+    /// A batch that waits for an earlier sequence number also blocks the other partitions' batches for the same broker.
+    /// Source: RecordAccumulator.shouldStopDrainBatchesForPartition.
+    fn stopped_by_another(
+        self,
+        client: ClientId,
+        producer: &Producer,
+        config: &ProducerConfig,
+        id: TopicPartition,
+    ) -> Chain {
+        let snapshot = producer.client().metadata.snapshot();
+        let leader = snapshot.leader(id);
+        let others = producer.accumulator().queues().keys().copied();
+        let stops = |other: &TopicPartition| {
+            let why = producer.why_batch_waits(*other, self.now(), config);
+            let stopped = matches!(
+                why,
+                Some(Why::BatchWaits {
+                    because: BatchWaits::EarlierEpochInFlight
+                        | BatchWaits::UnresolvedSequence
+                        | BatchWaits::EarlierSequenceInFlight { .. },
+                    ..
+                })
+            );
+            stopped && *other != id && snapshot.leader(*other) == leader
+        };
+        let other = others.into_iter().find(stops);
+        other.map_or(Chain::new(), |other| self.batch_waits(client, producer, config, other))
+    }
+
+    /// The state of the InitProducerId request: in flight, backing off, or waiting for metadata.
+    fn producer_id_waits(self, client: ClientId, producer: &Producer, pending_requests: &PendingRequests) -> Chain {
+        let node = NodeId::Client(client);
+        match producer.transactions().map(|transactions| transactions.id_state()) {
+            Some(IdState::BackingOff) => {
+                let timer = self.time_until_timer(node, Timer::ProducerIdRetry);
+                timer.map_or(Chain::new(), |ends_in| {
+                    one(Because::TriesAgain {
+                        node: self.node_name(node),
+                        setting: "retry.backoff.ms".to_string(),
+                        ends_in,
+                    })
+                })
+            }
+            Some(IdState::Requested) => {
+                let asks = |asked: &RequestKind<ProducerRequest>| {
+                    matches!(asked, RequestKind::Application(ProducerRequest::InitProducerId))
+                };
+                let mut requests = producer.client().connections().iter().filter_map(|(broker, connection)| {
+                    let request = connection.in_flight.iter().find(|request| asks(&request.kind))?;
+                    Some((*broker, request.correlation))
+                });
+                requests.next().map_or(Chain::new(), |(broker, correlation)| {
+                    self.request(client_connection(client, broker), correlation)
+                })
+            }
+            _ => self.metadata_request(pending_requests),
+        }
+    }
+
+    pub(super) fn in_flight(self, client: ClientId, (broker, correlation, since, _): InFlight<'_>) -> Chain {
+        let connection = client_connection(client, broker);
+        let waits = self.request(connection, correlation);
+        // The chain of a parked request already begins with when it was sent.
+        if matches!(waits.first().map(|first| &first.because), Some(Because::Asked { .. })) {
+            return waits;
+        }
+        let asked = Because::Asked {
+            api: "Produce".to_string(),
+            from: self.node_name(connection.from),
+            to: self.node_name(connection.to),
+            ago: self.time_since(since),
+        };
+        std::iter::once(asked.into()).chain(waits).collect()
+    }
+}
+
+/// Produce requests without an answer, by broker and then in the order sent.
+pub(super) fn in_flight(producer: &Producer) -> impl Iterator<Item = InFlight<'_>> {
+    producer.client().connections().iter().flat_map(|(broker, connection)| {
+        connection.in_flight.iter().filter_map(|request| match &request.kind {
+            RequestKind::Application(ProducerRequest::Produce(batches)) => {
+                Some((*broker, request.correlation, request.sent_at, &batches[..]))
+            }
+            _ => None,
+        })
+    })
+}

@@ -1,0 +1,220 @@
+//! Checks predictions: without further faults, what an answer predicts must happen.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+use replication::message::Purpose;
+use replication::node::Node;
+use simulation::history::History;
+
+use super::super::tests::BROKERS;
+use super::snapshot::{ActingLeader, Snapshot};
+use crate::board::ProcessState;
+use crate::why::Because;
+
+/// A prediction, with a check to run at the predicted time.
+pub struct Prediction {
+    pub at: SimTime,
+    pub text: String,
+    pub came_true: Box<dyn Fn(Snapshot<'_>) -> bool>,
+}
+
+/// The prediction that a fact makes, if any.
+pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Prediction> {
+    use Because::*;
+    let now = snapshot.cluster.now;
+    let after = |ends_in: i64| SimTime(now.0 + ends_in as u64);
+    let text = format!("{because:?}");
+    let predict = |at: SimTime, came_true: Box<dyn Fn(Snapshot<'_>) -> bool>| Some(Prediction { at, text, came_true });
+    match because.clone() {
+        // By then the message has been read, refused, or lost with its connection.
+        OnItsWay { api, from, to, arrives_in } if snapshot.down(&to) != Some(ProcessState::Paused) => {
+            let at = after(arrives_in);
+            predict(
+                at,
+                Box::new(move |later| {
+                    let mut packets = later.in_flight(&from, &to).into_iter();
+                    !packets.any(|(name, when)| name == api && when == at)
+                }),
+            )
+        }
+        FetchParked { broker, leader, ends_in, .. } => {
+            let at = after(ends_in);
+            predict(
+                at,
+                Box::new(move |later| {
+                    later.process(leader).is_none_or(|process| {
+                        process.fetches.iter().all(|(_, parked)| {
+                            parked.requester.connection.from != NodeId::Broker(BrokerId(broker)) || parked.until > at
+                        })
+                    })
+                }),
+            )
+        }
+        ProduceWaits { partition, required_offset, ends_in, .. } => {
+            let (at, id) = (after(ends_in), snapshot.partition(&partition));
+            predict(
+                at,
+                Box::new(move |later| {
+                    later.acting(id).iter().all(|acting_leader| {
+                        acting_leader.process.produces.iter().all(|(_, produce)| {
+                            let mut waits = produce.partitions.iter();
+                            produce.until > at
+                                || !waits.any(|one| one.pending && one.required_offset.0 == required_offset)
+                        })
+                    })
+                }),
+            )
+        }
+        // The follower is out of the ISR and the high watermark is as predicted, unless it caught up or the leader
+        // changed.
+        WillLeaveIsr { broker, partition, checked_in, to, under_min_isr, .. } => {
+            // Allow one second for the controller's answer.
+            let (at, id) = (after(checked_in + 1_000_000), snapshot.partition(&partition));
+            let leader = snapshot.leader(id)?;
+            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
+            let knew = leader.known(broker)?.last_caught_up;
+            // The highest value that the high watermark can reach while it waits for this follower.
+            let stands = leader.high_watermark().max(leader.knows(broker)?);
+            predict(
+                at,
+                Box::new(move |later| {
+                    let Some(acting_leader) =
+                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who)
+                    else {
+                        return true;
+                    };
+                    let moved_on = acting_leader.held.leader_epoch != epoch
+                        || acting_leader.known(broker).is_none_or(|known| known.last_caught_up > knew)
+                        || acting_leader.knows(broker) == Some(acting_leader.end(id));
+                    let size = acting_leader.isr().len() as i32;
+                    let moves = match to {
+                        // Another member may have left too, which can put the ISR under its minimum.
+                        Some(to) => acting_leader.high_watermark() >= to || size < acting_leader.min_isr(),
+                        None if under_min_isr => {
+                            acting_leader.high_watermark() <= stands || size >= acting_leader.min_isr()
+                        }
+                        None => true,
+                    };
+                    moved_on || (!acting_leader.isr().contains(&broker) && moves)
+                }),
+            )
+        }
+        // The follower joins within a second, if the leader gets a fetch from it.
+        JoinsWithNextFetch { broker, partition } => {
+            let id = snapshot.partition(&partition);
+            let leader = snapshot.leader(id)?;
+            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
+            let heard = leader.known(broker)?.last_fetch_time;
+            predict(
+                after(1_000_000),
+                Box::new(move |later| {
+                    let Some(acting_leader) =
+                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who)
+                    else {
+                        return true;
+                    };
+                    let known = acting_leader.known(broker).map(|known| known.last_fetch_time);
+                    let same = acting_leader.held.leader_epoch == epoch && known.is_some_and(|known| known > heard);
+                    !same || acting_leader.isr().contains(&broker) || acting_leader.joining() == Some(broker)
+                }),
+            )
+        }
+        // The high watermark moves within a second, if the leader gets a fetch.
+        HighWatermarkMayMove { partition, to } => {
+            let id = snapshot.partition(&partition);
+            let leader = snapshot.leader(id)?;
+            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
+            let fetched = |acting_leader: &ActingLeader<'_>| {
+                let replicas = acting_leader.leader.remote_replicas.iter();
+                replicas.filter_map(|replica| replica.last_fetch_time).max()
+            };
+            let before = fetched(&leader);
+            predict(
+                after(1_000_000),
+                Box::new(move |later| {
+                    let acting = later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who);
+                    acting.is_none_or(|acting_leader| {
+                        let same = acting_leader.held.leader_epoch == epoch && fetched(&acting_leader) > before;
+                        !same
+                            || acting_leader.high_watermark() >= to
+                            || (acting_leader.isr().len() as i32) < acting_leader.min_isr()
+                    })
+                }),
+            )
+        }
+        // The broker is fenced at the controller's next check, unless a heartbeat arrives.
+        SessionEnds { broker, ends_in, every } => {
+            let heard = move |snapshot: Snapshot<'_>| {
+                let image = snapshot.cluster.metadata()?;
+                let epoch = image.brokers.get(&BrokerId(broker))?.broker_epoch;
+                let nodes = snapshot.cluster.slots.values();
+                nodes.filter_map(|slot| slot.node()).find_map(|node| match node {
+                    Node::Controller(controller) => controller.sessions().last_contact(BrokerId(broker), epoch),
+                    _ => None,
+                })
+            };
+            let before = heard(snapshot);
+            predict(
+                // The controller fences one broker per check, and then checks again after 10 ms.
+                after(ends_in + every + 10_000 * i64::from(BROKERS)),
+                Box::new(move |later| {
+                    let image = later.cluster.metadata().unwrap();
+                    let fenced = image.brokers.get(&BrokerId(broker)).is_none_or(|one| one.fenced);
+                    fenced || heard(later) > before
+                }),
+            )
+        }
+        // The heartbeat has been sent.
+        NextHeartbeat { broker, ends_in } => {
+            let at = after(ends_in);
+            let node = NodeId::Broker(BrokerId(broker));
+            predict(
+                at,
+                Box::new(move |later| {
+                    let slot = &later.cluster.slots[&node];
+                    let heartbeat = Timer::BrokerHeartbeat;
+                    let waits = slot.timers.get(&heartbeat).is_none_or(|alarm| alarm.at > at);
+                    let asks = later.cluster.network.links().any(|link| {
+                        link.connection.from == node
+                            && link.connection.purpose == Purpose::Heartbeat
+                            && !link.unanswered.is_empty()
+                    });
+                    waits || asks || slot.process.is_none()
+                }),
+            )
+        }
+        // The preferred replica leads by then, if it was eligible.
+        PreferredCheck { broker, ends_in: Some(ends_in) } => predict(
+            after(ends_in),
+            Box::new(move |later| {
+                let image = later.cluster.metadata().unwrap();
+                image.partitions.values().all(|record| {
+                    let preferred = record.replicas[0];
+                    let able = record.isr.contains(&preferred) && image.is_active(preferred);
+                    preferred.0 != broker || !able || record.leader == Some(preferred)
+                })
+            }),
+        ),
+        _ => None,
+    }
+}
+
+/// Predictions further ahead than this (µs) are not checked.
+pub const HORIZON: u64 = 60_000_000;
+
+/// Runs a clone of the history, and returns the predictions that did not come true.
+pub fn failed_predictions(history: &History, mut predictions: Vec<Prediction>) -> Vec<String> {
+    let mut history = history.clone();
+    let now = history.world().cluster.now;
+    predictions.retain(|one| one.at.0 <= now.0 + HORIZON);
+    predictions.sort_by_key(|one| one.at);
+    let mut wrong = Vec::new();
+    for one in predictions {
+        history.run_until(|world| world.cluster.next_due_at().is_none_or(|due| due > one.at));
+        if !(one.came_true)(Snapshot::at(history.world())) {
+            wrong.push(format!("did not come: {}", one.text));
+        }
+    }
+    wrong
+}

@@ -1,0 +1,82 @@
+//! The messages of an interval: each once, with how it ended.
+
+use view::board::MessageKind;
+use view::message_trace::MessageTrace;
+use view::session_view::{SessionView, story_text};
+use view::viewport::Viewport;
+
+fn open(name: &str) -> (SessionView, u64, u64) {
+    let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
+    let timeline = session.timeline(0);
+    (session, timeline.begin.position, timeline.end.position)
+}
+
+fn of(kind: MessageKind, list: &[MessageTrace]) -> Vec<&MessageTrace> {
+    list.iter().filter(|one| one.message.kind == kind).collect()
+}
+
+#[test]
+fn a_batch_is_sent_once_and_arrives() {
+    let (mut session, begin, end) = open("the_life_of_a_batch");
+    let crash = 1
+        + (begin..end)
+            .find(|position| {
+                session.board(position + 1, &Viewport::default()).brokers[0].state == view::board::ProcessState::Down
+            })
+            .expect("broker 1 crashes in this story");
+    let list = session.trace_messages(begin, crash - 1, false, 500);
+    let produce = of(MessageKind::Produce, &list)[0];
+    assert_eq!((produce.message.from.as_str(), produce.message.to.as_str()), ("order-service", "b1"));
+    assert_eq!(produce.message.parts[0].records, 3);
+    assert!(!produce.lost);
+    let arrived = produce.ended.expect("it arrives");
+    assert!(begin < arrived && arrived < crash);
+    assert_eq!(session.board(arrived, &Viewport::default()).time, produce.message.deliver_at.unwrap());
+    assert!(list.iter().all(|one| !one.message.idle));
+    let keys: Vec<_> = list.iter().map(|one| (&one.message.key, one.message.sent_at)).collect();
+    for (n, key) in keys.iter().enumerate() {
+        assert!(!keys[..n].contains(key), "{key:?} twice");
+    }
+    let sent: Vec<i64> = list.iter().map(|one| one.message.sent_at).collect();
+    assert!(sent.is_sorted(), "{sent:?}");
+}
+
+#[test]
+fn messages_in_flight_at_either_end_of_the_interval_are_included() {
+    let (mut session, begin, end) = open("the_life_of_a_batch");
+    let middle = (begin..end)
+        .find(|position| {
+            let messages = session.board(*position, &Viewport::default()).messages;
+            messages.iter().any(|message| message.kind == MessageKind::Produce)
+        })
+        .expect("a batch is sent");
+    let after = session.trace_messages(middle, middle + 1, false, 500);
+    let before = session.trace_messages(begin, middle, false, 500);
+    assert_eq!(of(MessageKind::Produce, &after).len(), 1);
+    assert_eq!(of(MessageKind::Produce, &before)[0].ended, None);
+}
+
+#[test]
+fn a_message_to_a_crashed_broker_is_lost() {
+    let (mut session, begin, end) = open("the_life_of_a_batch");
+    let middle = (begin..end)
+        .find(|position| {
+            let messages = session.board(*position, &Viewport::default()).messages;
+            messages.iter().any(|message| message.kind == MessageKind::Produce)
+        })
+        .expect("a batch is sent");
+    let cut = session.act(middle, "crash b1").unwrap();
+    let list = session.trace_messages(middle, cut.position, false, 500);
+    let produce = of(MessageKind::Produce, &list)[0];
+    assert!(produce.lost && produce.ended == Some(cut.position), "{produce:?}");
+}
+
+#[test]
+fn the_limit_applies_and_the_position_is_kept() {
+    let (mut session, begin, end) = open("the_life_of_a_batch");
+    session.board(begin + 7, &Viewport::default());
+    let digest = session.state_digest();
+    assert_eq!(session.trace_messages(begin, end, true, 5).len(), 5);
+    assert!(session.trace_messages(begin, u64::MAX, true, 100_000).len() > 20);
+    assert_eq!(session.state_digest(), digest);
+}

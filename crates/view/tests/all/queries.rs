@@ -1,0 +1,166 @@
+//! A session's queries: Why?, tool output, and abandoned branches.
+
+use simulation::observe::field::{Fields, Value};
+use view::board::{Board, ReplicaRole};
+use view::event::{Event, PlainEvent};
+use view::session_view::{SessionView, story_text};
+use view::viewport::Viewport;
+use view::why::{Because, Question};
+
+const PARTITION: &str = "orders.placed-0";
+
+fn open(name: &str) -> SessionView {
+    SessionView::open(&story_text(name).unwrap()).unwrap()
+}
+
+/// Seeks to the first position whose board meets a condition.
+fn go_to(session: &mut SessionView, wanted: impl Fn(&Board) -> bool) -> Board {
+    let timeline = session.timeline(0);
+    let mut positions = timeline.begin.position..=timeline.end.position;
+    positions
+        .find_map(|position| Some(session.board(position, &Viewport::default())).filter(|board| wanted(board)))
+        .expect("the story comes to it")
+}
+
+#[test]
+fn without_a_leader_membership_continues_with_why_there_is_none() {
+    let mut session = open("every_replica_down_then_back");
+    go_to(&mut session, |board| {
+        let partition = &board.partitions[0];
+        partition.leader.is_none() && partition.replicas.iter().all(|replica| replica.role != ReplicaRole::Leader)
+    });
+    let chain = session.why(&Question::Membership { partition: PARTITION.into(), broker: 3 });
+    assert!(matches!(chain[0].because, Because::NotInIsr { broker: 3, .. }), "{chain:?}");
+    assert!(matches!(chain[1].because, Because::NoLeader { .. }), "{chain:?}");
+}
+
+#[test]
+fn describe_prints_the_state_at_the_current_position() {
+    let mut session = open("the_life_of_a_batch");
+    let begin = session.timeline(0).begin.position;
+    session.board(begin, &Viewport::default());
+    let print = |session: &mut SessionView, line: &str| session.print(line).unwrap().remove(0).output;
+    assert!(print(&mut session, "describe").contains("\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\t"));
+    go_to(&mut session, |board| board.partitions[0].leader == Some(2));
+    assert!(print(&mut session, "describe orders.placed").contains("\tPartition: 0\tLeader: 2\t"));
+    assert_eq!(session.print("describe nowhere").unwrap_err().code, "unknown-topic");
+    assert_eq!(session.print("crash b1").unwrap_err().code, "not-possible");
+}
+
+#[test]
+fn an_act_changes_only_its_own_clone_of_the_session() {
+    let mut session = open("the_life_of_a_batch");
+    let begin = session.timeline(0).begin.position;
+    let told = session.text();
+    let mut kept = session.clone();
+    session.act(begin, "crash b3").unwrap();
+    assert_ne!(session.text(), told);
+    assert_eq!(kept.text(), told);
+    let acted = session.text();
+    assert!(session.act(begin, "crash b9").is_err());
+    assert_eq!(session.text(), acted, "a mistake changes nothing");
+    assert_eq!(session.undo_to(begin).position, begin);
+    assert_eq!(session.timeline(0).end.position, begin);
+}
+
+#[test]
+fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
+    let mut session = open("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
+    let findings = |session: &mut SessionView| -> Vec<u64> {
+        let findings = session.timeline(0).findings;
+        findings.iter().map(|finding| finding.position).collect()
+    };
+    let [at] = findings(&mut session)[..] else { panic!("one finding") };
+    let told = session.latest_events(at, 1);
+    assert!(
+        matches!(&told.last().unwrap().event, Event::Finding { invariant, text, .. } if invariant == "I-07" && text.ends_with("; b1, b2; offset 1")),
+        "{told:?}"
+    );
+    session.act(at - 1, "crash b2").unwrap();
+    assert_eq!(findings(&mut session), []);
+}
+
+#[test]
+fn a_console_shows_what_was_run_so_far_and_a_client_what_it_has_printed() {
+    let story = "cluster brokers=3
+topic t assignment=1,2,3
+consumer reporting
+consume t-0 by=reporting
+begin
+produce t key=a value=v1
+run 500ms
+elect preferred t-0
+reassign t-0 replicas=2,1,3
+run 500ms
+produce t key=b value=v2
+run 500ms
+";
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    let acts: Vec<u64> = session.timeline(0).acts.iter().map(|act| act.position).collect();
+    let begin = session.timeline(0).begin.position;
+    let mut at = |position: u64, line: &str| {
+        session.board(position, &Viewport::default());
+        let printed = session.print(line).unwrap();
+        printed.into_iter().map(|printed| (printed.command, printed.output, printed.done)).collect::<Vec<_>>()
+    };
+    let values = |printed: Vec<(String, String, bool)>| printed[0].1.clone();
+    // Forwards, backwards and forwards again: what was printed by then, no more and no less.
+    for (position, expected) in [(end, "v1\nv2\n"), (begin, ""), (acts[1], "v1\n"), (end, "v1\nv2\n")] {
+        assert_eq!(values(at(position, "print reporting")), expected, "at {position}");
+    }
+    let created = |n: usize, transcript: &[(String, String, bool)]| transcript[n].0.clone();
+    let transcript = at(end, "");
+    let commands: Vec<String> = (0..transcript.len()).map(|n| created(n, &transcript)).collect();
+    assert_eq!(
+        commands,
+        [
+            "kafka-topics.sh --create --topic t --replica-assignment 1:2:3",
+            "kafka-leader-election.sh --election-type preferred --topic t --partition 0",
+            "cat plan.json",
+            "kafka-reassign-partitions.sh --execute --reassignment-json-file plan.json",
+        ]
+    );
+    assert_eq!(transcript[1].1, "Valid replica already elected for partitions t-0\n");
+    assert!(transcript[3].1.ends_with("Successfully started partition reassignment for t-0\n"));
+    assert!(transcript.iter().all(|(.., done)| *done));
+    // Right after the request there is no output yet.
+    let asked = at(acts[1] + 1, "");
+    assert_eq!((asked[1].1.as_str(), asked[1].2), ("", false));
+    assert_eq!(at(begin, "").len(), 1);
+}
+
+#[test]
+fn the_log_reports_added_partitions_and_an_unregistered_broker() {
+    let story = "cluster brokers=3
+topic t assignment=1,2,3
+begin
+create-partitions t 3 assignment=2,3,1/3,1,2
+run 1s
+unregister b3
+run 5s
+expect t-2 leader=1
+crash b3
+start b3
+run 15s
+expect b3 state=running
+";
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    let happened = session.latest_events(end, 200);
+    let told = |event: &Event| happened.iter().any(|happened| happened.event == *event);
+    let plain = |kind, fields| Event::Plain(PlainEvent(Fields { kind, fields }));
+    let added =
+        vec![("topic", Value::Text(Some("t".into()))), ("first", Value::Number(1)), ("count", Value::Number(2))];
+    assert!(told(&plain("partitions-added", added)));
+    assert!(told(&plain("broker-unregistered", vec![("broker", Value::Number(3))])));
+    // The unregistered process does not register again; only its next process does.
+    let crashed = session.timeline(0).acts[2].position;
+    let mut registered = |position: u64| {
+        let happened = session.latest_events(position, 200);
+        let of_b3 = |event: &Event| event.is("broker-registered", 3);
+        happened.iter().any(|happened| of_b3(&happened.event))
+    };
+    assert!(!registered(crashed));
+    assert!(registered(end));
+}
