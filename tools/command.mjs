@@ -1,11 +1,12 @@
-// Programs run with our terminal as theirs, from the top of the repository.
+// Helpers for build scripts that run other programs. Those inherit the terminal, and run in the top folder of the
+// repository.
 
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Stops a script with one plain message; what went wrong is the user's to mend, so no stack is printed. */
+/** An error that the user has to fix, such as a missing program. Only its message is printed, without a stack. */
 export class Stop extends Error {}
 
 /** Runs a program to its end and tells whether it succeeded. */

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import groups from '../crates/scenario/stories.json' with { type: 'json' };
 import { faultsOfStep, goToStep, provideChecks } from '../web/test/browser/legibility.mjs';
-import { engineThere, openPage, openSite } from '../web/test/browser/site.mjs';
+import { openPage, openSite, waitForEngine } from '../web/test/browser/site.mjs';
 import { Stop, script } from './command.mjs';
 
 const FORMATS = {
@@ -87,7 +87,7 @@ await script(async () => {
   try {
     const [{ page }, sheet] = [await openPage(site, { ...screen, driven: true }), await site.newPage({})];
     await page.goto(site.firstStory);
-    await engineThere(page);
+    await waitForEngine(page);
     await provideChecks(page);
     const steps = [];
     for await (const step of stepsOf(page, wanted)) steps.push(step);

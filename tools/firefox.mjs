@@ -1,6 +1,6 @@
-// `npm run test:firefox` runs the bindings' tests and the page's main path in headless Firefox. It is not part of `npm test`
-// because Firefox and its driver have to be brought first: Firefox by apt where it may, the driver by cargo into a cache folder
-// outside of the repository.
+// `npm run test:firefox` runs the bindings' tests and the page's main path in headless Firefox. It is not part of `npm
+// test` because Firefox and its driver have to be installed first: Firefox by apt if it runs as root, the driver by
+// cargo into a cache folder outside of the repository.
 
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -15,7 +15,7 @@ const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), `hig
 
 const firefox = () => process.env.FIREFOX ?? onPath(['firefox', 'firefox-esr']);
 
-function bringFirefox() {
+function installFirefox() {
   if (firefox()) return firefox();
   if (process.getuid?.() === 0 && output('apt-get', ['--version'])) {
     console.log('installing Firefox with apt-get');
@@ -27,7 +27,7 @@ function bringFirefox() {
   throw new Stop('Firefox is needed. On Debian: sudo apt-get install firefox-esr. Elsewhere: set FIREFOX to its path.');
 }
 
-function bringDriver() {
+function installDriver() {
   const given = process.env.GECKODRIVER ?? onPath(['geckodriver']);
   if (given) return given;
   const driver = join(cache, 'bin/geckodriver');
@@ -40,7 +40,7 @@ function bringDriver() {
 
 await script(async () => {
   setup({ tests: true });
-  const [browser, driver] = [bringFirefox(), bringDriver()];
+  const [browser, driver] = [installFirefox(), installDriver()];
   const env = { GECKODRIVER: driver, FIREFOX: browser };
   build();
   const failed = [];

@@ -12,7 +12,7 @@ const project = process.env.npm_config_local_prefix ?? process.env.INIT_CWD ?? r
 const isDependency = realpathSync(project) !== realpathSync(root);
 
 if (isDependency || process.env.npm_command === 'pack') {
-  // The options of the outer install must not reach the one that brings our build tools.
+  // The options of the outer install must not reach the one that installs our build tools.
   Object.assign(process.env, { npm_config_include: 'dev', npm_config_global: 'false' });
   await script(() => {
     try {

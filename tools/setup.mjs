@@ -19,14 +19,14 @@ export function setup({ tests = false } = {}) {
   checkNode();
   if (!keepsEngine) {
     checkRust();
-    bringWasmTarget();
-    if (tests) bringRustComponents();
+    installWasmTarget();
+    if (tests) installRustComponents();
     checkWasmBindgenVersions();
   } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
-  bringNpmPackages();
-  if (tests) bringBrowser();
+  installNpmPackages();
+  if (tests) installBrowser();
 }
 
 function checkNode() {
@@ -49,10 +49,10 @@ function checkRust() {
   }
   const [, major, minor] = rustc.match(/(\d+)\.(\d+)/).map(Number);
   if (major === Number(wanted[1]) && minor >= Number(wanted[2])) return;
-  throw new Stop(`Rust ${least} or newer is needed; this is ${rustc}. \`rustup update stable\` brings it.`);
+  throw new Stop(`Rust ${least} or newer is needed; this is ${rustc}. \`rustup update stable\` installs it.`);
 }
 
-function bringWasmTarget() {
+function installWasmTarget() {
   const folder = output('rustc', ['--print', 'target-libdir', '--target', target]);
   if (folder && existsSync(folder)) return;
   say(`adding Rust's target ${target}`);
@@ -62,7 +62,7 @@ function bringWasmTarget() {
   );
 }
 
-function bringRustComponents() {
+function installRustComponents() {
   if (output('cargo', ['fmt', '--version']) && output('cargo', ['clippy', '--version'])) return;
   say('adding rustfmt and clippy');
   if (run('rustup', ['component', 'add', 'rustfmt', 'clippy'])) return;
@@ -80,14 +80,14 @@ function checkWasmBindgenVersions() {
   );
 }
 
-function bringNpmPackages() {
+function installNpmPackages() {
   once('node_modules/.setup', ['package.json', 'package-lock.json', '.npmrc'], () => {
     say('installing npm packages');
     must('npm', ['ci']);
   });
 }
 
-function bringBrowser() {
+function installBrowser() {
   if (chromium() && chromedriver()) return;
   const packages = ['chromium', 'chromium-driver', 'chromium-headless-shell'];
   if (process.getuid?.() === 0 && output('apt-get', ['--version'])) {

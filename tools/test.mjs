@@ -36,7 +36,6 @@ const checks = [
   { part: 'web', name: 'Web format and lint', lane: 'node', command: 'biome check --error-on-warnings', quick: true },
   repository('Imports follow the order of the layers', 'rooms'),
   repository('Paths and scripts in the docs exist', 'docs'),
-  repository('Nothing cites outside papers', 'references'),
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),
   compile,

@@ -60,11 +60,11 @@ function noReels() {
   return {
     name: 'no-reels',
     async transform(code, id) {
-      if (!id.endsWith('/web/src/engine/stored.ts')) return undefined;
+      if (!id.endsWith('/web/src/engine/reel_files.ts')) return undefined;
       const cards = new Map(await reels(`${top}web/engine/`)).get('all.stories');
       const inlined = `fetch: async (file) => (file === 'all.stories' ? new Response(${unpacking(cards)}).text() : null)`;
-      const without = code.replace('fetch: fetchStored', () => inlined);
-      if (without === code) throw new Error('stored.ts no longer hands out fetchStored as expected');
+      const without = code.replace('fetch: fetchReelFile', () => inlined);
+      if (without === code) throw new Error('reel_files.ts no longer exports fetchReelFile as expected');
       return { code: without, map: null };
     },
   };

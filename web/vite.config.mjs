@@ -30,7 +30,7 @@ const english = defineConfig({
         minify: true,
         // Without our `@vite-ignore`, an embedder's Vite finds the engine's file and publishes it.
         comments: { annotation: false },
-        codeSplitting: { groups: [{ name: firstPicture }, { name: beyond }] },
+        codeSplitting: { groups: [{ name: firstPicture }, { name: messages }] },
       },
     },
   },
@@ -75,14 +75,14 @@ function filesBesideTheScript() {
     name: 'files-beside-the-script',
     apply: 'build',
     async generateBundle() {
-      const beside = {
+      const copied = {
         'index.html': 'index.html',
         'conformance.html': 'web/conformance.html',
         'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
         'highwater-playground.loss.wasm': 'web/engine/loss_bg.wasm',
         'highwater-playground.planner.wasm': 'web/engine/planner_bg.wasm',
       };
-      for (const [fileName, from] of Object.entries(beside)) {
+      for (const [fileName, from] of Object.entries(copied)) {
         this.emitFile({ type: 'asset', fileName, source: readFileSync(`${top}${from}`) });
       }
       const stories = new Map(await reels(`${top}web/engine/`));
@@ -154,7 +154,7 @@ function firstPicture(id, bundle) {
   return isNeeded(id) ? 'mounted' : null;
 }
 
-/** The words that come with the engine are one file. */
-function beyond(id) {
-  return /\/web\/src\/text\/catalog\.ts$/.test(id) ? 'beyond' : null;
+/** The message catalog, which loads with the engine, is one chunk. */
+function messages(id) {
+  return /\/web\/src\/text\/catalog\.ts$/.test(id) ? 'messages' : null;
 }

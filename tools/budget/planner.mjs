@@ -141,7 +141,7 @@ async function onPage(site, file, size, hasTargets) {
     for (const [what, act] of Object.entries(actions)) {
       const [before, start] = [await renderer(), performance.now()];
       await act();
-      await tab.locator('.room[aria-busy=false] .headline').waitFor();
+      await tab.locator('.cluster[aria-busy=false] .headline').waitFor();
       add(what, performance.now() - start, 'ms', '≤ 3,000 ms');
       const after = await renderer();
       if (before && after) add(`${what}, processor time`, after.cpu - before.cpu, 'ms');

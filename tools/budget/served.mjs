@@ -1,5 +1,5 @@
-// The built page as a web server of today would serve it: gzipped, on loopback, with the headers that let a page measure its own
-// memory.
+// The built page as a typical web server would serve it: gzipped, on loopback, with the headers that let a page measure
+// its own memory.
 
 import { readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -1,4 +1,4 @@
-// Encodes the difference between two values so that it gzips well. web/src/engine/change.ts decodes it.
+// Encodes the difference between two values so that it gzips well. web/src/engine/delta.ts decodes it.
 //
 // An object becomes its changed fields, each encoded in turn, or `[value]` if its shape changed. An array of unchanged
 // length becomes its changed indexes, `{ "3": change }`; any other `[[removed indexes], ...added items]`.
@@ -12,18 +12,18 @@
 export class Slots {
   #slots = new Map();
 
-  /** The slot of the last thing like this one; none when there is none. */
+  /** The slot of the last thing like this item; none when there is none. */
   last(value) {
-    return this.#slots.get(likeness(value));
+    return this.#slots.get(similarityKey(value));
   }
 
-  /** Stores an item in the slot of the last similar one, or in a new slot. Nested items are stored first. */
+  /** Stores an item in the slot of the last similar item, or in a new slot. Nested items are stored first. */
   put(value) {
-    this.#slots.set(likeness(value), { slot: this.last(value)?.slot ?? this.#slots.size, value });
+    this.#slots.set(similarityKey(value), { slot: this.last(value)?.slot ?? this.#slots.size, value });
   }
 }
 
-const likeness = (value) => JSON.stringify([Object.keys(value), value.kind, value.from, value.to, value.api]);
+const similarityKey = (value) => JSON.stringify([Object.keys(value), value.kind, value.from, value.to, value.api]);
 const isObject = (value) => value !== null && typeof value === 'object' && !Array.isArray(value);
 
 /** Deep equality of JSON values, with fields in the same order. */
@@ -38,49 +38,56 @@ function same(a, b) {
 
 export function change(before, now, clock, slots) {
   if (Array.isArray(before) && Array.isArray(now)) return changeOfArray(before, now, clock, slots);
-  if (!isObject(before)) return written(now, clock);
-  if (!isObject(now)) return now === null || typeof now !== 'object' ? now : [written(now, clock)];
-  if (!same(Object.keys(before), Object.keys(now)) || before.kind !== now.kind) return [written(now, clock)];
+  if (!isObject(before)) return encodeLiteral(now, clock);
+  if (!isObject(now)) return now === null || typeof now !== 'object' ? now : [encodeLiteral(now, clock)];
+  if (!same(Object.keys(before), Object.keys(now)) || before.kind !== now.kind) return [encodeLiteral(now, clock)];
   const changed = Object.keys(now).filter((name) => !same(before[name], now[name]));
   return Object.fromEntries(
-    changed.map((name) => [name, timed(name, now[name], clock) ?? change(before[name], now[name], clock, slots)]),
+    changed.map((name) => [
+      name,
+      relativeTime(name, now[name], clock) ?? change(before[name], now[name], clock, slots),
+    ]),
   );
 }
 
 function changeOfArray(before, now, clock, slots) {
   if (
     before.length === now.length &&
-    now.every((value, place) => !isObject(value) || value.key === before[place].key)
+    now.every((value, index) => !isObject(value) || value.key === before[index].key)
   ) {
-    const places = now.map((_, place) => place).filter((place) => !same(before[place], now[place]));
-    return Object.fromEntries(places.map((place) => [place, change(before[place], now[place], clock, slots)]));
+    const indexes = now.map((_, index) => index).filter((index) => !same(before[index], now[index]));
+    return Object.fromEntries(indexes.map((index) => [index, change(before[index], now[index], clock, slots)]));
   }
-  const went = [];
+  const removed = [];
   let kept = 0;
-  before.forEach((value, place) => {
+  before.forEach((value, index) => {
     if (same(value, now[kept])) kept += 1;
-    else went.push(place);
+    else removed.push(index);
   });
-  return [went, ...now.slice(kept).map((value) => came(value, clock, slots))];
+  return [removed, ...now.slice(kept).map((value) => encodeAdded(value, clock, slots))];
 }
 
-function came(value, clock, slots) {
-  if (Array.isArray(value)) return [written(value, clock)];
+function encodeAdded(value, clock, slots) {
+  if (Array.isArray(value)) return [encodeLiteral(value, clock)];
   if (!isObject(value)) return value;
   const last = slots.last(value);
-  const brief = last === undefined ? written(value, clock) : [last.slot, change(last.value, value, clock, slots)];
+  const encoded =
+    last === undefined ? encodeLiteral(value, clock) : [last.slot, change(last.value, value, clock, slots)];
   slots.put(value);
-  return brief;
+  return encoded;
 }
 
-function written(value, clock) {
-  if (Array.isArray(value)) return value.map((one) => written(one, clock));
+function encodeLiteral(value, clock) {
+  if (Array.isArray(value)) return value.map((item) => encodeLiteral(item, clock));
   if (!isObject(value)) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, timed(name, field, clock) ?? written(field, clock)]),
+    Object.entries(value).map(([name, field]) => [
+      name,
+      relativeTime(name, field, clock) ?? encodeLiteral(field, clock),
+    ]),
   );
 }
 
-function timed(name, value, { names, now }) {
+function relativeTime(name, value, { names, now }) {
   return typeof value === 'number' && names.includes(name) ? value - now : undefined;
 }

@@ -6,9 +6,9 @@
 
 const WIDTH = 280;
 const ROW = 36;
-/** Room for the broker's number. */
+/** Space for the broker's number. */
 const MARGIN = 26;
-/** Room for the leader's star. */
+/** Space for the leader's star. */
 const INDENT = 22;
 const CELL = 23;
 

@@ -3,13 +3,13 @@
 import { cpSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beside } from '../src/engine/beside';
+import { packageUrl } from '../src/engine/package_url';
 
 /** Generators would make a page of the README, and a site has no use for the types, this command or the one-file form. */
 const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
 
 export function copy(folder: string): void {
-  const from = fileURLToPath(beside('..'));
+  const from = fileURLToPath(packageUrl('..'));
   const names = readdirSync(from).filter((name) => !NOT_SERVED.test(name));
   const isEarlierCopy = existsSync(join(folder, 'highwater-playground.wasm'));
   const existing = names.find((name) => existsSync(join(folder, name)));

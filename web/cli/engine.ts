@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import * as glue from '../engine/engine.js';
-import { beside } from '../src/engine/beside';
 import type { Engine } from '../src/engine/engine';
+import { packageUrl } from '../src/engine/package_url';
 import { withStories } from '../src/engine/stories';
 import { shippedStories } from '../src/engine/story_texts';
 import '../../tools/node20.mjs';
@@ -11,7 +11,7 @@ import '../../tools/node20.mjs';
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 
 export function startEngine(): CheckingEngine {
-  glue.initSync({ module: readFileSync(new URL(beside('../highwater-playground.wasm'))) });
+  glue.initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.wasm'))) });
   return withStories(glue as unknown as CheckingEngine, () => shippedStories);
 }
 

@@ -33,7 +33,7 @@ const options = {
 } as const;
 
 /** px. Below the first, the stage would take its form for phones, which a picture does not draw. */
-const [LEAST_WIDTH, MOST_WIDTH] = [600, 1232];
+const [MIN_WIDTH, MAX_WIDTH] = [600, 1232];
 
 function requestOf(args: string[]) {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
@@ -54,7 +54,7 @@ function requestOf(args: string[]) {
     width:
       values.width === undefined
         ? undefined
-        : Math.round(numberIn('--width', values.width.replace(/px$/i, ''), LEAST_WIDTH, MOST_WIDTH)),
+        : Math.round(numberIn('--width', values.width.replace(/px$/i, ''), MIN_WIDTH, MAX_WIDTH)),
   };
 }
 
@@ -64,9 +64,9 @@ function oneOf<const Word extends string>(name: string, found: string, words: Wo
   return word;
 }
 
-function numberIn(name: string, found: string, least: number, most: number): number {
-  if (Number(found) >= least && Number(found) <= most) return Number(found);
-  throw new Error(`${name} is "${found}"; expected a number from ${least} to ${most}.`);
+function numberIn(name: string, found: string, min: number, max: number): number {
+  if (Number(found) >= min && Number(found) <= max) return Number(found);
+  throw new Error(`${name} is "${found}"; expected a number from ${min} to ${max}.`);
 }
 
 /** A file wins over a shipped story of the same name. */

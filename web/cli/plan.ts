@@ -3,7 +3,7 @@
 import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { initSync, plan as runPlanner } from '../engine/planner.js';
-import { beside } from '../src/engine/beside';
+import { packageUrl } from '../src/engine/package_url';
 import type { PlanRequest } from '../src/engine/plan';
 import { decode } from '../src/text/file_text';
 
@@ -39,7 +39,7 @@ export async function plan(args: string[]): Promise<number> {
     (texts) => [texts.join('\n'), true] as const,
     (error: Error) => [error.message, false] as const,
   );
-  initSync({ module: readFileSync(new URL(beside('../highwater-playground.planner.wasm'))) });
+  initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.planner.wasm'))) });
   const report: { stdout: string; stderr: string; status: number } = JSON.parse(
     runPlanner(JSON.stringify(values), text, isReadable),
   );

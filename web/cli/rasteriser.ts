@@ -2,22 +2,22 @@
 
 import { readFileSync } from 'node:fs';
 import { initWasm, Resvg, type ResvgRenderOptions } from '@resvg/resvg-wasm';
-import { beside } from '../src/engine/beside';
+import { packageUrl } from '../src/engine/package_url';
 import { escaped } from '../src/share/picture/markup';
 
 const FONTS = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansMono', 'DejaVuSansMono-Bold'];
 /** No font has this code point, so it is drawn as the box that stands for a missing character. */
 const UNASSIGNED = '\u0378';
 /** Each look-up loads the fonts anew. */
-const MOST_LOOKED_UP = 500;
+const MAX_LOOKUPS = 500;
 
 export class Rasteriser {
   readonly #font: NonNullable<ResvgRenderOptions['font']>;
 
   /** `moreFonts` are files with the characters that DejaVu lacks. */
   static async start(moreFonts: readonly string[]): Promise<Rasteriser> {
-    await initWasm(readFileSync(new URL(beside('resvg.wasm'))));
-    return new Rasteriser([...FONTS.map((name) => new URL(beside(`${name}.ttf`))), ...moreFonts]);
+    await initWasm(readFileSync(new URL(packageUrl('resvg.wasm'))));
+    return new Rasteriser([...FONTS.map((name) => new URL(packageUrl(`${name}.ttf`))), ...moreFonts]);
   }
 
   constructor(files: readonly (string | URL)[]) {
@@ -41,7 +41,7 @@ export class Rasteriser {
       return Buffer.from(this.render(svg, 1, 'rgba'));
     };
     const box = pixels(UNASSIGNED);
-    const unusual = [...letters].filter((letter) => letter > '\xff').slice(0, MOST_LOOKED_UP);
+    const unusual = [...letters].filter((letter) => letter > '\xff').slice(0, MAX_LOOKUPS);
     return unusual.filter((letter) => pixels(letter).equals(box));
   }
 }

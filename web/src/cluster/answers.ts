@@ -1,4 +1,4 @@
-// A cluster that was read: the answer as the headline, the questions, what to do, and the grid.
+// The results view: the answer as a headline, the question buttons, the recommended steps and the replica grid.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -7,79 +7,84 @@ import { frameWords } from '../text/frame';
 import { button, errorNote } from './controls';
 import { details } from './details';
 import { grid } from './grid';
-import type { Inquiry, Result } from './inquiry';
 import { lagTable } from './lag';
+import type { ClusterModel, Result } from './model';
 
-type ToStage = (story: string, share: boolean) => void;
+type OpenOnStage = (story: string, share: boolean) => void;
 
-export function answers(inquiry: Inquiry, result: Result, toStage: ToStage, findLoss: () => void): TemplateResult {
+export function answers(
+  model: ClusterModel,
+  result: Result,
+  openOnStage: OpenOnStage,
+  findLoss: () => void,
+): TemplateResult {
   const { answer, setup, play } = result;
-  const { error, builderOpen } = inquiry.state;
+  const { error, builderOpen } = model.state;
   return html`<div class="headline">
       <div aria-live="polite">
         <h2 tabindex="-1">${answer.question} <span class=${answer.tone}>${answer.verdict}</span></h2>
         <p class="reason">${answer.reason}</p>
       </div>
       <div class="ways">
-      ${button(play === '' ? words.openOnStage : words.play, () => toStage(setup + play, false), { look: 'primary' })}
-      ${faults(inquiry, result)}
+      ${button(play === '' ? words.openOnStage : words.play, () => openOnStage(setup + play, false), { variant: 'primary' })}
+      ${faults(model, result)}
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questions(inquiry, result)} ${button(frameWords.findLoss, findLoss)}</div>
-    ${source(inquiry, result, toStage)}
-    <div class="body">${details(inquiry, result)} ${result.question.kind === 'lag' ? lagTable(inquiry, result, result.question.group) : grid(inquiry, result)}</div>`;
+    <div class="row questions" role="group" aria-label=${words.questions}>${questions(model, result)} ${button(frameWords.findLoss, findLoss)}</div>
+    ${source(model, result, openOnStage)}
+    <div class="body">${details(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : grid(model, result)}</div>`;
 }
 
-/** What the answers rest on, and the ways to change it. */
+/** A summary of the pasted cluster, with links to change, open and share it. */
 function source(
-  inquiry: Inquiry,
+  model: ClusterModel,
   { overview, input, setup, play, question }: Result,
-  toStage: ToStage,
+  openOnStage: OpenOnStage,
 ): TemplateResult {
-  const { past, hasReplaced } = inquiry.state;
-  const link = (text: string, press: () => void) => button(text, press, { look: 'link' });
+  const { undoStack, hasReplaced } = model.state;
+  const link = (text: string, onClick: () => void) => button(text, onClick, { variant: 'link' });
   const minIsr = (value: number) =>
-    button(String(value), () => inquiry.choose(() => ({ minIsr: value })), {
+    button(String(value), () => model.choose(() => ({ minIsr: value })), {
       pressed: input.choices.minIsr === value,
       label: `${words.minIsr}=${value}`,
     });
   return html`<div class="row source">
       <p class="quiet"><strong>${overview.summary}.</strong> ${words.staysHere}</p>
-      ${link(words.changePaste, () => inquiry.editPaste())}
-      ${link(words.edit, () => inquiry.set({ builderOpen: true }))}
-      ${play === '' ? nothing : link(words.openOnStage, () => toStage(setup, false))}
-      ${link(words.share, () => toStage(setup, true))}
-      ${past.length === 0 ? nothing : link(words.undo, () => inquiry.undo())}
+      ${link(words.changePaste, () => model.editPaste())}
+      ${link(words.edit, () => model.set({ builderOpen: true }))}
+      ${play === '' ? nothing : link(words.openOnStage, () => openOnStage(setup, false))}
+      ${link(words.share, () => openOnStage(setup, true))}
+      ${undoStack.length === 0 ? nothing : link(words.undo, () => model.undo())}
     </div>
     <div class="row notices">
       ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsr)}</span></p>` : nothing}
-      ${hasReplaced ? html`<p class="row">${words.replaced} ${link(words.addInstead, () => inquiry.addToPrevious())}</p>` : nothing}
+      ${hasReplaced ? html`<p class="row">${words.replaced} ${link(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
     </div>`;
 }
 
-function questions(inquiry: Inquiry, { overview, question }: Result): TemplateResult {
+function questions(model: ClusterModel, { overview, question }: Result): TemplateResult {
   const general = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
-    button(text, () => inquiry.ask({ kind }), { pressed: question.kind === kind });
+    button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
   const ofRack = (target: string) =>
-    button(words.rackFails(target), () => inquiry.ask({ kind: 'what-if', target, fault: 'crash' }), {
+    button(words.rackFails(target), () => model.ask({ kind: 'what-if', target, fault: 'crash' }), {
       pressed: question.kind === 'what-if' && question.target === target,
     });
   const group = overview.groups[0]?.name;
-  return html`${group === undefined ? nothing : button(words.lag.name, () => inquiry.ask({ kind: 'lag', group }), { pressed: question.kind === 'lag' })}
+  return html`${group === undefined ? nothing : button(words.lag.name, () => model.ask({ kind: 'lag', group }), { pressed: question.kind === 'lag' })}
     ${general(words.health, 'health')} ${general(words.weakSpots, 'weak-spots')}
     ${general(words.rollingRestart, 'rolling-restart')}
     ${overview.controllers.length > 0 ? general(words.controllers, 'controllers') : nothing}
     ${overview.hasReassignment ? general(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(ofRack)}`;
 }
 
-/** The ways in which the chosen broker or rack can go. One that is down can only start, or stay away. */
-function faults(inquiry: Inquiry, { overview, question }: Result): TemplateResult | typeof nothing {
+/** The fault buttons for the selected broker or rack. If it is down, it can only be started or be gone for good. */
+function faults(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
   const runs = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
   const choice = (fault: Fault, text = words.faults[fault]) =>
-    button(text, () => inquiry.ask({ ...question, fault }), { pressed: question.fault === fault });
+    button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
   return html`<span class="row faults" role="group" aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
     ${runs ? [choice('stop'), choice('crash')] : choice('stop', words.start)} ${choice('gone')}
   </span>`;

@@ -5,52 +5,52 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
 import { button, errorNote } from './controls';
-import type { Inquiry, Result } from './inquiry';
+import type { ClusterModel, Result } from './model';
 
 const words = clusterWords.builder;
 /** Kafka's ids and counts are 32-bit integers. */
-const LARGEST = 2 ** 31 - 1;
+const MAX_INT32 = 2 ** 31 - 1;
 /** More rows of fields would stall the page. */
-const PASTED_TOPICS = 300;
+const MAX_TOPIC_ROWS = 300;
 
-export function builder(inquiry: Inquiry, result: Result): TemplateResult {
+export function builder(model: ClusterModel, result: Result): TemplateResult {
   const { overview, input } = result;
   const { addedBrokers, addedTopics } = input.choices;
-  // Added ones keep their rows while they are renamed.
+  // Added brokers come last, in the order of adding, so that a row stays in place when its id changes.
   const place = ({ id }: Broker) => addedBrokers.indexOf(id);
   const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => place(a) - place(b));
   const pasted = overview.topics
     .map(({ name }) => name)
     .filter((name) => !addedTopics.some((topic) => topic.name === name));
-  const topics = [...pasted.slice(0, PASTED_TOPICS), ...addedTopics.map(({ name }) => name)];
+  const topics = [...pasted.slice(0, MAX_TOPIC_ROWS), ...addedTopics.map(({ name }) => name)];
   const heads = (...titles: string[]) =>
     html`<tr>${titles.map((title) => html`<th scope="col">${title}</th>`)}<td></td></tr>`;
-  // Rows are made anew after a refusal, which puts the last accepted values back into their fields.
-  const key = (_: unknown, row: number) => `${row} ${inquiry.state.refusals}`;
+  // Rows are recreated after a rejected change, which puts the last accepted values back into their fields.
+  const key = (_: unknown, row: number) => `${row} ${model.state.refusals}`;
   return html`<div class="builder">
       <section>
         <h3>${words.brokers}</h3>
-        <table>${heads(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(inquiry, result, broker))}</table>
-        ${button(words.addBroker, () => inquiry.choose((choices) => withBroker(choices, overview)))}
-        ${controllerChoice(inquiry, input.choices)}
+        <table>${heads(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(model, result, broker))}</table>
+        ${button(words.addBroker, () => model.choose((choices) => withBroker(choices, overview)))}
+        ${controllerChoice(model, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
-        <table>${heads(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(inquiry, result, name))}</table>
-        ${pasted.length > PASTED_TOPICS ? html`<p class="quiet">${words.moreTopics(pasted.length - PASTED_TOPICS)}</p>` : nothing}
-        ${button(words.addTopic, () => inquiry.choose((choices) => withTopic(choices, overview)))}
+        <table>${heads(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(model, result, name))}</table>
+        ${pasted.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pasted.length - MAX_TOPIC_ROWS)}</p>` : nothing}
+        ${button(words.addTopic, () => model.choose((choices) => withTopic(choices, overview)))}
       </section>
     </div>
     <div class="closing">
-      ${errorNote(inquiry.state.error)}
-      <p class="row"><span class="quiet">${overview.summary}</span> ${button(words.done, () => inquiry.set({ builderOpen: false }), { look: 'primary' })}</p>
+      ${errorNote(model.state.error)}
+      <p class="row"><span class="quiet">${overview.summary}</span> ${button(words.done, () => model.set({ builderOpen: false }), { variant: 'primary' })}</p>
     </div>`;
 }
 
-function controllerChoice(inquiry: Inquiry, { controllers: chosen }: Choices): TemplateResult {
+function controllerChoice(model: ClusterModel, { controllers: chosen }: Choices): TemplateResult {
   const quorums = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
   const choose = ({ target }: Event) =>
-    inquiry.choose(() => ({ controllers: quorums[(target as HTMLSelectElement).selectedIndex] ?? null }));
+    model.choose(() => ({ controllers: quorums[(target as HTMLSelectElement).selectedIndex] ?? null }));
   return html`<label class="row choice"><strong>${clusterWords.controllers}</strong>
     <select @change=${choose}>${quorums.map(
       (one) =>
@@ -75,20 +75,20 @@ function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): P
 }
 
 /** A pasted broker keeps its id and its replicas. Its removal is the question "gone for good". */
-function brokerRow(inquiry: Inquiry, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
+function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
   const row = input.choices.addedBrokers.indexOf(id);
   const renumber = (to: number) => {
-    if (overview.brokers.some(({ broker }) => broker.id === to)) return inquiry.refuse(words.idTaken);
-    inquiry.choose(({ addedBrokers, racks }) => ({
+    if (overview.brokers.some(({ broker }) => broker.id === to)) return model.refuse(words.idTaken);
+    model.choose(({ addedBrokers, racks }) => ({
       addedBrokers: addedBrokers.map((other, n) => (n === row ? to : other)),
       racks: { ...racks, [to]: rack ?? '' },
     }));
   };
   const setRack = (to: string) =>
-    inquiry.choose(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[row] ?? id]: to } }));
+    model.choose(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[row] ?? id]: to } }));
   const remove = () =>
-    inquiry.choose(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
+    model.choose(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
   return html`<tr>
     <td>${row < 0 ? id : numberField(words.of(words.id, name), id, renumber, 0)}</td>
     <td>${textField(words.of(words.rack, name), rack ?? '', setRack)}</td>
@@ -96,21 +96,21 @@ function brokerRow(inquiry: Inquiry, { input, overview }: Result, { id, rack }: 
   </tr>`;
 }
 
-function topicRow(inquiry: Inquiry, { input, overview }: Result, name: string): TemplateResult {
+function topicRow(model: ClusterModel, { input, overview }: Result, name: string): TemplateResult {
   const row = input.choices.addedTopics.findIndex((topic) => topic.name === name);
   const added = input.choices.addedTopics[row];
   const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};
   const change = (to: Partial<NewTopic>) =>
-    inquiry.choose(({ addedTopics, topicMinIsr }) => ({
+    model.choose(({ addedTopics, topicMinIsr }) => ({
       addedTopics: addedTopics.map((topic, n) => (n === row ? { ...topic, ...to } : topic)),
       topicMinIsr: to.name === undefined ? topicMinIsr : { ...topicMinIsr, [to.name]: minIsr },
     }));
   const setMinIsr = (to: number) =>
-    inquiry.choose(({ topicMinIsr, addedTopics }) => ({
+    model.choose(({ topicMinIsr, addedTopics }) => ({
       topicMinIsr: { ...topicMinIsr, [addedTopics[row]?.name ?? name]: to },
     }));
   const remove = () =>
-    inquiry.choose(({ addedTopics, removedTopics }) => ({
+    model.choose(({ addedTopics, removedTopics }) => ({
       addedTopics: addedTopics.filter((topic) => topic.name !== name),
       removedTopics: [...removedTopics, name],
     }));
@@ -138,5 +138,5 @@ function numberField(label: string, value: number, set: (value: number) => void,
     const field = target as HTMLInputElement;
     if (field.reportValidity()) set(field.valueAsNumber);
   };
-  return html`<input type="number" required min=${least} max=${LARGEST} aria-label=${label} .value=${String(value)} @change=${changed} />`;
+  return html`<input type="number" required min=${least} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${changed} />`;
 }

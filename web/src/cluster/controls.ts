@@ -5,25 +5,29 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterWords as words } from '../text/cluster';
 
 interface ButtonOptions {
-  look?: 'primary' | 'link';
+  variant?: 'primary' | 'link';
   pressed?: boolean;
   /** For screen readers, where the text alone is ambiguous. */
   label?: string;
 }
 
-export function button(text: string, press: () => void, { look, pressed, label }: ButtonOptions = {}): TemplateResult {
-  return html`<button type="button" class=${look ?? nothing} aria-pressed=${pressed ?? nothing} aria-label=${label ?? nothing}
-    @click=${press}>${text}</button>`;
+export function button(
+  text: string,
+  onClick: () => void,
+  { variant, pressed, label }: ButtonOptions = {},
+): TemplateResult {
+  return html`<button type="button" class=${variant ?? nothing} aria-pressed=${pressed ?? nothing} aria-label=${label ?? nothing}
+    @click=${onClick}>${text}</button>`;
 }
 
 export function errorNote(error: string | null): TemplateResult | typeof nothing {
   return error === null ? nothing : html`<p class="error" role="alert">${error}</p>`;
 }
 
-/** Of a longer command only the start is shown. All of it is copied. */
+/** A longer command is truncated on screen, but copied in full. */
 const SHOWN_CHARACTERS = 4_000;
 
-/** Where the page may not write to the clipboard, the command is selected instead. */
+/** A shell command with a Copy button. If the clipboard is not available, the button selects the text instead. */
 export function command(text: string): unknown {
   const copy = async ({ currentTarget }: Event) => {
     const pressed = currentTarget as HTMLElement;

@@ -1,27 +1,27 @@
-// The way in: a field to paste into, a file, an example, or a cluster built by clicking.
+// The start view: a field to paste into, a file, an example, or a cluster built by clicking.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterWords as words } from '../text/cluster';
 import collect from './collect.sh?raw';
 import { button, command, errorNote } from './controls';
 import { example, starter } from './inputs';
-import type { Inquiry } from './inquiry';
+import type { ClusterModel } from './model';
 
-/** `onStage` is the story on the stage, if an import wrote it. */
-export function entry(inquiry: Inquiry, onStage: string | null): TemplateResult {
-  const { draft, error, result, isAdding } = inquiry.state;
+/** `stageStory` is the story on the stage, if an import wrote it. */
+export function entry(model: ClusterModel, stageStory: string | null): TemplateResult {
+  const { draft, error, result, isAdding } = model.state;
   // A paste that fills the whole field is read at once. One that adds to it is an edit.
   const pasted = (event: ClipboardEvent) => {
     const { value, selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
     const text = event.clipboardData?.getData('text/plain');
     if (!text || selectionEnd - selectionStart < value.length) return;
     event.preventDefault();
-    if (isAdding) inquiry.readDraft(text);
-    else void inquiry.bring(text);
+    if (isAdding) model.readDraft(text);
+    else void model.importText(text);
   };
   const opened = ({ target }: Event) => {
     const field = target as HTMLInputElement;
-    void inquiry.bring([...(field.files ?? [])]);
+    void model.importText([...(field.files ?? [])]);
     field.value = '';
   };
   return html`<div class="entry">
@@ -31,15 +31,15 @@ export function entry(inquiry: Inquiry, onStage: string | null): TemplateResult 
     ${command(collect.trimEnd())}
     <label for="paste">${isAdding ? words.addLabel : words.pasteLabel}</label>
     <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${draft ?? ''}
-      @paste=${pasted} @input=${({ target }: Event) => inquiry.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
+      @paste=${pasted} @input=${({ target }: Event) => model.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
     <div class="row">
-      ${button(words.read, () => inquiry.readDraft(draft ?? ''), { look: 'primary' })}
+      ${button(words.read, () => model.readDraft(draft ?? ''), { variant: 'primary' })}
       <label class="file">${words.openFile}<input type="file" multiple @change=${opened} /></label>
-      ${button(words.example, () => inquiry.bring(example))}
-      ${button(words.build, () => inquiry.open(starter, { builderOpen: true, notesOpen: false }))}
-      ${onStage === null || result !== null ? nothing : button(words.fromStage, () => inquiry.bring(onStage))}
-      ${result === null ? nothing : button(words.back, () => inquiry.set({ draft: null, error: null }), { look: 'link' })}
+      ${button(words.example, () => model.importText(example))}
+      ${button(words.build, () => model.open(starter, { builderOpen: true, notesOpen: false }))}
+      ${stageStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(stageStory))}
+      ${result === null ? nothing : button(words.back, () => model.set({ draft: null, error: null }), { variant: 'link' })}
     </div>
     <p class="quiet"><strong>${words.staysHere}</strong> ${words.alsoRead}</p>
   </div>`;

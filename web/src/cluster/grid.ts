@@ -4,19 +4,19 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { button } from './controls';
-import { COLUMNS, type Inquiry, type Result } from './inquiry';
+import { type ClusterModel, COLUMNS, type Result } from './model';
 
 /** Up to this many partitions need no search field. */
-const FEW = 10;
+const SEARCH_THRESHOLD = 10;
 /** Beyond this many brokers, each gets one line. */
-const TALL_ROWS = 6;
+const DENSE_THRESHOLD = 6;
 
-interface Marked extends Omit<Column, 'finding'> {
-  /** The gravest finding about the partition. */
+interface ColumnWithFinding extends Omit<Column, 'finding'> {
+  /** The most severe finding about the partition. */
   finding: Finding | undefined;
 }
 
-export function grid(inquiry: Inquiry, result: Result): TemplateResult {
+export function grid(model: ClusterModel, result: Result): TemplateResult {
   const { brokers, partitionCount, controllers } = result.overview;
   const { shown, matching } = result.columns;
   const columns = shown.map((column) => ({ ...column, finding: result.answer.findings[column.finding ?? -1] }));
@@ -24,35 +24,35 @@ export function grid(inquiry: Inquiry, result: Result): TemplateResult {
   const hint = hasLate ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
     ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="quiet">${words.controllers}</span> ${controllers.map(controller)}</p>`}
-    <div class="grid ${brokers.length > TALL_ROWS ? 'dense' : ''}">
+    <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
       <table aria-label=${words.grid}>
         <thead>
-          <tr><th class="corner quiet" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeads(columns)}<td class="rest"></td></tr>
-          <tr>${columns.map(numberHead)}<td></td></tr>
+          <tr><th class="corner quiet" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="rest"></td></tr>
+          <tr>${columns.map(partitionHeader)}<td></td></tr>
         </thead>
-        <tbody>${brokers.map((row) => brokerRow(inquiry, result, row, columns))}</tbody>
+        <tbody>${brokers.map((row) => brokerRow(model, result, row, columns))}</tbody>
       </table>
     </div>
-    ${partitionCount > FEW ? finder(inquiry, columns.length, matching) : hint}
+    ${partitionCount > SEARCH_THRESHOLD ? searchField(model, columns.length, matching) : hint}
   </div>`;
 }
 
 function controller({ id, state }: ControllerRow): TemplateResult {
-  const look = { down: 'off', unknown: 'unsure', active: '', standby: '' }[state];
-  return html`<span data-state=${state}><strong class="id ${look}">${id}</strong> ${words.controllerStates[state]}</span>`;
+  const variant = { down: 'off', unknown: 'unsure', active: '', standby: '' }[state];
+  return html`<span data-state=${state}><strong class="id ${variant}">${id}</strong> ${words.controllerStates[state]}</span>`;
 }
 
-function finder(inquiry: Inquiry, shown: number, all: number): TemplateResult {
+function searchField(model: ClusterModel, shown: number, all: number): TemplateResult {
   return html`<p class="row quiet">
-    <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${inquiry.state.filter}
-      @input=${({ target }: Event) => inquiry.showColumns({ filter: (target as HTMLInputElement).value })} />
+    <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
+      @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
     ${words.shown(shown, all)}
-    ${shown < all ? button(words.showMore, () => inquiry.showColumns({ columns: shown + COLUMNS }), { look: 'link' }) : nothing}
+    ${shown < all ? button(words.showMore, () => model.showColumns({ columns: shown + COLUMNS }), { variant: 'link' }) : nothing}
   </p>`;
 }
 
-/** One head over each run of columns of the same topic. */
-function topicHeads(columns: Marked[]): TemplateResult[] {
+/** One header over each run of columns of the same topic. */
+function topicHeaders(columns: ColumnWithFinding[]): TemplateResult[] {
   const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
   return starts.map(
     ({ topic, at }, n) =>
@@ -65,7 +65,7 @@ function breakable(name: string): TemplateResult[] {
   return name.split(/(?<=[._-])/).map((part) => html`${part}<wbr>`);
 }
 
-function numberHead({ name, number, description, finding }: Marked): TemplateResult {
+function partitionHeader({ name, number, description, finding }: ColumnWithFinding): TemplateResult {
   const harm = finding?.tone === 'good' ? undefined : finding;
   return html`<th class="number ${harm?.tone ?? 'quiet'}" scope="col" title="${name} ${description}">${number}${
     harm === undefined ? nothing : html` <span role="img" aria-label=${harm.label}>!</span>`
@@ -77,19 +77,19 @@ function isBehind(role: Role | undefined): boolean {
 }
 
 function brokerRow(
-  inquiry: Inquiry,
+  model: ClusterModel,
   { question }: Result,
   { broker, verdict, tone, isLate }: BrokerRow,
-  columns: Marked[],
+  columns: ColumnWithFinding[],
 ): TemplateResult {
   const { id, rack, down, guessed } = broker;
   const isChosen = question.kind === 'what-if' && [id, rack].includes(question.target);
-  const link = (text: string, press: () => void) =>
-    button(text, press, { look: 'link', label: words.ofBroker(text, id) });
+  const link = (text: string, onClick: () => void) =>
+    button(text, onClick, { variant: 'link', label: words.ofBroker(text, id) });
   const catchUp = (partition: string | null) =>
-    inquiry.choose(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
-  const correctGuess = () => inquiry.choose((choices) => ({ down: { ...choices.down, [id]: !down } }));
-  const replica = ({ name, roles }: Marked) => {
+    model.choose(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
+  const correctGuess = () => model.choose((choices) => ({ down: { ...choices.down, [id]: !down } }));
+  const replica = ({ name, roles }: ColumnWithFinding) => {
     const role = roles[id];
     if (role === undefined) return nothing;
     if (!isBehind(role)) return html`<span class="replica ${role}">${role}</span>`;
@@ -104,7 +104,7 @@ function brokerRow(
         ${guessed && !broker.madeUp ? link(down ? words.onlyLate : words.isDown, correctGuess) : nothing}
         ${isLate ? link(words.caughtUp, () => catchUp(null)) : nothing}
       </div>
-      ${button(words.whatIf, () => inquiry.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.ofBroker(words.whatIf, id) })}
+      ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.ofBroker(words.whatIf, id) })}
     </div></th>
     ${columns.map((column) => html`<td data-tone=${column.finding?.tone ?? nothing}>${replica(column)}</td>`)}
     <td></td>

@@ -1,4 +1,4 @@
-// Where a cluster comes from besides a paste: the example, the start of one built by clicking, and the last visit.
+// Inputs other than a paste: the example, the initial cluster of the builder, and the input saved in session storage.
 
 import type { Choices } from '../engine/plan';
 import type { PlannerInput } from '../engine/planner_service';
@@ -30,7 +30,7 @@ export const starter: PlannerInput = {
   },
 };
 
-/** Invented. Broker 1001 is late in two partitions. */
+/** An invented cluster. Broker 1001 is late in two partitions. */
 export const example = `kafka-1:9092 (id: 1001 rack: a isFenced: false) -> (
 kafka-2:9092 (id: 1002 rack: b isFenced: false) -> (
 kafka-3:9092 (id: 1003 rack: c isFenced: false) -> (
@@ -49,7 +49,7 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
   Topic: payments  Partition: 2  Leader: 1005  Replicas: 1005,1002  Isr: 1005,1002
 `;
 
-/** Until the tab is closed. */
+/** Saves the input until the tab is closed. */
 export function save(input: PlannerInput): void {
   try {
     sessionStorage.removeItem(KEY);

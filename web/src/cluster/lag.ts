@@ -3,22 +3,22 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterWords as words } from '../text/cluster';
 import { button } from './controls';
-import { COLUMNS, type Inquiry, type Result } from './inquiry';
+import { type ClusterModel, COLUMNS, type Result } from './model';
 
-export function lagTable(inquiry: Inquiry, { overview: { groups }, answer }: Result, group: string): TemplateResult {
+export function lagTable(model: ClusterModel, { overview: { groups }, answer }: Result, group: string): TemplateResult {
   const rows = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
   const shown = answer.findings
     .flatMap(({ tone, partitions }) =>
       partitions.flatMap((name) => rows.get(name) ?? []).map((row) => ({ ...row, tone, size: Number(row.lag) || 0 })),
     )
-    .slice(0, inquiry.state.columns);
+    .slice(0, model.state.columns);
   // A lag of 1 must not look large.
   const largest = Math.max(20, ...shown.map(({ size }) => size));
-  const choose = ({ target }: Event) => inquiry.ask({ kind: 'lag', group: (target as HTMLSelectElement).value });
+  const choose = ({ target }: Event) => model.ask({ kind: 'lag', group: (target as HTMLSelectElement).value });
   const choice = html`<label class="row choice"><strong>${words.lag.group}</strong>
     <select @change=${choose}>${groups.map(({ name }) => html`<option value=${name} .selected=${name === group}>${name}</option>`)}</select></label>`;
   const more = html`<p class="row quiet">${words.shown(shown.length, rows.size)}
-    ${button(words.showMore, () => inquiry.set({ columns: shown.length + COLUMNS }), { look: 'link' })}</p>`;
+    ${button(words.showMore, () => model.set({ columns: shown.length + COLUMNS }), { variant: 'link' })}</p>`;
   return html`<div class="replicas">
     ${groups.length > 1 ? choice : nothing}
     <div class="grid lags" role="region" tabindex="0" aria-label=${words.lag.table(group)}>

@@ -2,14 +2,14 @@
 // the time bar.
 
 import { nothing, render } from 'lit/html.js';
-import type { Seen } from '../engine/engine';
 import type { WhatIf } from '../engine/explain';
-import { nothingSeen } from '../engine/sight';
+import type { Viewport } from '../engine/viewport';
+import { emptyViewport } from '../engine/viewport';
 import { Comparison } from '../model/comparison';
 import type { Send } from '../model/intent';
 import type { Shown, State } from '../model/state';
 import type { Store } from '../model/store';
-import { adopt, html } from '../render/nodes';
+import { adoptStyle, createElement } from '../render/nodes';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
 import style from './side_by_side.css?inline';
@@ -18,13 +18,13 @@ import { chooser, sideBySide } from './templates';
 export class SideBySide {
   readonly #root: ShadowRoot;
   readonly #store: Store;
-  readonly #element = html('section', 'what-if');
+  readonly #element = createElement('section', 'what-if');
   readonly #send: Send = (intent) => this.#store.send(intent);
   /** The run and the change that `#result` was computed for, and the place at which that run stood. */
   #basis: { timeline: Shown['timeline']; change: string | null; time: number } | null = null;
   #result: WhatIf | null = null;
   #stages: StageView[] = [];
-  #sights: Seen[] = [];
+  #viewports: Viewport[] = [];
   #drawn: State | null = null;
   #opener: Element | null = null;
 
@@ -82,7 +82,7 @@ export class SideBySide {
     if (!this.#element.isConnected) {
       this.#opener = focused;
       this.#root.querySelector('.main')?.append(this.#element);
-      adopt(this.#element, style);
+      adoptStyle(this.#element, style);
     }
     this.#clear();
     const result = store.read((run) => {
@@ -90,7 +90,7 @@ export class SideBySide {
       if (result.report) store.comparison = new Comparison(store.engine, result.report, live, () => this.#moved());
       return result;
     });
-    // The engine has stopped, and the page says so.
+    // The engine has panicked, and the page reports that.
     if (result === null) return void this.#send({ want: 'what-if', whatIf: null });
     this.#result = result;
     store.comparison?.seek(time ?? store.comparison.end);
@@ -100,7 +100,7 @@ export class SideBySide {
     if (focused !== null) this.#element.querySelector('h2')?.focus({ preventScroll: true });
   }
 
-  /** Where it comes to rest goes into the state, from which links are made. */
+  /** When playback stops, its time is written to the state, from which links are made. */
   #moved(): void {
     const { comparison, state } = this.#store;
     if (comparison === null || state.whatIf === null) return;
@@ -121,8 +121,8 @@ export class SideBySide {
   }
 
   #createStage(side: number, host: HTMLElement): StageView {
-    const see = (sight: Seen) => {
-      this.#sights[side] = sight;
+    const see = (viewport: Viewport) => {
+      this.#viewports[side] = viewport;
       this.#drawStage(side);
     };
     const open = (partition: string) => this.#send({ want: 'open-partition', partition });
@@ -134,7 +134,7 @@ export class SideBySide {
     const { comparison } = this.#store;
     const frame = this.#store.read((_, state) => {
       if (comparison === null || state.shown === null) return null;
-      const shown = comparison.shownAt(side, comparison.time, this.#sights[side] ?? nothingSeen, state.shown);
+      const shown = comparison.shownAt(side, comparison.time, this.#viewports[side] ?? emptyViewport, state.shown);
       const { playing, partition: openPartition } = comparison;
       const plain = { selected: null, also: [], internals: false, passing: null, openedAtSetUp: false };
       return frameOf({ ...state, ...plain, playing, openPartition }, shown, false);

@@ -73,7 +73,7 @@ function side({ label, outcome, harmed, facts }: WhatIfSide, isChanged: boolean,
 }
 
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
-  const { time, playing, course, report } = comparison;
+  const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;
   const control = (name: Icon, label: string, intent: Intent, look = '') =>
     html`<button type="button" class="control ${look}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
@@ -89,9 +89,9 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
     ${control(playing ? 'pause' : 'play', playing ? timeWords.pause : timeWords.play, playing ? { want: 'pause' } : { want: 'play', direction: 'forwards' }, 'play')}
     ${control('step', words.next, { want: 'next' })}
     <div class="what-if-track">
-      <input type="range" aria-label=${words.place} aria-valuetext=${now} max=${Math.ceil(course.length)}
+      <input type="range" aria-label=${words.place} aria-valuetext=${now} max=${Math.ceil(schedule.length)}
         .value=${live(String(Math.ceil(comparison.wallAt(time))))} @input=${scrub} @keydown=${step} />
-      ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallAt(differenceTime)) / course.length}%`)}></span>`}
+      ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallAt(differenceTime)) / schedule.length}%`)}></span>`}
     </div>
     <output class="clock" aria-live="off">${now}</output>
     ${differenceTime === null ? nothing : html`<button type="button" class="way what-if-difference" @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`}

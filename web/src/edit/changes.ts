@@ -57,7 +57,7 @@ export function lineNow({ scope, name }: ConfigListing, of: string, value: strin
 }
 
 /** The process whose setup line holds the setting; '' for the `cluster` line. */
-export function starterOf({ scope }: ConfigListing, of: string): string {
+export function setupLineOwner({ scope }: ConfigListing, of: string): string {
   return scope === 'controller' ? '' : of;
 }
 

@@ -2,7 +2,8 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Editing, State } from '../model/state';
+import type { Editing } from '../model/intent';
+import type { State } from '../model/state';
 import type { Store } from '../model/store';
 import { progress } from '../panel/progress';
 import { TabbedDialog } from '../panel/tabbed_dialog';

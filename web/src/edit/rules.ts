@@ -12,7 +12,7 @@ import { matches } from './changes';
 export class Rules {
   readonly #redraw: () => void;
   #listings: readonly RuleListing[] = [];
-  #words = '';
+  #query = '';
   #fault: { rule: string; error: StoryError } | null = null;
 
   constructor(redraw: () => void) {
@@ -23,15 +23,15 @@ export class Rules {
     if (this.#listings.length === 0) this.#listings = store.engine.rules();
     const off = store.state.shown?.board.rulesOff ?? [];
     const found = this.#listings.filter(({ name, says, without, source }) =>
-      matches(this.#words, name, says, without, source),
+      matches(this.#query, name, says, without, source),
     );
     const search = (event: Event) => {
-      this.#words = inputValue(event);
+      this.#query = inputValue(event);
       this.#redraw();
     };
     return html`<p class="edit-about">${ruleWords.about}</p>
       <div class="edit-ways"><input type="search" class="input" aria-label=${ruleWords.search} placeholder=${ruleWords.search}
-        .value=${live(this.#words)} maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} /></div>
+        .value=${live(this.#query)} maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} /></div>
       ${found.length === 0 ? html`<p class="quiet">${ruleWords.none}</p>` : nothing}
       <ul class="edit-rules">${found.map((rule) => this.#rule(rule, !off.includes(rule.name), store))}</ul>`;
   }

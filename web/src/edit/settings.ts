@@ -5,14 +5,14 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
 import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
 import { changedHead } from '../model/branch';
-import type { Written } from '../model/run';
-import type { ConfigOf } from '../model/state';
+import type { ConfigOf } from '../model/intent';
+import type { RunSource } from '../model/run';
 import type { Store } from '../model/store';
 import { button, choices, fold, inputValue, select } from '../panel/controls';
 import { errorNote } from '../panel/menu_form';
 import { valueField } from '../panel/value_field';
 import { boundsOf, whoseName, settingWords as words } from '../text/edit';
-import { commonSettings, isFixed, isSet, lineNow, matches, owners, scopes, starterOf, valuesOf } from './changes';
+import { commonSettings, isFixed, isSet, lineNow, matches, owners, scopes, setupLineOwner, valuesOf } from './changes';
 
 /** One setting of one topic or process. `key` identifies the pair. */
 interface Row {
@@ -25,7 +25,7 @@ interface Row {
 /** Why a value was rejected. `written` is the changed story, if running that is what failed. */
 interface Fault {
   error: StoryError;
-  written: Written | null;
+  written: RunSource | null;
 }
 
 export class Settings {
@@ -186,7 +186,7 @@ export class Settings {
         const written = run.written();
         return {
           ...written,
-          text: store.engine.withSetting(written.text, starterOf(listing, of), listing.name, value),
+          text: store.engine.withSetting(written.text, setupLineOwner(listing, of), listing.name, value),
         };
       });
       if (changed !== null) void this.#rerun(row, changed);
@@ -197,7 +197,7 @@ export class Settings {
   }
 
   /** The story's `expect` lines may no longer hold. It then runs without them. */
-  async #rerun({ listing, key, store }: Row, written: Written): Promise<void> {
+  async #rerun({ listing, key, store }: Row, written: RunSource): Promise<void> {
     const head = changedHead(store.state.story);
     let error = await store.rerun(written, head, 'here');
     const isChecked = error?.code !== 'expectation-failed';

@@ -80,7 +80,7 @@ export class StoryText {
         <div class="editor-page">
           <div class="editor-lines" aria-hidden="true">${guard([this.#text, this.#mistakes, this.#runError], () => this.#highlighted(errors).map(styledLine))}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
-            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adopt)}
+            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adoptStyle)}
             @input=${this.#typed} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
         </div>
         ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
@@ -111,7 +111,7 @@ export class StoryText {
   }
 
   /** Moves the caret to the top; setting the value leaves it at the end. */
-  readonly #adopt = (element: Element | undefined): void => {
+  readonly #adoptStyle = (element: Element | undefined): void => {
     this.#area = (element as HTMLTextAreaElement | undefined) ?? null;
     this.#area?.setSelectionRange(0, 0);
   };
@@ -201,7 +201,7 @@ export class StoryText {
     this.#area?.previousElementSibling?.children[error.line - 1]?.scrollIntoView({ block: 'center' });
   }
 
-  // ── what is wrong with it ──
+  // ── errors ──
 
   #state(errors: readonly StoryError[]): string {
     if (this.#status !== '') return this.#status;
@@ -217,7 +217,7 @@ export class StoryText {
     return errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(item)}</ol>`;
   }
 
-  // ── what may come next ──
+  // ── completion ──
 
   #propose(): void {
     const store = this.#store;

@@ -1,7 +1,7 @@
 // The dialogs that are scripts of their own. Each is loaded when the state first asks for it.
 
-import type { Brought, Intent } from '../model/intent';
-import type { Editing, State } from '../model/state';
+import type { Editing, Intent, PastedContent } from '../model/intent';
+import type { State } from '../model/state';
 import type { Store } from '../model/store';
 import type { Part } from '../text/trouble';
 
@@ -63,14 +63,14 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       load: async () => new (await import('../lesson/find_loss')).FindLossDialog(root),
       intent: (request) => ({ want: 'find-loss', request }),
     }),
-    new LazyDialog<Brought | true>({
+    new LazyDialog<PastedContent | true>({
       part: 'cluster',
-      request: ({ clusterOpen, brought }) => (clusterOpen ? (brought ?? true) : null),
-      load: async () => new (await import('../cluster/room')).ClusterRoom(root),
+      request: ({ clusterOpen, pasted }) => (clusterOpen ? (pasted ?? true) : null),
+      load: async () => new (await import('../cluster/page')).ClusterPage(root),
       intent: (request) => ({
         want: 'your-cluster',
         open: request !== null,
-        ...(request !== null && request !== true && { brought: request }),
+        ...(request !== null && request !== true && { pasted: request }),
       }),
     }),
     new LazyDialog<State>({

@@ -18,12 +18,12 @@ export class ElementEvents {
   }
 
   /** Dispatches an event for each change since the last call. */
-  shows({ shown, trouble }: State): void {
+  update({ shown, trouble }: State): void {
     if (shown !== null && shown.position !== this.#position) {
       this.#position = shown.position;
       const { position, board, timeline } = shown;
       const caption = timeline.captions.findLast((caption) => caption.position <= position)?.id ?? null;
-      this.#tell('highwater-position', { position, time: board.time - timeline.begin.time, caption });
+      this.#dispatch('highwater-position', { position, time: board.time - timeline.begin.time, caption });
     }
     if (trouble !== null && trouble !== this.#trouble) this.trouble(trouble);
     this.#trouble = trouble;
@@ -31,10 +31,10 @@ export class ElementEvents {
 
   trouble(trouble: Trouble): void {
     const { title, text } = troubleText(trouble);
-    this.#tell('highwater-trouble', { kind: trouble.kind, message: `${title} ${text}` });
+    this.#dispatch('highwater-trouble', { kind: trouble.kind, message: `${title} ${text}` });
   }
 
-  #tell(name: string, detail: object): void {
+  #dispatch(name: string, detail: object): void {
     this.#host.dispatchEvent(new CustomEvent(name, { detail }));
   }
 }

@@ -1,13 +1,13 @@
 // The custom element. Until it scrolls into view it loads nothing but this file, and shows its fallback content.
 
 import { mainScriptRuns, requestEngine, startedDownloads } from '../engine/early_download';
-import { stored } from '../engine/stored';
+import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/intent';
-import type { Mounted } from './mounted';
+import type { MountedPlayground } from './mounted';
 import { translatedScripts } from './translated_scripts';
 
 /** Attributes that the page's address can set. */
-const inAddress = ['story', 'at', 'controls', 'theme', 'learn'] as const;
+const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
 
 /** After this long (ms) the element says that it is loading. */
 const SLOW_MS = 2_000;
@@ -15,10 +15,10 @@ const SLOW_MS = 2_000;
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
-/** Our own page opens in free play, unless its address asks for something. Any other element waits at the first story. */
+/** Our own page opens in free play, unless its address asks for something. Any other element opens the first story. */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
-/** The usual marks of an element with a story of its own, whose first picture needs the engine. */
+/** Matches most elements with a story of its own, whose first picture needs the engine. */
 const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 /** Undefined for English, and for a language without a translation. */
@@ -34,32 +34,32 @@ export class HighwaterPlayground extends Base {
   declare theme: string | null;
   declare learn: string | null;
 
-  readonly #seen = new IntersectionObserver((entries) => {
-    if (entries.some(({ isIntersecting }) => isIntersecting)) void this.#show();
+  readonly #visibility = new IntersectionObserver((entries) => {
+    if (entries.some(({ isIntersecting }) => isIntersecting)) void this.#mount();
   });
-  #mounted: Mounted | null = null;
-  #wanted = false;
-  /** Stands below the fallback while the main script is slow or missing. */
+  #mounted: MountedPlayground | null = null;
+  #isMountRequested = false;
+  /** Shown below the fallback while the main script is slow or missing. */
   #notice: HTMLElement | undefined;
   /** Method calls made before the element was mounted. */
-  #early: Intent[] = [];
+  #queued: Intent[] = [];
 
   connectedCallback(): void {
     if (this.hasAttribute('fragment')) this.#readAddress();
-    this.#stand();
-    this.#seen.observe(this);
+    this.#showFallback();
+    this.#visibility.observe(this);
     this.addEventListener('click', this.#clicked);
   }
 
   disconnectedCallback(): void {
-    this.#seen.disconnect();
+    this.#visibility.disconnect();
     this.removeEventListener('click', this.#clicked);
-    this.#stop();
-    this.#early = [];
+    this.#unmount();
+    this.#queued = [];
   }
 
-  #stop(): void {
-    this.#wanted = false;
+  #unmount(): void {
+    this.#isMountRequested = false;
     this.#mounted?.unmount();
     this.#mounted = null;
   }
@@ -67,27 +67,27 @@ export class HighwaterPlayground extends Base {
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (before === now) return;
     if (name !== 'lang') this.#mounted?.attributeChanged(name);
-    else if (this.#wanted && scriptsFor(before) !== scriptsFor(now)) {
+    else if (this.#isMountRequested && scriptsFor(before) !== scriptsFor(now)) {
       // Each language has its own scripts, so the element starts again.
-      this.#stop();
-      void this.#show();
+      this.#unmount();
+      void this.#mount();
     }
   }
 
-  /** Steps applied since the run began, at the moment shown; nothing before there is a picture. */
+  /** Steps applied since the run began, at the moment shown; undefined until a story is shown. */
   get position(): number | undefined {
     return this.#mounted?.position;
   }
 
   /**
    * Digest of the whole state at the moment shown: 16 hex digits, the same wherever the same story is at that position;
-   * nothing before the engine is there.
+   * undefined until the engine has loaded.
    */
   get digest(): string | undefined {
     return this.#mounted?.digest;
   }
 
-  /** The run as story text, with what was done by hand. */
+  /** The run as story text, including the user's actions. */
   get text(): string | undefined {
     return this.#mounted?.text;
   }
@@ -118,7 +118,7 @@ export class HighwaterPlayground extends Base {
     this.#send({ want: 'pause' });
   }
 
-  /** One position on, or back. */
+  /** Moves one position forwards or backwards. */
   step(by: 1 | -1 = 1): void {
     this.#send({ want: 'step', by });
   }
@@ -133,12 +133,12 @@ export class HighwaterPlayground extends Base {
       this.#mounted.send(intent);
       return;
     }
-    this.#early.push(intent);
-    void this.#show();
+    this.#queued.push(intent);
+    void this.#mount();
   }
 
   /** Makes the element a block. An inline element around blocks has no box, and would never be reported as visible. */
-  #stand(): void {
+  #showFallback(): void {
     if (this.shadowRoot !== null) return;
     const style = new CSSStyleSheet();
     style.replaceSync(':host{display:block}:host([hidden]){display:none}');
@@ -149,47 +149,48 @@ export class HighwaterPlayground extends Base {
 
   /** Copies query parameters to attributes, so that a plain iframe can choose a story. */
   #readAddress(): void {
-    const said = new URLSearchParams(location.search);
-    for (const name of [...inAddress, 'lang']) {
-      const value = said.get(name);
+    const query = new URLSearchParams(location.search);
+    for (const name of [...addressAttributes, 'lang']) {
+      const value = query.get(name);
       if (value !== null && (name === 'lang' || !this.hasAttribute(name))) this.setAttribute(name, value);
     }
   }
 
-  readonly #clicked = () => void this.#show();
+  readonly #clicked = () => void this.#mount();
 
-  async #show(): Promise<void> {
-    if (this.#wanted || !this.isConnected) return;
-    this.#wanted = true;
-    this.#seen.disconnect();
+  async #mount(): Promise<void> {
+    if (this.#isMountRequested || !this.isConnected) return;
+    this.#isMountRequested = true;
+    this.#visibility.disconnect();
     // Fetch the reel while the main script is loading.
-    const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
+    const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first;
     const isOwn = this.matches('[src], :has(pre, script)');
-    const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
+    const prefetched = isOwn || this.link !== null ? null : { story, reel: reelFiles.fetch(`${story}.reel`) };
     if (this.link === null && this.matches(OWN_STORY)) requestEngine();
     this.#notice?.remove();
-    const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
+    const slow = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), SLOW_MS);
     const scripts = scriptsFor(this.lang);
     const main = await (scripts?.() ?? import('./mounted')).catch(() => null);
     clearTimeout(slow);
     this.#notice?.remove();
-    if (!this.#wanted || !this.isConnected || this.#mounted !== null || scripts !== scriptsFor(this.lang)) return;
+    if (!this.#isMountRequested || !this.isConnected || this.#mounted !== null || scripts !== scriptsFor(this.lang))
+      return;
     if (main === null) return this.#fail();
     mainScriptRuns();
-    this.#mounted = main.mount(this, { stored, startedDownloads, opensFreePlay }, coming);
-    for (const intent of this.#early.splice(0)) this.#mounted.send(intent);
+    this.#mounted = main.mount(this, { reelFiles, startedDownloads, opensFreePlay }, prefetched);
+    for (const intent of this.#queued.splice(0)) this.#mounted.send(intent);
   }
 
   /** Any click on the element tries again, so the button needs no listener. */
   #fail(): void {
-    this.#wanted = false;
+    this.#isMountRequested = false;
     const message = "The playground's main script could not be loaded.";
     const button = Object.assign(document.createElement('button'), { textContent: 'Try again' });
-    this.#say('alert', `${message} `, button);
+    this.#showNotice('alert', `${message} `, button);
     this.dispatchEvent(new CustomEvent('highwater-trouble', { detail: { kind: 'engine-did-not-load', message } }));
   }
 
-  #say(role: string, ...content: (string | Node)[]): void {
+  #showNotice(role: string, ...content: (string | Node)[]): void {
     this.#notice = document.createElement('p');
     this.#notice.setAttribute('role', role);
     this.#notice.append(...content);
@@ -198,7 +199,7 @@ export class HighwaterPlayground extends Base {
 }
 
 // Attributes that are properties as well.
-for (const name of [...inAddress, 'src']) {
+for (const name of [...addressAttributes, 'src']) {
   Object.defineProperty(HighwaterPlayground.prototype, name, {
     enumerable: true,
     configurable: true,

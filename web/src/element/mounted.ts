@@ -1,21 +1,22 @@
-// An element that somebody looks at: its shadow root, store, stage, and the way from one to the other.
+// The playground inside an element that has scrolled into view. It loads the story, owns the store, and renders each state
+// into the shadow root. This is where the main script begins.
 
 import { html, render } from 'lit/html.js';
 import { inTime, takeOverDownloads } from '../engine/download';
 import type { StartedDownload } from '../engine/early_download';
 import type { EngineHost } from '../engine/engine';
-import type { Stored } from '../engine/stored';
+import type { ReelFiles } from '../engine/reel_files';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/free_play';
 import type { Intent } from '../model/intent';
-import type { Wanted } from '../model/opening';
 import type { SavedWork } from '../model/saved_work';
 import type { State } from '../model/state';
 import { initialState } from '../model/state';
 import { Store } from '../model/store';
+import type { StoryRequest } from '../model/story_opener';
 import { noStorage, type TabStorage, tabStorage } from '../model/tab_storage';
 import { fallback } from '../panel/fallback';
 import { clickerKey } from '../panel/keys';
-import { fetchPanels, onArrival, onDemand, panelsStyle } from '../panel/on_demand';
+import { fetchPanels, onDemand, onPanelsLoaded, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
 import { trouble } from '../panel/trouble';
@@ -24,38 +25,38 @@ import { documentTitle } from '../text/document';
 import { language } from '../text/language';
 import { partLoading, partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
+import { AddressSync, type LinkedElement } from './address_sync';
 import { containKeys } from './contain_keys';
+import { rememberDetails, wereDetailsOpen } from './details_preference';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { ElementEvents } from './events';
-import { type LinkedElement, Linking } from './linking';
+import { Loader, type PrefetchedReel } from './loader';
 import { canOpenInFull, openInFull } from './open_in_full';
 import { followPageTheme } from './page_theme';
 import { listenForPastes } from './pastes';
 import { PictureHost } from './picture_host';
-import { rememberDetails, wereDetailsOpen } from './remembered';
-import { type Coming, Supply } from './supply';
+import { StorySource } from './story_source';
 import { WorkKeeper } from './work_keeper';
-import { Written } from './written';
 
-/** What the element has already, and this script therefore does not import. */
-export interface Handed {
-  stored: Stored;
+/** What the entry script passes in. Importing these instead would make the bundler split off another file. */
+export interface EntryScript {
+  reelFiles: ReelFiles;
   startedDownloads: Map<string, StartedDownload>;
   opensFreePlay(host: HTMLElement): boolean;
 }
 
-export function mount(host: LinkedElement, handed: Handed, coming: Coming | null): Mounted {
-  takeOverDownloads(handed.startedDownloads);
-  return new Mounted(host, handed, coming);
+export function mount(host: LinkedElement, entry: EntryScript, prefetched: PrefetchedReel | null): MountedPlayground {
+  takeOverDownloads(entry.startedDownloads);
+  return new MountedPlayground(host, entry, prefetched);
 }
 
-export class Mounted {
+export class MountedPlayground {
   readonly #host: LinkedElement;
   readonly #root: ShadowRoot;
-  readonly #written: Written;
-  readonly #opensFreePlay: Handed['opensFreePlay'];
-  readonly #supply: Supply;
-  readonly #linking: Linking;
+  readonly #source: StorySource;
+  readonly #opensFreePlay: EntryScript['opensFreePlay'];
+  readonly #loader: Loader;
+  readonly #address: AddressSync;
   readonly #storage: TabStorage;
   readonly #work: WorkKeeper;
   readonly #dialogs: Dialogs;
@@ -65,49 +66,49 @@ export class Mounted {
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
   #pictureHost: PictureHost | null = null;
-  #early: Intent[] = [];
-  /** What the element was asked to show is still being computed. */
+  #queued: Intent[] = [];
+  /** The story is still being computed, so `highwater-ready` has not been dispatched yet. */
   #isReadyDue = false;
   #wasFinding = false;
   readonly #events: ElementEvents;
-  /** Counts what was loaded, so that what comes too late is let go. */
-  #loads = 0;
-  readonly #stopListening = onArrival(() => {
-    this.#dress();
+  /** Numbers the loads, so that the result of a superseded one is ignored. */
+  #loadCount = 0;
+  readonly #stopListening = onPanelsLoaded(() => {
+    this.#adoptPanelStyles();
     this.#redraw();
   });
 
-  constructor(host: LinkedElement, { stored, opensFreePlay }: Handed, coming: Coming | null) {
-    this.#written = new Written(host, () => this.#open());
+  constructor(host: LinkedElement, { reelFiles, opensFreePlay }: EntryScript, prefetched: PrefetchedReel | null) {
+    this.#source = new StorySource(host, () => this.#open());
     this.#opensFreePlay = opensFreePlay;
     this.#host = host;
-    const receiver = {
-      engineWanted: () => void this.#bringEngine(),
-      recordedActsArrived: () => this.#store?.recordedActsAreThere(),
+    const callbacks = {
+      engineWanted: () => void this.#loadEngineForTakeover(),
+      recordedActsArrived: () => this.#store?.recordedActsLoaded(),
       storyWanted: (name: string | null) => void this.#load(name === null ? null : { name }, null),
     };
-    this.#supply = new Supply(stored, receiver, coming);
-    // The network is idle from now on, and an answer takes a round trip to begin.
-    if (this.#isPage && !this.#isBare) void this.#supply.engine();
+    this.#loader = new Loader(reelFiles, callbacks, prefetched);
+    // The full page always needs the engine. Request it now, while the network is idle.
+    if (this.#isPage && !this.#isMinimal) void this.#loader.engine();
     this.#events = new ElementEvents(host);
-    this.#linking = new Linking(host, () => this.#open());
+    this.#address = new AddressSync(host, () => this.#open());
     // A page in a frame is an embed.
-    this.#storage = this.#isPage && !this.#isBare && window === window.top ? tabStorage : noStorage;
-    this.#work = new WorkKeeper(this.#storage, this.#linking, () => this.#store);
+    this.#storage = this.#isPage && !this.#isMinimal && window === window.top ? tabStorage : noStorage;
+    this.#work = new WorkKeeper(this.#storage, this.#address, () => this.#store);
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
-    // The one that stood for all while nobody looked.
+    // Remove the placeholder that showed the fallback content.
     this.#root.querySelector('slot')?.remove();
     fitRemTo(this.#root);
     this.#root.adoptedStyleSheets = [sheet(tokens + style)];
-    this.#dress();
-    this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
+    this.#adoptPanelStyles();
+    this.#dialogs = dialogsOf(host, this.#root, (link) => this.#address.replaceLink(link));
     this.#stopFollowingTheme = followPageTheme(this.#root);
     this.#releasePastes = listenForPastes(host, (intent) => this.send(intent));
     this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
     host.addEventListener('fullscreenchange', this.#redraw);
     addEventListener('keydown', this.#pageKey);
-    if (this.#isPage && !this.#isBare && wereDetailsOpen()) this.#early.push({ want: 'details', open: true });
+    if (this.#isPage && !this.#isMinimal && wereDetailsOpen()) this.#queued.push({ want: 'details', open: true });
     if (language && host.matches('[data-free-play]')) {
       document.documentElement.lang = language.tag;
       document.title = documentTitle;
@@ -131,9 +132,9 @@ export class Mounted {
     return this.#store?.state.playing ?? undefined;
   }
 
-  /** Kept while there is no story yet. */
+  /** Intents are queued until a story is ready. */
   send(intent: Intent): void {
-    if (this.#store === null || this.#isReadyDue) this.#early.push(intent);
+    if (this.#store === null || this.#isReadyDue) this.#queued.push(intent);
     else this.#store.send(intent);
   }
 
@@ -145,17 +146,17 @@ export class Mounted {
   unmount(): void {
     this.#work.end();
     this.#isReadyDue = false;
-    this.#loads += 1;
+    this.#loadCount += 1;
     this.#stopListening();
     this.#reducedMotion.removeEventListener('change', this.#motionChanged);
     this.#pictureHost?.end();
-    this.#written.end();
+    this.#source.end();
     this.#host.removeEventListener('fullscreenchange', this.#redraw);
     removeEventListener('keydown', this.#pageKey);
     this.#store?.close();
     // A download that arrives later must not make the closed store draw again.
     this.#store = null;
-    this.#linking.end();
+    this.#address.end();
     this.#stopFollowingTheme();
     this.#releaseKeys();
     this.#releasePastes();
@@ -164,212 +165,214 @@ export class Mounted {
   }
 
   #open(): void {
-    this.#linking.isOpening = true;
-    const { privateLink, clusterOpen } = this.#linking.remembered;
+    this.#address.isOpening = true;
+    const { privateLink, clusterOpen } = this.#address.remembered;
     const link = this.#host.link ?? privateLink ?? null;
-    if (clusterOpen) this.#early.push({ want: 'your-cluster', open: true });
+    if (clusterOpen) this.#queued.push({ want: 'your-cluster', open: true });
     const change = link === null ? this.#host.getAttribute('what-if') : null;
     const time = this.#host.hasAttribute('at') ? 'shown' : null;
-    if (change !== null) this.#early.push({ want: 'what-if', whatIf: { change, time } });
+    if (change !== null) this.#queued.push({ want: 'what-if', whatIf: { change, time } });
     const work = this.#store === null ? this.#work.find() : null;
     if (work !== null) void this.#loadWork(work);
-    else if (link === null) void this.#loadWritten();
+    else if (link === null) void this.#loadFromAttributes();
     else void this.#loadLink(link);
   }
 
   /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
   async #loadWork(work: SavedWork): Promise<void> {
-    this.#loads += 1;
-    const load = this.#loads;
+    this.#loadCount += 1;
+    const load = this.#loadCount;
     render(html`<slot></slot>${loading()}`, this.#root);
     const name = work.branches.heads.find((head) => head?.name)?.name;
-    const engine = await (name ? this.#supply.engineFor({ name }) : this.#supply.engine());
-    if (load !== this.#loads) return;
-    if ('failed' in engine) return this.#refuse(engine.failed, () => this.#open());
-    this.#store = this.#makeStore(engine.room);
+    const engine = await (name ? this.#loader.engineFor({ name }) : this.#loader.engine());
+    if (load !== this.#loadCount) return;
+    if ('failed' in engine) return this.#showDownloadError(engine.failed, () => this.#open());
+    this.#store = this.#makeStore(engine.host);
     this.#store.restore(work, () => {
       this.#work.forget();
       queueMicrotask(() => this.#open());
     });
     this.#ready();
-    this.#bringRestSoon(load);
+    this.#prefetchWhenIdle(load);
   }
 
-  async #loadWritten(): Promise<void> {
-    this.#loads += 1;
-    const load = this.#loads;
-    // The content it was given stays until there is something to show in its place.
+  async #loadFromAttributes(): Promise<void> {
+    this.#loadCount += 1;
+    const load = this.#loadCount;
+    // The fallback content stays until the story can be shown.
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('story'))}`, this.#root);
     const page = this.#host.getAttribute('learn');
-    const level = page ? await this.#written.level(page) : null;
-    const wanted = level ?? (this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#written.story());
-    if (load !== this.#loads) return;
-    if (page !== null && level === null) this.#early.push({ want: 'learn', page });
-    if (wanted !== null && 'problem' in wanted)
-      this.#fallBack({ kind: 'story-broken', message: wanted.problem }, () => this.#open());
-    else await this.#load(wanted, this.#host.getAttribute('at'));
+    const level = page ? await this.#source.level(page) : null;
+    const request = level ?? (this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#source.story());
+    if (load !== this.#loadCount) return;
+    if (page !== null && level === null) this.#queued.push({ want: 'learn', page });
+    if (request !== null && 'problem' in request)
+      this.#fallBack({ kind: 'story-broken', message: request.problem }, () => this.#open());
+    else await this.#load(request, this.#host.getAttribute('at'));
   }
 
-  /** A link is played again, which only the engine can; a moment of a shipped story as it is may be on its reel. */
+  /** Opening a link replays it in the engine, unless it points to a recorded moment of an unchanged shipped story. */
   async #loadLink(link: string): Promise<void> {
-    this.#loads += 1;
-    const load = this.#loads;
+    this.#loadCount += 1;
+    const load = this.#loadCount;
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('link'))}`, this.#root);
     const isInAddress = link === location.hash;
     // After a failure the address follows the run on screen again, so another try puts the link back.
     const retry = () => {
-      if (isInAddress) this.#linking.keep(link);
+      if (isInAddress) this.#address.replaceLink(link);
       this.#open();
     };
-    const share = await this.#linkReader(retry);
-    if (load !== this.#loads) return;
-    if (share === null) return this.#refuse(partMissing('link'), retry);
+    const share = await this.#importLinkReader(retry);
+    if (load !== this.#loadCount) return;
+    if (share === null) return this.#showDownloadError(partMissing('link'), retry);
     if (this.#store === null) {
       const isShown = await this.#showLinkOnReel(share, link, load);
-      if (isShown || load !== this.#loads) return;
+      if (isShown || load !== this.#loadCount) return;
       render(html`<slot></slot>${loading()}`, this.#root);
     }
     const story = await share.linkedStory(link);
-    if (load === this.#loads) this.#store?.awaitEngine();
-    const engine = await (story === null ? this.#supply.engine() : this.#supply.engineFor(story));
-    if (load !== this.#loads) return;
-    if ('failed' in engine) return this.#refuse(engine.failed, retry);
-    const { room } = engine;
-    const opened = await share.openLink(link, room.engine);
-    const level = 'text' in opened ? await this.#written.levelWithText(opened.text) : undefined;
-    if (load !== this.#loads) return;
-    this.#store ??= this.#makeStore(room);
+    if (load === this.#loadCount) this.#store?.awaitEngine();
+    const engine = await (story === null ? this.#loader.engine() : this.#loader.engineFor(story));
+    if (load !== this.#loadCount) return;
+    if ('failed' in engine) return this.#showDownloadError(engine.failed, retry);
+    const { host: engineHost } = engine;
+    const opened = await share.openLink(link, engineHost.engine);
+    const level = 'text' in opened ? await this.#source.levelWithText(opened.text) : undefined;
+    if (load !== this.#loadCount) return;
+    this.#store ??= this.#makeStore(engineHost);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
-    else this.#store.openLink(room, level ? { ...opened, head: { ...opened.head, level } } : opened);
+    else this.#store.openLink(engineHost, level ? { ...opened, head: { ...opened.head, level } } : opened);
     this.#ready();
-    this.#bringRestSoon(load);
+    this.#prefetchWhenIdle(load);
   }
 
-  /** Null if it cannot be loaded. */
-  #linkReader(retry: () => void) {
-    const coming = import('../share/open');
-    return this.#store?.download('link', coming, retry) ?? inTime('the reader of links', coming).catch(() => null);
+  /** Loads the script that reads links. Null if that fails. */
+  #importLinkReader(retry: () => void) {
+    const script = import('../share/open');
+    return (
+      this.#store?.download('link', script, retry) ?? inTime('the script that reads links', script).catch(() => null)
+    );
   }
 
   async #showLinkOnReel(share: typeof import('../share/open'), link: string, load: number): Promise<boolean> {
-    const found = await this.#linking.readOnReel(share, link, (story) => this.#supply.reel(story));
-    if (found === null || load !== this.#loads) return false;
-    this.#store = this.#makeStore(found.room);
-    if (!this.#store.openLinkOnReel(found.room, found.opened)) {
+    const found = await this.#address.readOnReel(share, link, (story) => this.#loader.reel(story));
+    if (found === null || load !== this.#loadCount) return false;
+    this.#store = this.#makeStore(found.host);
+    if (!this.#store.openLinkOnReel(found.host, found.opened)) {
       this.#store.close();
       this.#store = null;
       return false;
     }
     this.#ready();
-    this.#bringRestSoon(load);
+    this.#prefetchWhenIdle(load);
     return true;
   }
 
-  async #load(wanted: Wanted, at: string | null): Promise<void> {
-    this.#loads += 1;
-    const load = this.#loads;
-    const isOwn = wanted !== null && 'text' in wanted;
+  async #load(request: StoryRequest, at: string | null): Promise<void> {
+    this.#loadCount += 1;
+    const load = this.#loadCount;
+    const isOwn = request !== null && 'text' in request;
     const reel =
-      isOwn && wanted.text !== FREE_PLAY
+      isOwn && request.text !== FREE_PLAY
         ? null
-        : await this.#supply.reel(isOwn ? FREE_PLAY_REEL : (wanted?.name ?? null));
-    if (load !== this.#loads) return;
-    if (reel === null) await this.#loadEngine(load, wanted, at);
+        : await this.#loader.reel(isOwn ? FREE_PLAY_REEL : (request?.name ?? null));
+    if (load !== this.#loadCount) return;
+    if (reel === null) await this.#openInEngine(load, request, at);
     else {
       // The first picture has all it needs, so the network is free while it is drawn.
-      if (!this.#isBare) void this.#supply.engine();
-      this.#begin(reel, wanted, at);
+      if (!this.#isMinimal) void this.#loader.engine();
+      this.#begin(reel, request, at);
     }
-    this.#bringRestSoon(load);
+    this.#prefetchWhenIdle(load);
   }
 
-  /** Without a reel there is nothing to show before the engine is there. */
-  async #loadEngine(load: number, wanted: Wanted, at: string | null): Promise<void> {
+  /** Opens a story that has no reel, once the engine has loaded. */
+  async #openInEngine(load: number, request: StoryRequest, at: string | null): Promise<void> {
     if (this.#store === null) render(html`<slot></slot>${loading()}`, this.#root);
-    const engine = await this.#supply.engineFor(wanted);
-    if (load !== this.#loads) return;
-    if ('room' in engine) this.#begin(engine.room, wanted, at);
-    else this.#refuse(engine.failed, () => void this.#load(wanted, at));
+    const engine = await this.#loader.engineFor(request);
+    if (load !== this.#loadCount) return;
+    if ('host' in engine) this.#begin(engine.host, request, at);
+    else this.#showDownloadError(engine.failed, () => void this.#load(request, at));
   }
 
-  /** To take over from the reel. Called again after a failure, it tries again. */
-  async #bringEngine(): Promise<void> {
-    const load = this.#loads;
-    const engine = await this.#supply.engine();
-    if (load !== this.#loads) return;
-    if ('room' in engine) this.#store?.engineIsThere(engine.room);
-    else this.#store?.engineIsMissing(engine.failed);
+  /** Loads the engine to take over from the reel. After a failure, the next call tries again. */
+  async #loadEngineForTakeover(): Promise<void> {
+    const load = this.#loadCount;
+    const engine = await this.#loader.engine();
+    if (load !== this.#loadCount) return;
+    if ('host' in engine) this.#store?.engineLoaded(engine.host);
+    else this.#store?.engineFailed(engine.failed);
   }
 
-  /** Downloads what may be needed later, the most urgent first, because the files share the line. */
-  #bringRestSoon(load: number): void {
-    if (this.#isBare || this.#store === null) return;
+  /** Downloads what may be needed later, the most urgent first, because the files share the bandwidth. */
+  #prefetchWhenIdle(load: number): void {
+    if (this.#isMinimal || this.#store === null) return;
     whenIdle(async () => {
-      if (load === this.#loads) await this.#bringEngine();
-      if (load !== this.#loads) return;
-      await Promise.all([fetchPanels(), this.#bringStoryList()]);
+      if (load === this.#loadCount) await this.#loadEngineForTakeover();
+      if (load !== this.#loadCount) return;
+      await Promise.all([fetchPanels(), this.#loadStoryList()]);
       if (this.#storage !== noStorage) onDemand('offerLanguage')(false, this.#root);
-      // Whoever needs a text asks again, and hears of a failure then.
-      await this.#supply.storyTexts().catch(() => {});
+      // A failure is reported later, when a story's text is needed.
+      await this.#loader.storyTexts().catch(() => {});
     });
   }
 
-  async #bringStoryList(): Promise<void> {
-    const stories = await this.#supply.stories();
+  async #loadStoryList(): Promise<void> {
+    const stories = await this.#loader.stories();
     if (this.#store !== null && stories.length > 0) this.#store.stories = stories;
   }
 
-  #begin(room: EngineHost, wanted: Wanted, at: string | null): void {
-    this.#store ??= this.#makeStore(room);
-    this.#store.openIn(room, wanted, at);
+  #begin(engineHost: EngineHost, request: StoryRequest, at: string | null): void {
+    this.#store ??= this.#makeStore(engineHost);
+    this.#store.openIn(engineHost, request, at);
     this.#ready();
   }
 
   #ready(): void {
     this.#isReadyDue = this.#store?.state.opening != null;
     if (this.#isReadyDue) return;
-    this.#linking.isOpening = false;
+    this.#address.isOpening = false;
     const { shown, trouble } = this.#store?.state ?? initialState;
     if (shown !== null) this.#events.ready();
     else if (trouble !== null && !this.#isPage && troubleText(trouble).way === 'first-story') this.#fallBack(trouble);
-    for (const intent of this.#early.splice(0)) this.send(intent);
+    for (const intent of this.#queued.splice(0)) this.send(intent);
   }
 
-  #makeStore(room: EngineHost): Store {
-    return new Store(room, (state) => this.#draw(state), this.#reducedMotion.matches, this.#storage);
+  #makeStore(engineHost: EngineHost): Store {
+    return new Store(engineHost, (state) => this.#draw(state), this.#reducedMotion.matches, this.#storage);
   }
 
-  /** The style of the panels that come on demand, once they have. */
-  #dress(): void {
+  /** Adds the style sheet of the lazily loaded panels, once it has arrived. */
+  #adoptPanelStyles(): void {
     const style = panelsStyle();
     if (style === null) return;
-    const { adoptedStyleSheets: worn } = this.#root;
-    if (!worn.includes(sheet(style))) worn.push(sheet(style));
+    const { adoptedStyleSheets: sheets } = this.#root;
+    if (!sheets.includes(sheet(style))) sheets.push(sheet(style));
   }
 
-  /** The writer's story cannot be played, and no other takes its place. */
-  #fallBack(what: Trouble, retry: (() => void) | null = null): void {
-    if (what !== this.#store?.state.trouble) this.#events.trouble(what);
-    const { title, text } = troubleText(what);
+  /** The embedded story cannot be played: shows the fallback content and the error. */
+  #fallBack(failure: Trouble, retry: (() => void) | null = null): void {
+    if (failure !== this.#store?.state.trouble) this.#events.trouble(failure);
+    const { title, text } = troubleText(failure);
     console.warn(`${title} ${text}`, this.#host);
     this.#pictureHost?.end();
     this.#pictureHost = null;
     this.#store?.close();
     this.#store = null;
-    render(fallback(what, retry), this.#root);
+    render(fallback(failure, retry), this.#root);
   }
 
-  /** A download has failed: what happened, and another try. A run that is on screen stays. */
-  #refuse(what: Trouble, retry: () => void): void {
+  /** Reports a failed download and offers another try. A run that is on screen stays. */
+  #showDownloadError(failure: Trouble, retry: () => void): void {
     if (this.#store !== null) {
-      this.#linking.isOpening = false;
-      this.#store.downloadFailed(what, retry);
+      this.#address.isOpening = false;
+      this.#store.downloadFailed(failure, retry);
       return;
     }
-    this.#events.trouble(what);
+    this.#events.trouble(failure);
     render(
       html`<div class="main">
-        ${trouble(what, retry, null)}
+        ${trouble(failure, retry, null)}
         <slot></slot>
       </div>`,
       this.#root,
@@ -380,21 +383,21 @@ export class Mounted {
     return this.#host.hasAttribute('fragment');
   }
 
-  get #isBare(): boolean {
+  get #isMinimal(): boolean {
     return this.#host.getAttribute('controls') === 'minimal' && document.fullscreenElement !== this.#host;
   }
 
   /** A challenge has its own buttons for the moves that it allows, and a story of the course is there to be watched. */
   get #canActOnStage(): boolean {
     const { shown, story } = this.#store?.state ?? initialState;
-    return !this.#isBare && shown?.lesson !== 'challenge' && !story?.level;
+    return !this.#isMinimal && shown?.lesson !== 'challenge' && !story?.level;
   }
 
   #draw(state: State): void {
     render(
       playground(
         state,
-        this.#isBare,
+        this.#isMinimal,
         (intent) => {
           if (intent.want === 'details' && this.#storage !== noStorage) rememberDetails(intent.open);
           this.#store?.send(intent);
@@ -405,13 +408,13 @@ export class Mounted {
     );
     const { shown } = state;
     if (this.#store !== null) {
-      this.#linking.shows(state, this.#store);
+      this.#address.update(state, this.#store);
       for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
-    this.#events.shows(state);
+    this.#events.update(state);
     const opensFinder = state.finding && !this.#wasFinding;
     this.#wasFinding = state.finding;
-    if (opensFinder) void this.#bringStoryList();
+    if (opensFinder) void this.#loadStoryList();
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
     this.#pictureHost ??= new PictureHost(this.#root, this.#store, () => this.#canActOnStage);
@@ -435,7 +438,7 @@ export class Mounted {
   readonly #motionChanged = () => this.#store?.setReducedMotion(this.#reducedMotion.matches);
 }
 
-/** After what the browser still has to do for the picture. */
+/** Defers work until the browser has finished drawing. */
 function whenIdle(work: () => void): void {
   if ('requestIdleCallback' in globalThis) requestIdleCallback(work, { timeout: 2000 });
   else setTimeout(work, 200);

@@ -1,8 +1,8 @@
 // "Open in full": from an embed to the playground's own page, at the same moment.
 
-import { hasPageBeside } from '../engine/beside';
 import { inTime } from '../engine/download';
-import { showsPastedNames } from '../model/imported';
+import { isServedFromPackage } from '../engine/package_url';
+import { showsPastedNames } from '../model/pasted_names';
 import type { Store } from '../model/store';
 import { pageAddress, placeOf } from '../share/address';
 
@@ -11,13 +11,13 @@ const POPUP_MS = 3_000;
 
 export function canOpenInFull(host: HTMLElement): boolean {
   if (host.hasAttribute('fragment')) return host.hasAttribute('controls') || window !== window.top;
-  return hasPageBeside || (document.fullscreenEnabled && document.fullscreenElement !== host);
+  return isServedFromPackage || (document.fullscreenEnabled && document.fullscreenElement !== host);
 }
 
 /** Where there is no such page, or no link to this run, the element fills the screen instead. */
 export async function openInFull(host: HTMLElement, store: Store): Promise<void> {
   store.send({ want: 'pause' });
-  const address = hasPageBeside || host.hasAttribute('fragment') ? await addressOf(host, store) : null;
+  const address = isServedFromPackage || host.hasAttribute('fragment') ? await addressOf(host, store) : null;
   if (address !== null) window.open(address, '_blank', 'noopener');
   else if (document.fullscreenEnabled) await host.requestFullscreen();
 }
@@ -34,7 +34,7 @@ async function addressOf(host: HTMLElement, store: Store): Promise<string | null
     }
     return address.href;
   }
-  const share = await inTime('the maker of links', import('../share/make'), POPUP_MS).catch(() => null);
+  const share = await inTime('the script that makes links', import('../share/make'), POPUP_MS).catch(() => null);
   const link = await share?.makeLink(store);
   return link ? address.href + link : null;
 }

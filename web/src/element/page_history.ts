@@ -4,8 +4,8 @@
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at', 'learn'];
 
-/** What an entry keeps beside its address, where nobody copies it by accident. */
-export interface Remembered {
+/** Kept in `history.state` rather than in the address, so that nobody copies it by accident. */
+export interface HistoryEntryState {
   /** The link to a run with pasted names. */
   privateLink?: string | null;
   clusterOpen?: boolean;
@@ -52,7 +52,7 @@ export class PageHistory {
     this.#write('replaceState', new URL(link, location.href));
   }
 
-  get remembered(): Remembered {
+  get remembered(): HistoryEntryState {
     return (this.#host.hasAttribute('fragment') && history.state) || {};
   }
 
@@ -61,13 +61,13 @@ export class PageHistory {
     if (!this.remembered.entryId) this.remember({ entryId: Math.random().toString(36).slice(2) });
   }
 
-  remember(change: Remembered): void {
+  remember(change: HistoryEntryState): void {
     const address = new URL(location.href);
     if (change.privateLink) address.hash = '';
     this.#write('replaceState', address, change);
   }
 
-  #write(method: 'pushState' | 'replaceState', address: URL, change: Remembered = {}): void {
+  #write(method: 'pushState' | 'replaceState', address: URL, change: HistoryEntryState = {}): void {
     const { privateLink, clusterOpen } = this.remembered;
     const remembers = privateLink || clusterOpen || Object.values(change).some(Boolean);
     if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !remembers)) return;

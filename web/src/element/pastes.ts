@@ -14,18 +14,18 @@ export function listenForPastes(host: HTMLElement, send: Send): () => void {
       !isTaken && host.getAttribute('controls') !== 'minimal' && (host.hasAttribute('fragment') || path.includes(host))
     );
   };
-  const bring = (event: Event, data: DataTransfer | null) => {
+  const forward = (event: Event, data: DataTransfer | null) => {
     const files = [...(data?.files ?? [])];
     const text = data?.getData('text/plain').trim() ? data.getData('text/plain') : '';
     // Office programs put a picture of the text on the clipboard too.
     const content = files.some(({ type }) => !type.startsWith('image/')) ? files : text;
     if (content === '' || !isOurs(event, content === files)) return;
     event.preventDefault();
-    send({ want: 'your-cluster', open: true, brought: { content } });
+    send({ want: 'your-cluster', open: true, pasted: { content } });
   };
   const { signal } = listening;
-  document.addEventListener('paste', (event) => bring(event, event.clipboardData), { signal });
-  document.addEventListener('drop', (event) => bring(event, event.dataTransfer), { signal });
+  document.addEventListener('paste', (event) => forward(event, event.clipboardData), { signal });
+  document.addEventListener('drop', (event) => forward(event, event.dataTransfer), { signal });
   document.addEventListener(
     'dragover',
     (event) => {

@@ -5,11 +5,11 @@ import { decode } from '../text/file_text';
 
 /** The file's text, or why there is none. Never rejects. */
 export async function fetchStory(src: string): Promise<{ text: string } | { problem: string }> {
-  const beside = await fetchText(src);
-  if ('text' in beside || /^(\/|\w+:)/.test(src) || !/\/(index\.html)?$/.test(location.pathname)) return beside;
+  const direct = await fetchText(src);
+  if ('text' in direct || /^(\/|\w+:)/.test(src) || !/\/(index\.html)?$/.test(location.pathname)) return direct;
   // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside it is one folder up.
   const above = await fetchText(`../${src}`);
-  return 'text' in above ? above : beside;
+  return 'text' in above ? above : direct;
 }
 
 async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {

@@ -3,19 +3,19 @@
 import { isSavedWork, type SavedWork } from '../model/saved_work';
 import type { Store } from '../model/store';
 import type { TabStorage } from '../model/tab_storage';
-import type { Linking } from './linking';
+import type { AddressSync } from './address_sync';
 
 const KEY = 'work';
 
 export class WorkKeeper {
   readonly #storage: TabStorage;
-  readonly #linking: Linking;
+  readonly #address: AddressSync;
   readonly #store: () => Store | null;
   readonly #listening = new AbortController();
 
-  constructor(storage: TabStorage, linking: Linking, store: () => Store | null) {
+  constructor(storage: TabStorage, address: AddressSync, store: () => Store | null) {
     this.#storage = storage;
-    this.#linking = linking;
+    this.#address = address;
     this.#store = store;
     const { signal } = this.#listening;
     addEventListener('pagehide', this.#save, { signal });
@@ -25,7 +25,7 @@ export class WorkKeeper {
 
   /** The work that belongs to this entry of the browser's history. */
   find(): SavedWork | null {
-    const { entryId } = this.#linking.remembered;
+    const { entryId } = this.#address.remembered;
     if (!entryId) return null;
     const saved = this.#storage.read(KEY) as { entryId?: unknown; work?: unknown } | null;
     return saved?.entryId === entryId && isSavedWork(saved.work) ? saved.work : null;
@@ -42,9 +42,9 @@ export class WorkKeeper {
 
   readonly #save = (): void => {
     const store = this.#store();
-    const { entryId } = this.#linking.remembered;
+    const { entryId } = this.#address.remembered;
     // Work that has not been restored yet stays as it is.
-    if (!entryId || store === null || store.state.shown === null || this.#linking.isOpening) return;
+    if (!entryId || store === null || store.state.shown === null || this.#address.isOpening) return;
     const work = store.savedWork();
     this.#storage.write(KEY, work && { entryId, work });
   };

@@ -26,7 +26,7 @@ export function requestEngine(): void {
   const address = new URL('highwater-playground.wasm.xz', script).href;
   const request = new AbortController();
   const response = fetch(address, { signal: request.signal });
-  // Whoever takes the request over hears of a failure.
+  // `download.ts` reports a failure when it takes the request over.
   response.catch(() => {});
   startedDownloads.set(address, { response, request });
 }

@@ -6,37 +6,42 @@ import type {
   DiagramLine,
   ExplainedLedger,
   ExplainedMetric,
-  Inspected,
+  InspectorContent,
   LogLine,
   Narration,
   NextTimer,
+  OutputSpan,
   Printed,
   Suggestion,
   WhatIf,
 } from './explain';
-import type { Shell } from './shell';
+import type { Question } from './question';
 import type {
   Ask,
   Board,
   Challenge,
   CommandListing,
+  Completion,
   ConfigListing,
   ConfigView,
+  ConsoleJob,
+  ConsoleReply,
   EventRule,
-  Happened,
   Lanes,
   Ledger,
   Mark,
   MomentKindView,
-  PlayedOn,
   RuleListing,
-  Scheduled,
+  RunExtension,
+  ScheduledEvent,
   StoryCompletion,
   StoryError,
   StoryListing,
+  TimedEvent,
   TimelinePart,
   Verdict,
 } from './view';
+import type { Viewport } from './viewport';
 
 export interface Engine {
   engineVersion(): string;
@@ -86,13 +91,14 @@ export interface Engine {
    */
   open(text: string, byHand?: string, until?: number, mostWork?: number, isShipped?: boolean): Session;
   /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
-  startOpening?(...request: Parameters<Engine['open']>): PartlyOpen;
+  startOpening?(...request: Parameters<Engine['open']>): PendingRun;
   /** A new shell for the console. A reel lacks it. */
   startShell?(): Shell;
 }
 
-export interface PartlyOpen {
-  /** Plays about so many steps and returns whether everything is played. Throws a `StoryError`. */
+/** A story or an act that the engine is still computing. */
+export interface PendingRun {
+  /** Plays about `work` steps, and returns whether it has finished. Throws a `StoryError`. */
   advance(work: number): boolean;
   /** Like `advance`, but plays until `performance.now()` reaches the deadline. */
   advanceUntil(deadline: number): boolean;
@@ -111,7 +117,7 @@ export interface Session {
   lasts?(position: number): number;
   /** Reels only: the one place at which this line can be done, if it was recorded. */
   placeOfRecorded?(line: string): Mark | null;
-  /** The time line from a position on. `joined` appends it to the earlier part. */
+  /** The time line from a position on. `mergeTimeline` appends it to the earlier part. */
   timeline(from: number): TimelinePart;
   /**
    * The lanes of the partitions with these indexes: everything for `full`, only leader and ISR for `others`. `edges` are the
@@ -120,24 +126,24 @@ export interface Session {
    */
   lanes(edges: Float64Array, perMark: number, full: Uint32Array, others: Uint32Array): Lanes;
   /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
-  scheduled(): Scheduled[];
+  scheduled(): ScheduledEvent[];
   /** The most notable of those timers, in words. `now` is the time on screen (µs). */
   nextTimer(now: number): NextTimer | null;
   /** An independent copy of the run. */
   fork(): Session;
   /** Seeks to a position and returns the requested part of its state. */
-  board(position: number, seen: Seen): Board;
+  board(position: number, viewport: Viewport): Board;
   /** The last position whose time is not after `time` (µs), within what has been played. */
   positionAt(time: number): Mark;
   /** The last `count` events up to and including the position, oldest first. */
-  happened(position: number, count: number): Happened[];
+  happened(position: number, count: number): TimedEvent[];
   /** The same events as lines of the log. */
   log(position: number, count: number): LogLine[];
   /** The lines of the text export for the steps after `from` and up to `to`. */
   exportText(from: number, to: number): Arg[];
   /** The same interval as the statements of a sequence diagram. `routine` adds heartbeats, idle fetches and the like. */
   exportDiagram(from: number, to: number, routine: boolean): DiagramLine[];
-  /** What is told after the user's last act. Null while the story's own caption holds. */
+  /** The caption after the user's last act. Null while the story's own caption applies. */
   narration(position: number): Narration | null;
   /** What to try next. The engine has run it on a clone. */
   suggestion(position: number): Suggestion | null;
@@ -145,39 +151,39 @@ export interface Session {
   asks(): Ask[];
   /** Null if the story is no challenge. */
   challenge(): Challenge | null;
-  /** Seeks to a position and says how the challenge stands there. Null if the story is no challenge. */
+  /** Seeks to a position and evaluates the challenge there. Null if the story is no challenge. */
   judge(position: number): Verdict | null;
   /** All explicit settings at the position last passed to `board`. */
   configs(): ConfigView[];
-  /** The partition that a record with this key goes to, by the hash of the key; nothing for an unknown topic. */
+  /** The partition that a record with this key goes to, by the hash of the key; undefined for an unknown topic. */
   partitionFor(topic: string, key: string): number | undefined;
   /** The chain of causes that answers a question, at the position last passed to `board`. */
   answer(question: Question): Answer | null;
-  /** What the inspector shows of a `Thing`, and the questions about it. Null on a reel. */
-  inspect(position: number, seen: Seen, thing: { kind: string }): Inspected | null;
+  /** What the inspector shows of a `Entity`, and the questions about it. Null on a reel. */
+  inspect(position: number, viewport: Viewport, entity: { kind: string }): InspectorContent | null;
   /** The fate of the `newest` records sent, and of all lost or duplicated ones. */
   ledger(newest: number): Ledger;
   /** The same with its totals in words, and the history of the `n`-th record of `producer`. */
   explainLedger(newest: number, producer?: string, n?: number): ExplainedLedger;
-  /** What a broker or controller reports to JMX at the position last asked for by `board`; nothing while it is down. */
+  /** What a broker or controller reports to JMX at the position last asked for by `board`; empty while it is down. */
   explainMetrics(process: string): ExplainedMetric[];
   /**
-   * What a story line that prints, such as `describe`, would print there; of an empty line what administrators have run so
+   * The output of a story line such as `describe` at that position. An empty line gives the output of all admin commands so
    * far. Throws a `StoryError` when the line does not print. A long output keeps only its last lines, unless `inFull`.
    */
   print(line: string, inFull?: boolean): Printed[];
   /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
   act(position: number, line: string): Mark;
   /** Like `act`, but on a copy that the caller plays slice by slice. */
-  startAct(position: number, line: string): PartlyOpen;
+  startAct(position: number, line: string): PendingRun;
   /** Adopts and frees what `startAct` returned for this position. Returns the new end. */
-  finishAct(position: number, act: PartlyOpen): Mark;
+  finishAct(position: number, act: PendingRun): Mark;
   /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
-  /** Plays on beyond the end by at most so much model time (µs), and a bounded number of steps. */
-  runOn(micros: number): PlayedOn;
-  /** Plays on until so many steps have been played, within the same bound. */
-  reach(position: number): PlayedOn;
+  /** Extends the run by at most `micros` of model time, and by a bounded number of steps. */
+  runOn(micros: number): RunExtension;
+  /** Extends the run up to a position, with the same bound on steps. */
+  reach(position: number): RunExtension;
   /** The run as story text, including the user's actions. */
   text(): string;
   /** The user's actions as text, or ''. Opening the story with it reproduces this run. */
@@ -189,65 +195,31 @@ export interface Session {
   free(): void;
 }
 
-/** The part of the board to read, so that the cost depends on the screen and not on the cluster. */
-export interface Seen {
-  /** Newest records of each replica of an open partition. */
-  records: number;
-  /** Up to this many partitions, all are returned. Above it, only the topics and the visible rows. */
-  whole: number;
-  /** The visible rows, counted over the partitions of unfolded topics. */
-  first: number;
-  count: number;
-  /** Partitions whose logs are shown, wherever their rows are. */
-  open: readonly string[];
-  unfolded: readonly string[];
-  /** Only partitions whose name contains this. No topic is folded during a search. */
-  find: string;
-  /** Only partitions that lack a leader or a member of the ISR. */
-  troubled: boolean;
-  /** Include heartbeats and empty fetches. */
-  idle: boolean;
-  /** How many fields of each message to return. */
-  fields: number;
-  /** The selected message or parked request. It is returned with all fields, even if idle. */
-  message: string | null;
-}
+/** Where a command runs. `wait` is the time on screen (µs) if an action there first has to wait for it. */
+export type ShellPlace = [session: Session, position: number, wait: number | undefined];
 
-/** Brokers by number; other processes, partitions, messages and parked requests by the names the board gives them. */
-export type Question =
-  /** Is the record at this offset committed? */
-  | { kind: 'record'; partition: string; offset: number }
-  /** May this consumer read it? */
-  | { kind: 'readable'; consumer: string; partition: string; offset: number }
-  /** What was a producer told of its n-th record? */
-  | { kind: 'acknowledgement'; producer: string; n: number }
-  /** Is a producer's n-th record lost, or where does it lie? */
-  | { kind: 'loss'; producer: string; n: number }
-  /** The leader's high watermark, or that of one replica. */
-  | { kind: 'high-watermark'; partition: string; broker?: number }
-  | { kind: 'leadership'; partition: string }
-  | { kind: 'membership'; partition: string; broker: number }
-  | { kind: 'parked'; key: string }
-  | { kind: 'message'; key: string }
-  /** What does this producer wait for? */
-  | { kind: 'producer'; node: string }
-  | { kind: 'consumer'; node: string }
-  /** Is this broker fenced? */
-  | { kind: 'session'; broker: number }
-  | { kind: 'last-stable-offset'; partition: string }
-  | { kind: 'transaction'; producer: string }
-  | { kind: 'lag'; group: string; partition: string }
-  | { kind: 'rebalance'; group: string }
-  /** What became of this consumer's last commit? */
-  | { kind: 'commit'; consumer: string }
-  /** Is this broker behind in the metadata? */
-  | { kind: 'metadata'; broker: number }
-  | { kind: 'quorum' }
-  | { kind: 'controller'; node: string }
-  /** Why was a request refused in the step that led to this position? */
-  | { kind: 'refusal'; position: number }
-  /** Why was the last request of this process refused? */
-  | { kind: 'last-refusal'; node: string };
+/**
+ * The console's shell: Kafka's tools, files, variables and running clients. It only reads the session. A reply lists the
+ * changes to the run, which the caller then makes.
+ */
+export interface Shell {
+  /** Runs what was typed or pasted. While the run is `playing`, brokers first get a second to learn of the last change. */
+  enter(...args: [...ShellPlace, text: string, playing: boolean]): ConsoleReply;
+  /** Goes on with the `rest` of a reply. */
+  resume(...args: [...ShellPlace, rest: string]): ConsoleReply;
+  /** Stops a job; without one, the job that Ctrl+C stops. */
+  stop(...args: [...ShellPlace, job: number | undefined]): ConsoleReply;
+  /** The clients that run at a position, oldest first. */
+  jobs(session: Session, position: number): ConsoleJob[];
+  /** Without a text, whole commands to begin with. */
+  complete(session: Session, position: number, beforeCursor: string | undefined): Completion;
+  /** Whether Enter should add a line instead of running the text. */
+  needsMore(text: string): boolean;
+  annotate(output: string): OutputSpan[];
+  files(): [name: string, text: string][];
+  writeFile(name: string, text: string): void;
+  free(): void;
+}
 
 export function isStoryError(error: unknown): error is StoryError {
   return typeof error === 'object' && error !== null && 'code' in error && 'message' in error && 'line' in error;
@@ -258,7 +230,7 @@ export interface EngineHost {
   engine: Engine;
   /** Present while a story plays from its reel. Whatever the reel lacks has to wait for the engine. */
   recorded?: {
-    /** Something waits for the engine. */
+    /** Called when an intent is waiting for the engine. */
     engineWanted(): void;
     /** Another story is chosen; it may have a reel too. */
     storyWanted(name: string): void;

@@ -149,9 +149,9 @@ export type Step = { message: Sentence,
  */
 branches: Array<Array<Step>>, };
 
-export type SuggestedQuestion = { question: import('./engine').Question, title: Sentence, };
+export type SuggestedQuestion = { question: import('./question').Question, title: Sentence, };
 
-export type Inspected = { 
+export type InspectorContent = { 
 /**
  * None if the selection is not on the board at this position.
  */

@@ -7,7 +7,7 @@ import { type EngineExports, withStories } from './stories';
 import { warmUp } from './warm_up';
 
 export type EngineLoad =
-  | { room: EngineHost }
+  | { host: EngineHost }
   | { failed: { kind: 'no-webassembly' } | { kind: 'engine-did-not-load'; detail: string } };
 
 let loading: Promise<EngineLoad> | undefined;
@@ -19,7 +19,7 @@ const listeners = new Set<() => void>();
 export async function loadEngine(): Promise<EngineLoad> {
   if (typeof WebAssembly !== 'object') return { failed: { kind: 'no-webassembly' } };
   loading ??= start().then(
-    (room) => ({ room }),
+    (host) => ({ host }),
     (error: unknown) => {
       loading = undefined;
       return failedLoad(error);

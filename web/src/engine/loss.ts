@@ -1,4 +1,4 @@
-// The search for a lost record as the page calls it.
+// The page's client for the search for a lost record, which runs in a worker.
 
 import { lossModule } from './loss_module';
 import { type LossInput, serve } from './loss_service';

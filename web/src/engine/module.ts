@@ -1,15 +1,15 @@
-// The engine's module as it comes over the network: a file beside the script. The one-file form of the script has it built in
+// Downloads and compiles the engine's WebAssembly module. The one-file build replaces this file and inlines the module
 // (web/one_file.config.mjs).
 
-import { beside, hasPageBeside } from './beside';
 import { compile, download, inTime } from './download';
+import { isServedFromPackage, packageUrl } from './package_url';
 
 /**
  * The package's folder has the engine packed with xz, a quarter smaller than with a server's gzip. A bundler publishes only
  * the plain file. Either is compiled while it arrives.
  */
 export function engineModule(): Promise<WebAssembly.Module> {
-  return hasPageBeside ? packedModule().catch(plainModule) : plainModule();
+  return isServedFromPackage ? packedModule().catch(plainModule) : plainModule();
 }
 
 async function plainModule(): Promise<WebAssembly.Module> {
@@ -17,7 +17,7 @@ async function plainModule(): Promise<WebAssembly.Module> {
 }
 
 async function packedModule(): Promise<WebAssembly.Module> {
-  const packed = download(beside('highwater-playground.wasm.xz'));
+  const packed = download(packageUrl('highwater-playground.wasm.xz'));
   const unpacker = inTime('the xz decoder', import('xz-decompress'));
   // Without the decoder the packed file would only slow down the plain one.
   unpacker.catch(async () => (await packed).cancel()).catch(() => {});

@@ -1,4 +1,4 @@
-// The planner as the page calls it.
+// The page's client for the planner, which runs in a worker.
 
 import type { AnswerView, Columns, Overview, Question } from './plan';
 import { plannerModule } from './planner_module';
@@ -21,7 +21,7 @@ export class PlannerClient extends WorkerClient<PlannerInput, PlannerCall> {
     super({ load: loadPlanner, Worker: PlannerWorker, serve });
   }
 
-  /** Whether the text is a story for the stage, and nothing for the planner. */
+  /** Whether the text is a story, rather than the output of Kafka's tools. */
   isStory(input: PlannerInput): Promise<boolean> {
     return this.call(input, { want: 'is-story' });
   }

@@ -1,27 +1,29 @@
 // Implements the engine's interface over a reel. That is enough to play one story; everything else waits for the real engine
 // (`EngineHost.recorded`).
 
-import type { Engine, EngineHost, PartlyOpen, Question, Seen, Session } from './engine';
+import type { Engine, EngineHost, PendingRun, Session } from './engine';
 import type { Answer, ExplainedMetric, LogLine, Narration } from './explain';
+import type { Question } from './question';
 import type { RecordedAct, Reel, ReelFrame } from './reel';
-import type { Board, Happened, Lanes, Mark, StoryListing, TimelinePart } from './view';
+import type { Board, Lanes, Mark, StoryListing, TimedEvent, TimelinePart } from './view';
+import type { Viewport } from './viewport';
 
 /** `stories` is the list of shipped stories, or empty until that is loaded. */
-export function roomOf(
+export function hostForReel(
   reel: Reel,
   stories: readonly StoryListing[],
-  receiver: NonNullable<EngineHost['recorded']>,
+  callbacks: NonNullable<EngineHost['recorded']>,
 ): EngineHost {
   return {
-    engine: engineOf(reel, stories),
-    recorded: receiver,
+    engine: engineForReel(reel, stories),
+    recorded: callbacks,
     restart() {},
     onRestart: () => () => {},
     isDead: () => false,
   };
 }
 
-function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
+function engineForReel(reel: Reel, stories: readonly StoryListing[]): Engine {
   const known = [reel.listing, ...(reel.next === null ? [] : [reel.next])];
   return {
     engineVersion: () => reel.engine,
@@ -54,7 +56,7 @@ const throwNeedsEngine = (): never => {
   throw needsEngine();
 };
 
-type StartedAct = PartlyOpen & { act: RecordedAct };
+type StartedAct = PendingRun & { act: RecordedAct };
 
 export class RecordedSession implements Session {
   #reel: Reel;
@@ -97,11 +99,11 @@ export class RecordedSession implements Session {
     return this.#at(position)?.lasts ?? Number.POSITIVE_INFINITY;
   }
 
-  board(position: number, seen: Seen): Board {
+  board(position: number, viewport: Viewport): Board {
     const frame = this.#at(position);
     if (frame?.position !== position) throw needsEngine();
     this.#frame = frame;
-    return asSeen(frame.board, seen);
+    return clipToViewport(frame.board, viewport);
   }
 
   positionAt(time: number): Mark {
@@ -109,7 +111,7 @@ export class RecordedSession implements Session {
     return { position, time: at };
   }
 
-  happened(position: number, count: number): Happened[] {
+  happened(position: number, count: number): TimedEvent[] {
     const upTo = this.#reel.happened.filter((one) => one.position <= position);
     // Like the engine, never split the events of one instant.
     const oldest = upTo.at(-count)?.time;
@@ -262,8 +264,11 @@ export class RecordedSession implements Session {
 }
 
 /** Trims a reel's full board to what the engine would return for this request. */
-export function asSeen(board: Board, { records, open, idle, fields, message: opened }: Seen): Board {
-  // What the ledger adds comes only with records, and for logs and reads only with open partitions.
+export function clipToViewport(
+  board: Board,
+  { records, open, idle, fields, message: selectedMessage }: Viewport,
+): Board {
+  // The engine adds the ledger's fields only if records are requested, and those of logs and reads only for open partitions.
   const without = <T>(field: keyof T, one: T, isKept = records > 0): T =>
     isKept ? one : { ...one, [field]: undefined };
   const isAnnotated = (name: string) => records > 0 && open.includes(name);
@@ -288,8 +293,10 @@ export function asSeen(board: Board, { records, open, idle, fields, message: ope
       })),
     })),
     messages: board.messages
-      .filter((message) => idle || !message.idle || message.key === opened)
+      .filter((message) => idle || !message.idle || message.key === selectedMessage)
       .map((message) => ({ ...message, parts: message.parts.map((part) => without('names', part)) }))
-      .map((message) => (message.key === opened ? message : { ...message, fields: message.fields.slice(0, fields) })),
+      .map((message) =>
+        message.key === selectedMessage ? message : { ...message, fields: message.fields.slice(0, fields) },
+      ),
   };
 }

@@ -1,9 +1,9 @@
 // A reel is a recording of a shipped story, which lets the page play it before the engine has loaded. The engine records it
 // at build time (tools/reels/record.mjs).
 
-import { type Clock, changed, type Slots } from './change';
+import { applyDelta, type Clock, type Slots } from './delta';
 import type { Answer, LogLine, Narration } from './explain';
-import type { Board, Happened, Lanes, Mark, MomentKindView, StoryListing, TimelinePart } from './view';
+import type { Board, Lanes, Mark, MomentKindView, StoryListing, TimedEvent, TimelinePart } from './view';
 
 export interface Reel {
   /** The version of the engine that recorded it. */
@@ -16,7 +16,7 @@ export interface Reel {
   timeline: TimelinePart;
   /** The full lanes of all partitions. */
   lanes: Lanes;
-  happened: Happened[];
+  happened: TimedEvent[];
   frames: ReelFrame[];
   /** As `Session.byHand` writes it; absent without an act. */
   byHand?: string;
@@ -27,7 +27,7 @@ export interface Reel {
 /** What follows when a line is the user's first act. */
 export interface RecordedAct {
   line: string;
-  /** Where the line is done, and where it ends. */
+  /** Where the line starts to run, and where it ends. */
   at: Mark;
   end: Mark;
   /** The story's reel as it would be with this act. */
@@ -49,9 +49,9 @@ export interface ReelFrame {
   readonly narration?: Narration | null | undefined;
 }
 
-interface WrittenReel extends Omit<Reel, 'frames'> {
+interface EncodedReel extends Omit<Reel, 'frames'> {
   times: string[];
-  frames: [position: number, time: number, change: unknown, lasts?: number][];
+  frames: [position: number, time: number, delta: unknown, lasts?: number][];
 }
 
 export function readReel(text: string): Reel {
@@ -60,7 +60,7 @@ export function readReel(text: string): Reel {
 
 /** The file has only what differs from the story's reel: no frames before the act. */
 export function readFirstActs(text: string, story: Reel): RecordedAct[] {
-  const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: WrittenReel })[];
+  const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({
     ...act,
     reel() {
@@ -80,11 +80,11 @@ export function readFirstActs(text: string, story: Reel): RecordedAct[] {
 }
 
 /** The first frame is a delta against `start`. */
-function decodeReel({ times, frames, ...reel }: WrittenReel, start?: ReelFrame): Reel {
+function decodeReel({ times, frames, ...reel }: EncodedReel, start?: ReelFrame): Reel {
   const decoded: Pick<ReelFrame, 'board' | 'why' | 'lines' | 'narration'>[] = [];
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
-  let shown: unknown = {
+  let current: unknown = {
     board: start?.board ?? null,
     why: start?.why ?? null,
     lines: start?.lines ?? null,
@@ -92,10 +92,10 @@ function decodeReel({ times, frames, ...reel }: WrittenReel, start?: ReelFrame):
   };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
   const decode = (nth: number) => {
-    for (const [, time, change] of frames.slice(decoded.length, nth + 1)) {
+    for (const [, time, delta] of frames.slice(decoded.length, nth + 1)) {
       clock.now = time;
-      shown = changed(shown, change, clock, slots);
-      decoded.push(shown as ReelFrame);
+      current = applyDelta(current, delta, clock, slots);
+      decoded.push(current as ReelFrame);
     }
     return decoded[nth] as ReelFrame;
   };

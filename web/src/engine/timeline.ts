@@ -35,7 +35,7 @@ export const captionMarking = ({ captions }: Timeline, position: number): Captio
   captions.find((caption) => caption.position === position || caption.stop?.position === position);
 
 /** Replaces the time line from position `from` on with the new part. */
-export function joined(
+export function mergeTimeline(
   known: Timeline | null,
   part: TimelinePart,
   from: number,

@@ -162,9 +162,9 @@ exception: string | null,
 /**
  * None while no coordinator knows the id.
  */
-coordinated: CoordinatedView | null, };
+coordinated: CoordinatorTxnView | null, };
 
-export type CoordinatedView = { broker: number, 
+export type CoordinatorTxnView = { broker: number, 
 /**
  * A partition of `__transaction_state`.
  */
@@ -264,7 +264,7 @@ lost?: Array<LostRecordView>, };
 
 export type ReplicaRole = "leader" | "follower" | "offline";
 
-export type Standing = "leads" | "believes-to-lead" | "unaware" | "follows" | "follows-in-other-epoch" | "offline";
+export type RoleStatus = "leads" | "believes-to-lead" | "unaware" | "follows" | "follows-in-other-epoch" | "offline";
 
 export type IsrMembership = "in" | "out" | "joining" | "leaving";
 
@@ -272,7 +272,7 @@ export type ReplicaView = { broker: number,
 /**
  * What this replica itself believes it is.
  */
-role: ReplicaRole, standing: Standing, 
+role: ReplicaRole, standing: RoleStatus, 
 /**
  * The controller's record names it the leader, whatever it believes or whether it is up.
  */
@@ -386,7 +386,7 @@ export type RecordMark = "lost" | "duplicate" | "reordered" | "stored" | "missed
 
 export type SendResult = "waiting" | "retrying" | "written" | "sent" | "failed" | "unknown";
 
-export type ToldView = { name: string, 
+export type SentRecordView = { name: string, 
 /**
  * Which of the producer's records it is.
  */
@@ -412,7 +412,7 @@ offset: number | null,
  */
 error: string | null, mark: RecordMark | null, };
 
-export type RawClientView = { node: string, told: Array<ToldView>, };
+export type RawClientView = { node: string, told: Array<SentRecordView>, };
 
 export type ReadView = { name: string, partition: string, offset: number, epoch: number, mark: RecordMark | null, };
 
@@ -448,7 +448,7 @@ state?: ProcessState, transaction?: TransactionView,
 /**
  * Its newest records and older ones that are marked, oldest first.
  */
-told?: Array<ToldView>, };
+told?: Array<SentRecordView>, };
 
 export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, 
 /**
@@ -529,7 +529,7 @@ error: string | null,
  */
 names?: Array<string>, };
 
-export type Travelled = { message: MessageView, 
+export type MessageTrace = { message: MessageView, 
 /**
  * The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
  */
@@ -563,7 +563,7 @@ delay?: number, };
 
 export type LinkState = "cut" | "held" | "slow";
 
-export type Happened = { 
+export type TimedEvent = { 
 /**
  * The position after the step.
  */
@@ -573,7 +573,7 @@ position: number, time: number, event: Event,
  */
 rule: string, };
 
-export type Learnt = "first" | "more" | "less";
+export type FetchProgress = "first" | "more" | "less";
 
 export type OutOfSyncView = { broker: number, logEndOffset: number, 
 /**
@@ -625,7 +625,7 @@ acks: string, sentAt: number,
 /**
  * Produce requests that carried it.
  */
-attempts: number, told: Told, fate: Fate, 
+attempts: number, told: ProducerResult, fate: Fate, 
 /**
  * `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
  */
@@ -649,7 +649,7 @@ readable: boolean, readBy: Array<string>,
 /**
  * Logs it went from, oldest first.
  */
-removed: Array<Removed>, loss: LedgerLoss | null, 
+removed: Array<LedgerRemoval>, loss: LedgerLoss | null, 
 /**
  * Settings that would have prevented the duplicate; none if there is no duplicate.
  */
@@ -657,7 +657,7 @@ onceWith: Array<Array<SettingValue>> | null, };
 
 export type Fate = "waiting" | "uncommitted" | "committed" | "undecided" | "not-stored" | "lost";
 
-export type Told = { "kind": "nothing" } | { "kind": "acknowledged", offset: number, at: number, after: number, } | { "kind": "unasked", at: number, after: number, } | { "kind": "failed", error: string, at: number, after: number, } | { "kind": "timed-out", everSent: boolean, at: number, after: number, } | { "kind": "unknown", at: number, after: number, };
+export type ProducerResult = { "kind": "nothing" } | { "kind": "acknowledged", offset: number, at: number, after: number, } | { "kind": "unasked", at: number, after: number, } | { "kind": "failed", error: string, at: number, after: number, } | { "kind": "timed-out", everSent: boolean, at: number, after: number, } | { "kind": "unknown", at: number, after: number, };
 
 export type LedgerPlace = { offset: number, epoch: number, 
 /**
@@ -683,9 +683,9 @@ offset: number | null,
  */
 flushed: boolean, };
 
-export type RemovedBy = "truncation" | "power-loss" | "disk-loss";
+export type RemovalCause = "truncation" | "power-loss" | "disk-loss";
 
-export type Removed = { broker: number, by: RemovedBy, 
+export type LedgerRemoval = { broker: number, by: RemovalCause, 
 /**
  * Of a truncation: the epoch that it was about to follow, as the controller had it.
  */
@@ -711,13 +711,13 @@ export type ProcessEnd = "stopped" | "crashed" | "power-lost" | "disk-lost";
 
 export type SettingValue = { name: string, value: string | null, };
 
-export type Costs = { waited: Array<WaitedView>, brokers: Array<BrokerCost>, replicas: Array<ReplicaCost>, 
+export type Costs = { waited: Array<LatencyView>, brokers: Array<BrokerCost>, replicas: Array<ReplicaCost>, 
 /**
  * Replicas that hold records and are not listed.
  */
 replicasFolded: number, };
 
-export type WaitedView = { acks: string, records: number, least: number, median: number, most: number, };
+export type LatencyView = { acks: string, records: number, least: number, median: number, most: number, };
 
 export type BrokerCost = { broker: number, onDisk: number, flushed: number, 
 /**
@@ -823,7 +823,7 @@ branches: Array<Branch>, };
 
 export type Branch = { chain: Array<Cause>, };
 
-export type Because = { "kind": "transaction", fact: TxnFact, } | { "kind": "record-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-there", partition: string, offset: number, logEndOffset: number, } | { "kind": "record-deleted", partition: string, offset: number, logStartOffset: number, } | { "kind": "record-not-stable", consumer: string, offset: number, lastStableOffset: number, } | { "kind": "record-undecided", partition: string, offset: number, } | { "kind": "record-not-readable", consumer: string, offset: number, highWatermark: number, } | { "kind": "record-readable", consumer: string, offset: number, highWatermark: number, position: number | null, } | { "kind": "not-told-yet", producer: string, acks: string, sentAgo: number, } | { "kind": "told-failed", producer: string, error: string, everSent: boolean, after: number, } | { "kind": "stored-by", broker: number, partition: string, offset: number, epoch: number, ago: number, again: number, } | { "kind": "lost-from", broker: number, cause: LostBy, ago: number, } | { "kind": "lost", cause: LossCause, 
+export type Because = { "kind": "transaction", fact: TxnFact, } | { "kind": "record-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-there", partition: string, offset: number, logEndOffset: number, } | { "kind": "record-deleted", partition: string, offset: number, logStartOffset: number, } | { "kind": "record-not-stable", consumer: string, offset: number, lastStableOffset: number, } | { "kind": "record-undecided", partition: string, offset: number, } | { "kind": "record-not-readable", consumer: string, offset: number, highWatermark: number, } | { "kind": "record-readable", consumer: string, offset: number, highWatermark: number, position: number | null, } | { "kind": "not-told-yet", producer: string, acks: string, sentAgo: number, } | { "kind": "told-failed", producer: string, error: string, everSent: boolean, after: number, } | { "kind": "stored-by", broker: number, partition: string, offset: number, epoch: number, ago: number, again: number, } | { "kind": "lost-from", broker: number, cause: LossKind, ago: number, } | { "kind": "lost", cause: LossCause, 
 /**
  * A high watermark had passed it before.
  */
@@ -831,7 +831,7 @@ committed: boolean, ago: number, } | { "kind": "kept-with", ways: Array<Array<Se
 /**
  * The producer reported success (with acks=0: sent).
  */
-promised: boolean, } | { "kind": "high-watermark-is-smallest", partition: string, highWatermark: number, counted: Array<Position>, } | { "kind": "high-watermark-does-not-go-back", partition: string, highWatermark: number, counted: Array<Position>, } | { "kind": "high-watermark-frozen", partition: string, highWatermark: number, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "held-back-by", broker: number, partition: string, logEndOffset: number, lastFetchAgo: number | null, } | { "kind": "counted-though", broker: number, because: CountedAs, } | { "kind": "has-more-than-leader-knows", broker: number, partition: string, logEndOffset: number, leaderKnows: number, } | { "kind": "follower-high-watermark", broker: number, partition: string, highWatermark: number, leader: number, leaders: number, } | { "kind": "fetch-without-it", broker: number, leader: number, partition: string, } | { "kind": "not-arrived", api: string, answer: boolean, from: string, to: string, ago: number, } | { "kind": "asked", api: string, from: string, to: string, ago: number, } | { "kind": "waits-in-socket", api: string, node: string, } | { "kind": "behind", api: string, before: number, } | { "kind": "answers-one-at-a-time", node: string, api: string, answersFirst: string, } | { "kind": "link-slow", from: string, to: string, by: number, } | { "kind": "in-isr", broker: number, partition: string, logEndOffset: number, 
+promised: boolean, } | { "kind": "high-watermark-is-smallest", partition: string, highWatermark: number, counted: Array<ReplicaPosition>, } | { "kind": "high-watermark-does-not-go-back", partition: string, highWatermark: number, counted: Array<ReplicaPosition>, } | { "kind": "high-watermark-frozen", partition: string, highWatermark: number, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "held-back-by", broker: number, partition: string, logEndOffset: number, lastFetchAgo: number | null, } | { "kind": "counted-though", broker: number, because: CountedAs, } | { "kind": "has-more-than-leader-knows", broker: number, partition: string, logEndOffset: number, leaderKnows: number, } | { "kind": "follower-high-watermark", broker: number, partition: string, highWatermark: number, leader: number, leaders: number, } | { "kind": "fetch-without-it", broker: number, leader: number, partition: string, } | { "kind": "not-arrived", api: string, answer: boolean, from: string, to: string, ago: number, } | { "kind": "asked", api: string, from: string, to: string, ago: number, } | { "kind": "waits-in-socket", api: string, node: string, } | { "kind": "behind", api: string, before: number, } | { "kind": "answers-one-at-a-time", node: string, api: string, answersFirst: string, } | { "kind": "link-slow", from: string, to: string, by: number, } | { "kind": "in-isr", broker: number, partition: string, logEndOffset: number, 
 /**
  * `None`: not since the leader was elected.
  */
@@ -839,11 +839,11 @@ caughtUpAgo: number | null, } | { "kind": "not-in-isr", broker: number, partitio
 /**
  * The error that it was answered with, if the leader now waits for metadata instead.
  */
-refused: string | null, } | { "kind": "leader-has-other-isr", leader: number, isr: Array<number>, onRecord: Array<number>, } | { "kind": "acts-in-epoch", broker: number, partition: string, epoch: number, onRecord: number, } | { "kind": "leads", broker: number, partition: string, epoch: number, preferred: boolean, } | { "kind": "elected", broker: number, epoch: number, ground: Ground, ago: number, 
+refused: string | null, } | { "kind": "leader-has-other-isr", leader: number, isr: Array<number>, onRecord: Array<number>, } | { "kind": "acts-in-epoch", broker: number, partition: string, epoch: number, onRecord: number, } | { "kind": "leads", broker: number, partition: string, epoch: number, preferred: boolean, } | { "kind": "elected", broker: number, epoch: number, ground: ElectionReason, ago: number, 
 /**
  * Who led before it, if somebody did.
  */
-before: number | null, } | { "kind": "does-not-act-yet", broker: number, partition: string, epoch: number, } | { "kind": "still-acts", broker: number, partition: string, epoch: number, } | { "kind": "no-leader", partition: string, isr: Array<number>, elr: Array<number>, lastKnown: number | null, } | { "kind": "not-elected", broker: number, partition: string, because: Unelected, } | { "kind": "broker-is-fenced", broker: number, 
+before: number | null, } | { "kind": "does-not-act-yet", broker: number, partition: string, epoch: number, } | { "kind": "still-acts", broker: number, partition: string, epoch: number, } | { "kind": "no-leader", partition: string, isr: Array<number>, elr: Array<number>, lastKnown: number | null, } | { "kind": "not-elected", broker: number, partition: string, because: NotElectedReason, } | { "kind": "broker-is-fenced", broker: number, 
 /**
  * `None`: not within a session.
  */
@@ -893,7 +893,7 @@ underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, en
  */
 amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, } | { "kind": "quorum", fact: QuorumFact, } | { "kind": "group", fact: GroupFact, };
 
-export type Position = { broker: number, 
+export type ReplicaPosition = { broker: number, 
 /**
  * As the leader knows it; -1 before the first fetch in this epoch.
  */
@@ -903,17 +903,17 @@ export type ProducerFaultView = { "kind": "old-epoch", known: number, } | { "kin
 
 export type TxnFact = { "kind": "last-stable-offset", lastStableOffset: number, highWatermark: number, } | { "kind": "at-coordinator", transactionalId: string, coordinator: number, state: string, epoch: number, } | { "kind": "holds", firstOffset: number, producerId: number, transactionalId: string | null, } | { "kind": "ongoing", timesOutIn: number, } | { "kind": "marker-pending", coordinator: number, partition: string, commits: boolean, } | { "kind": "marker-not-replicated" } | { "kind": "hangs", topic: string, partition: number, firstOffset: number, } | { "kind": "left-out", consumer: string, offset: number, isMarker: boolean, } | { "kind": "call-blocks", producer: string, method: string, endsIn: number, } | { "kind": "must-repeat", producer: string, method: string, } | { "kind": "in-error", producer: string, error: string, isFatal: boolean, } | { "kind": "coordinated-in", key: string, partition: string, } | { "kind": "no-internal-topic", topic: string, replicationFactor: number, brokers: number, } | { "kind": "awaits-verification", broker: number, transactionalId: string, } | { "kind": "not-verified", error: string, } | { "kind": "state-not-replicated", coordinator: number, state: string, partition: string, };
 
-export type LostBy = "truncation" | "power-loss" | "disk-loss";
+export type LossKind = "truncation" | "power-loss" | "disk-loss";
 
 export type CountedAs = "joining" | "leaving" | "caught-up";
 
-export type Ground = "led-already" | "preferred" | "first-in-isr" | "first-in-elr" | "last-known-leader" | "unclean" | "without-consent";
+export type ElectionReason = "led-already" | "preferred" | "first-in-isr" | "first-in-elr" | "last-known-leader" | "unclean" | "without-consent";
 
-export type Unelected = "not-registered" | "fenced" | "shutting-down" | "leaving" | "unclean-shutdown" | "directory-lost" | "not-in-isr" | "in-elr-but-isr-not-empty" | "last-known-but-elr-not-empty" | "eligible";
+export type NotElectedReason = "not-registered" | "fenced" | "shutting-down" | "leaving" | "unclean-shutdown" | "directory-lost" | "not-in-isr" | "in-elr-but-isr-not-empty" | "last-known-but-elr-not-empty" | "eligible";
 
 export type TimelinePart = { 
 /**
- * Position and time at which the story begins to be shown.
+ * ReplicaPosition and time at which the story begins to be shown.
  */
 begin: Mark, 
 /**
@@ -944,7 +944,7 @@ weight: number, };
 
 export type FindingMark = { position: number, time: number, invariant: string, statement: string, partition: string, };
 
-export type PlayedOn = { end: Mark, 
+export type RunExtension = { end: Mark, 
 /**
  * Up to here nothing more happens than was played.
  */
@@ -954,7 +954,7 @@ time: number,
  */
 over: boolean, };
 
-export type Scheduled = { time: number, 
+export type ScheduledEvent = { time: number, 
 /**
  * Which timer runs out, or `message` for one that arrives.
  */
@@ -1272,7 +1272,7 @@ export type GoalState = "holds" | "open" | "broken";
 
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
 
-export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
+export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: FetchProgress, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
 /**
  * Of a leader: records that it passed, which are committed now.
  */

@@ -2,7 +2,7 @@
 // A small run that nobody sees makes those calls beforehand, while the page is idle.
 
 import type { Engine, EngineHost } from './engine';
-import { nothingSeen } from './sight';
+import { emptyViewport } from './viewport';
 
 const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3';
 const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
@@ -21,7 +21,12 @@ export function* rehearsal(engine: Engine): Generator<void> {
     yield;
     position = session.runOn(AFTER_ACT).end.position;
     yield;
-    session.board(session.positionAt(acted.time + 6000).position, { ...nothingSeen, records: 4, whole: 1, idle: true });
+    session.board(session.positionAt(acted.time + 6000).position, {
+      ...emptyViewport,
+      records: 4,
+      whole: 1,
+      idle: true,
+    });
     session.happened(position, 40);
     session.log(position, 40);
     yield;

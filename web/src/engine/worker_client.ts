@@ -10,10 +10,10 @@ export interface WorkerRequest<Input, Call> {
   call: Call;
 }
 
-/** `refused` is a message for the user; `failed` is a fault of ours. */
+/** `refused` is a message for the user; `failed` is an internal error. */
 export type WorkerReply = { json: string } | { refused: string } | { failed: string };
 
-/** The module does not take the input. The message says why. */
+/** The module rejected the input. The message says why. */
 export class Refusal extends Error {}
 
 export interface Service<Input, Call> {

@@ -53,10 +53,10 @@ export class ChallengePlay {
     this.context.record({ done: true, solutions: [{ text, moves }] });
     const detail = { moves, fewest: this.challenge.fewest, solution: text };
     // A listener may call the element, so it waits until the store has drawn.
-    queueMicrotask(() => this.context.tell('highwater-solved', detail));
+    queueMicrotask(() => this.context.dispatch('highwater-solved', detail));
   }
 
-  /** Gives the page's own controls of time their meaning in a challenge. Returns whether the intent is dealt with. */
+  /** Gives the page's playback controls their meaning in a challenge. Returns whether the intent is dealt with. */
   intercept(intent: Intent): boolean {
     if (intent.want === 'next') this.step();
     else if (intent.want === 'play' && intent.direction === 'forwards') this.run();
@@ -64,7 +64,7 @@ export class ChallengePlay {
     return true;
   }
 
-  /** Acts at the moment shown, and leaves time standing. */
+  /** Acts at the moment shown, and stays paused. */
   move(line: string): boolean {
     const { store } = this.context;
     store.send({ want: 'pause' });
@@ -95,7 +95,7 @@ export class ChallengePlay {
 
   step(): void {
     this.#waitEnd = null;
-    this.context.store.drive((presenter, playing) => oneStep(presenter, playing) || this.say(words.nothingHappens));
+    this.context.store.drive((presenter, player) => oneStep(presenter, player) || this.say(words.nothingHappens));
   }
 
   /** Presses during a wait add up. */
@@ -103,7 +103,7 @@ export class ChallengePlay {
     const { store } = this.context;
     const now = store.state.shown?.time ?? 0;
     const end = (this.#waitEnd ?? now) + micros;
-    store.drive((presenter, playing) => wait(presenter, playing, Math.round(end - now), store.state.reducedMotion));
+    store.drive((presenter, player) => wait(presenter, player, Math.round(end - now), store.state.reducedMotion));
     this.#waitEnd = store.state.playing === null ? null : end;
   }
 

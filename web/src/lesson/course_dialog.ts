@@ -56,7 +56,7 @@ export class CourseDialog {
     this.#dialog.remove();
   }
 
-  /** Adds the progress that a link carries, and says what came of it. */
+  /** Adds the progress that a link carries, and reports the result. */
   async receive(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
     const received = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';

@@ -1,4 +1,4 @@
-// Everything of learning on the page: it follows the state, and shows the course's list, a challenge or a story's questions.
+// The Learn feature. It follows the state, and shows the course's list, a challenge or a story's questions.
 // The course itself is a further download, which a trainer's own story does not need.
 
 import { html, nothing, render } from 'lit/html.js';
@@ -71,7 +71,7 @@ export class Learn {
     this.update();
   }
 
-  /** `update` has seen to it. */
+  /** Nothing to do: `update` closes the dialog. */
   close(): void {}
 
   end(): void {
@@ -187,7 +187,7 @@ export class Learn {
       },
       progress: () => (this.#level ? progressOf(this.#progress.all, this.#level.name) : null),
       record: (change) => this.#level && this.#progress.record(this.#level.name, change),
-      tell: (name, detail) =>
+      dispatch: (name, detail) =>
         this.#host.dispatchEvent(new CustomEvent(name, { detail: { level: this.#level?.name ?? null, ...detail } })),
       nextLevel: () => (this.#level ? () => this.#goBy(1) : null),
     };

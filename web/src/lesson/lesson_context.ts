@@ -1,4 +1,4 @@
-// What a challenge and a story's questions need of their surroundings.
+// What a challenge and a story's questions need from the Learn feature.
 
 import type { LevelProgress } from '../model/progress';
 import type { Store } from '../model/store';
@@ -20,7 +20,7 @@ export interface LessonContext {
   progress(): LevelProgress | null;
   record(change: Partial<LevelProgress>): void;
   /** Dispatches an event on the element. */
-  tell(name: string, detail: object): void;
+  dispatch(name: string, detail: object): void;
   /** Null outside the course. */
   nextLevel(): (() => void) | null;
 }

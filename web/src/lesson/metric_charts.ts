@@ -1,7 +1,7 @@
 // The dialog that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { MetricHistory, MOST_MOMENTS, readingTimes, type Series } from '../model/metric_history';
+import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/metric_history';
 import type { Shown } from '../model/state';
 import type { Store } from '../model/store';
 import { TabbedDialog } from '../panel/tabbed_dialog';
@@ -78,7 +78,7 @@ export class MetricCharts {
     if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
     const chosen = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
-    return html`<p class="quiet">${words.about} ${shown.timeline.moments.length > MOST_MOMENTS ? words.sampled : nothing}</p>
+    return html`<p class="quiet">${words.about} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
       <ul>${chosen.map((series) => this.#chart(series, shown))}</ul>`;
   }
 

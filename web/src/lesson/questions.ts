@@ -46,7 +46,7 @@ export class Questions {
     if (!ask || !chosen || shown.position >= ask.reveal.position) return false;
     this.#context.note({ answers: { ...this.#context.notes().answers, [ask.id]: index } });
     this.#context.record({ answers: { [ask.id]: chosen.isRight } });
-    this.#context.tell('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
+    this.#context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
     if (store.state.playing === null) store.send({ want: 'next' });
     return true;
   }

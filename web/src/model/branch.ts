@@ -4,7 +4,18 @@
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import { branchWords } from '../text/branch';
-import type { StoryHead } from './state';
+
+/** Identifies a story and gives its title. */
+export interface StoryHead {
+  /** The name of a shipped story; null for any other. */
+  name: string | null;
+  title: string;
+  summary: string;
+  /** Set if the story is a level of the course. */
+  level?: string;
+  /** The run plays a challenge's solution, so reaching the goal in it does not count. */
+  showsSolution?: boolean;
+}
 
 export interface Branch {
   id: number;
@@ -17,10 +28,10 @@ export interface Branch {
   /** How many actions followed. */
   more: number;
   /** Where it forked, and from which branch; null for the first run of a story. */
-  parted: Parting | null;
+  parted: ForkPoint | null;
 }
 
-export interface Parting extends Mark {
+export interface ForkPoint extends Mark {
   from: number;
 }
 

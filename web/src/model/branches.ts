@@ -4,20 +4,21 @@
 
 import type { EngineHost } from '../engine/engine';
 import type { ActMark, Mark } from '../engine/view';
-import { actsAfter, type Branch, isSameStory, isWorthKeeping, lastAct, type Parting } from './branch';
+import type { StoryHead } from './branch';
+import { actsAfter, type Branch, type ForkPoint, isSameStory, isWorthKeeping, lastAct } from './branch';
 import type { Presenter } from './presenter';
 import { Run } from './run';
 import type { SavedBranches } from './saved_work';
-import type { State, StoryHead } from './state';
+import type { State } from './state';
 
 /** How many runs, besides the one on screen, stay in the engine's memory. */
-const AWAKE = 3;
+const MAX_RUNS_IN_MEMORY = 3;
 
-interface Kept {
+interface BranchRecord {
   id: number;
   story: StoryHead | null;
   title: string | null;
-  parted: Parting | null;
+  parted: ForkPoint | null;
   run: Run;
   /** The user's actions after the fork, as of when it was left. */
   acts: readonly ActMark[];
@@ -28,7 +29,7 @@ interface Kept {
   isPrefix: boolean;
 }
 
-type Listed = Pick<State, 'branches' | 'branch' | 'compared' | 'undoes' | 'undone'>;
+type BranchState = Pick<State, 'branches' | 'branch' | 'compared' | 'undoes' | 'undone'>;
 
 /** Where to show a run after switching to it. */
 export interface Arrival {
@@ -39,8 +40,8 @@ export interface Arrival {
 export class Branches {
   readonly #presenter: Presenter;
   /** Includes the run on screen. The most recently shown comes last. */
-  #all: Kept[] = [];
-  #current: Kept | null = null;
+  #all: BranchRecord[] = [];
+  #current: BranchRecord | null = null;
   #count = 0;
   /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
@@ -52,9 +53,10 @@ export class Branches {
   }
 
   /** Puts a new run on screen. The previous one is kept if the user acted in it, or if `keepsBefore` is set. */
-  begin(run: Run, story: StoryHead | null, keepsBefore = false): Listed {
+  begin(run: Run, story: StoryHead | null, keepsBefore = false): BranchState {
     this.leave(keepsBefore);
-    const isTheSame = (one: Kept) => isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
+    const isTheSame = (one: BranchRecord) =>
+      isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
     const before = actsAfter(run.timeline).length === 0 ? this.#all.find(isTheSame) : undefined;
     if (before === undefined) this.#current = this.#add(run, story, null);
     else {
@@ -63,7 +65,7 @@ export class Branches {
       this.#current = before;
     }
     this.#presenter.run = run;
-    this.#presenter.seen = 0;
+    this.#presenter.furthestPosition = 0;
     this.#presenter.visited = null;
     return this.listed();
   }
@@ -79,16 +81,16 @@ export class Branches {
     const isParent = this.#all.some(({ parted }) => parted?.from === here.id);
     if ((here.isPrefix || isUntouched(here)) && !isParent && !isKept) this.#drop(here);
     here.isPrefix = false;
-    this.#sleepOldRuns();
+    this.#unloadOldRuns();
   }
 
   /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
-  parting<T>(change: (run: Run) => T): T {
-    const { run, seen, state } = this.#presenter;
+  forkAndChange<T>(change: (run: Run) => T): T {
+    const { run, furthestPosition, state } = this.#presenter;
     const here = this.#current;
     if (run === null || here === null || state.shown === null) throw new Error('There is no run to act in.');
     const { position, time } = state.shown;
-    const left = isWorthKeeping(run.timeline, position, seen) ? run.fork() : null;
+    const left = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
     let result: T;
     try {
       result = change(run);
@@ -104,7 +106,7 @@ export class Branches {
       this.#savePlace();
       this.#all = [...this.#all.filter((one) => one !== here), here];
       this.#current = this.#add(run, here.story, { position, time, from: here.id });
-      this.#sleepOldRuns();
+      this.#unloadOldRuns();
     }
     this.#presenter.visited = null;
     this.#presenter.set(this.listed());
@@ -200,11 +202,11 @@ export class Branches {
     };
   }
 
-  /** Replaces all branches. `shown` is the current one, computed; the others sleep until they are visited. */
+  /** Replaces all branches. `shown` is the current one, computed; the others are computed when they are visited. */
   restore({ heads, texts, all, current, undone }: SavedBranches, shown: Run): Arrival {
     this.free();
     this.#listen();
-    const { engine } = this.#presenter.room;
+    const { engine } = this.#presenter.host;
     // The page may be in another language now.
     for (const head of heads)
       if (head?.name)
@@ -215,17 +217,17 @@ export class Branches {
     this.#all = all.map(({ head, text, byHand, played, ...rest }) => ({
       ...rest,
       story: heads[head] ?? null,
-      run: rest.id === current ? shown : Run.asleep(engine, texts[text] ?? '', { byHand, played }),
+      run: rest.id === current ? shown : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
     }));
     this.#count = Math.max(...all.map(({ id }) => id));
     this.#undone = undone;
-    const here = this.#all.find(({ id }) => id === current) as Kept;
+    const here = this.#all.find(({ id }) => id === current) as BranchRecord;
     return this.#arrive(here, here.at);
   }
 
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
-  #lost(): void {
-    for (const one of this.#all) if (one !== this.#current) one.run.lost();
+  #dropSessions(): void {
+    for (const one of this.#all) if (one !== this.#current) one.run.dropSession();
   }
 
   free(): void {
@@ -237,7 +239,7 @@ export class Branches {
     this.#presenter.run = null;
   }
 
-  listed(): Listed {
+  listed(): BranchState {
     const here = this.#current;
     if (here !== null) here.acts = actsAfter(here.run.timeline, here.parted?.position);
     const shown = this.#all.filter((one) => one === here || !one.isPrefix);
@@ -252,15 +254,15 @@ export class Branches {
   }
 
   #listen(): void {
-    const { room } = this.#presenter;
-    if (!this.#listening.has(room))
+    const { host } = this.#presenter;
+    if (!this.#listening.has(host))
       this.#listening.set(
-        room,
-        room.onRestart(() => this.#lost()),
+        host,
+        host.onRestart(() => this.#dropSessions()),
       );
   }
 
-  #add(run: Run, story: StoryHead | null, parted: Parting | null): Kept {
+  #add(run: Run, story: StoryHead | null, parted: ForkPoint | null): BranchRecord {
     this.#listen();
     this.#count += 1;
     const acts = actsAfter(run.timeline, parted?.position);
@@ -270,13 +272,13 @@ export class Branches {
     return kept;
   }
 
-  #arrive(to: Kept, place: Mark): Arrival {
+  #arrive(to: BranchRecord, place: Mark): Arrival {
     this.#current = to;
     this.#all = [...this.#all.filter((one) => one !== to), to];
     this.#presenter.run = to.run;
-    this.#presenter.seen = Math.max(to.seen, place.position);
+    this.#presenter.furthestPosition = Math.max(to.seen, place.position);
     this.#presenter.visited = place;
-    this.#sleepOldRuns();
+    this.#unloadOldRuns();
     this.#presenter.set(this.listed());
     return { place, story: to.story };
   }
@@ -286,7 +288,7 @@ export class Branches {
     const { shown } = this.#presenter.state;
     if (here === null || shown === null) return;
     here.at = { position: shown.position, time: shown.time };
-    here.seen = this.#presenter.seen;
+    here.seen = this.#presenter.furthestPosition;
     here.acts = actsAfter(here.run.timeline, here.parted?.position);
   }
 
@@ -296,19 +298,19 @@ export class Branches {
     for (const one of this.#all.filter(({ isPrefix }) => isPrefix)) if (one !== this.#current) this.#drop(one);
   }
 
-  #drop(one: Kept): void {
+  #drop(one: BranchRecord): void {
     one.run.free();
     this.#all = this.#all.filter((other) => other !== one);
   }
 
-  #sleepOldRuns(): void {
+  #unloadOldRuns(): void {
     const others = this.#all.filter((one) => one !== this.#current);
-    for (const { run } of others.slice(0, Math.max(0, others.length - AWAKE))) run.sleep();
+    for (const { run } of others.slice(0, Math.max(0, others.length - MAX_RUNS_IN_MEMORY))) run.unload();
   }
 }
 
 /** Whether this is the unchanged story. */
-function isUntouched({ parted, title, acts }: Kept): boolean {
+function isUntouched({ parted, title, acts }: BranchRecord): boolean {
   return parted === null && title === null && acts.length === 0;
 }
 
@@ -316,9 +318,10 @@ function isUntouched({ parted, title, acts }: Kept): boolean {
  * The matching place in another branch: where it was left, if that has the same time; before the fork, the same position;
  * otherwise the last position at that time.
  */
-function placeIn(to: Kept, here: Kept, { position, time }: Mark): Mark {
+function placeIn(to: BranchRecord, here: BranchRecord, { position, time }: Mark): Mark {
   if (to.at.time === time) return to.at;
-  const isBefore = (one: Kept, other: Kept) => one.parted?.from === other.id && position <= one.parted.position;
+  const isBefore = (one: BranchRecord, other: BranchRecord) =>
+    one.parted?.from === other.id && position <= one.parted.position;
   to.run.reachTime(time);
   if (isBefore(to, here) || isBefore(here, to)) return { position, time };
   const { begin, end } = to.run.timeline;

@@ -2,30 +2,30 @@
 
 import type { Mark } from '../engine/view';
 import { nextStop } from './playback_plan';
-import type { Playing } from './playing';
+import type { Player } from './player';
 import type { Presenter } from './presenter';
 
 const SECOND = 1_000_000;
 /** *Let it run* plays at least this far (µs), even if nothing happens: a goal may have to hold for a while. */
-const LEAST_RUN = 30 * SECOND;
+const MIN_RUN = 30 * SECOND;
 /** *One step* looks for the next moment this far ahead (µs), one after the other. The longest covers a shrinking ISR. */
 const STEP_SEARCH = [SECOND, 15 * SECOND, 60 * SECOND];
 
-/** Plays so much model time (µs) and stops. With `jumps` it goes there at once. */
-export function wait(presenter: Presenter, playing: Playing, micros: number, jumps: boolean): void {
+/** Plays `micros` of model time and stops. With `jumps` it goes there at once. */
+export function wait(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
   const target = planAhead(presenter, micros);
   if (target === null) return;
-  if (jumps) playing.go(target);
-  else playing.play('forwards', target);
+  if (jumps) player.go(target);
+  else player.play('forwards', target);
 }
 
-export function letItRun(presenter: Presenter, playing: Playing): void {
-  planAhead(presenter, LEAST_RUN);
-  playing.play('forwards');
+export function letItRun(presenter: Presenter, player: Player): void {
+  planAhead(presenter, MIN_RUN);
+  player.play('forwards');
 }
 
 /** Plays to the next moment. Returns false, and stays, if none comes soon. */
-export function oneStep(presenter: Presenter, playing: Playing): boolean {
+export function oneStep(presenter: Presenter, player: Player): boolean {
   const { run, state } = presenter;
   const { shown } = state;
   if (run === null || shown === null) return false;
@@ -34,7 +34,7 @@ export function oneStep(presenter: Presenter, playing: Playing): boolean {
     presenter.replan();
     if (presenter.plan === null || nextStop(presenter.plan, shown.position) === null) continue;
     presenter.refresh();
-    playing.next();
+    player.next();
     return true;
   }
   presenter.refresh();

@@ -1,17 +1,18 @@
 // Two runs on one time line. Each counts time from its own begin, so a model time is a place in both.
 
-import type { Engine, Seen } from '../engine/engine';
+import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
 import type { Moment, Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
-import { type Course, placeAt, wallOf } from './course';
-import { FREE_PLAY_PRODUCERS, liveCourse } from './free_play';
-import { ALWAYS_SEEN, groupsOf } from './grouping';
+import type { Viewport } from '../engine/viewport';
+import { FREE_PLAY_PRODUCERS, freePlaySchedule } from './free_play';
+import { ALWAYS_SHOWN, groupsOf } from './grouping';
 import type { Intent } from './intent';
-import { eventCourse } from './pacing';
-import { type Direction, Frames, Playback } from './playback';
+import { eventSchedule } from './pacing';
+import { type Direction, FrameScheduler, Playback } from './playback';
 import { eventsNeeded } from './recent_events';
 import { Run } from './run';
+import { type PlaybackSchedule, placeAt, wallOf } from './schedule';
 import type { Shown } from './state';
 
 /** Lighter moments, such as a fetch, are no stop for *Back* and *Next*. */
@@ -24,7 +25,7 @@ export class Comparison {
   readonly report: WhatIfReport;
   /** The run as it was, and the changed one. */
   readonly runs: readonly [Run, Run];
-  readonly course: Course;
+  readonly schedule: PlaybackSchedule;
   /** µs. */
   readonly end: number;
   time: number;
@@ -36,7 +37,7 @@ export class Comparison {
   readonly #boards = new WeakMap<Board, Board>();
   readonly #changed: () => void;
   readonly #playback = new Playback();
-  readonly #frames = new Frames((now) => this.#advance(now));
+  readonly #frames = new FrameScheduler((now) => this.#advance(now));
 
   /** `changed` is called whenever the time or the direction of play has changed. */
   constructor(engine: Engine, report: WhatIfReport, isFreePlay: boolean, changed: () => void) {
@@ -49,7 +50,7 @@ export class Comparison {
     this.time = this.end;
     const used = first.acts.flatMap(({ processes }) => processes);
     this.#unused = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !used.includes(name)) : [];
-    const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SEEN, partition: null });
+    const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SHOWN, partition: null });
     const moments = [...first.moments, ...second.moments]
       .map((moment) => ({ ...moment, position: moment.time }))
       .concat(stop(report.differenceTime ?? this.end), stop(this.end))
@@ -58,31 +59,33 @@ export class Comparison {
     const groups = groupsOf(shared, shared.end, this.partition);
     const stops = groups.filter(({ weight }) => weight >= STOP_WEIGHT);
     this.#stops = stops.map(({ place }) => place.time);
-    this.course = isFreePlay ? liveCourse(shared.begin, shared.end, stops) : eventCourse(shared, shared.end, groups);
+    this.schedule = isFreePlay
+      ? freePlaySchedule(shared.begin, shared.end, stops)
+      : eventSchedule(shared, shared.end, groups);
   }
 
   get playing(): Direction | null {
     return this.#playback.direction;
   }
 
-  /** Milliseconds along the course. */
+  /** Milliseconds along the schedule. */
   wallAt(time: number): number {
-    return time >= this.end ? this.course.length : wallOf(this.course, markAt(time));
+    return time >= this.end ? this.schedule.length : wallOf(this.schedule, markAt(time));
   }
 
   /** One side at a time. It has no captions, because those of a story are true only of the run that they were written for. */
-  shownAt(side: number, time: number, seen: Seen, base: Shown): Shown {
+  shownAt(side: number, time: number, viewport: Viewport, original: Shown): Shown {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionOf(time);
-    const whole = run.board(position, seen);
+    const whole = run.board(position, viewport);
     const producers = whole.producers.filter(({ node }) => !this.#unused.includes(node));
     // The stage draws anew whenever the board is another object.
     const board = this.#boards.get(whole) ?? { ...whole, producers };
     this.#boards.set(whole, board);
     const happened = run.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
-    return { ...base, timeline, position, time, board, happened, focus, caption: null, narration: null };
+    return { ...original, timeline, position, time, board, happened, focus, caption: null, narration: null };
   }
 
   /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
@@ -90,7 +93,7 @@ export class Comparison {
     if (intent.want === 'share') this.seek(this.time);
     if (intent.want === 'play') this.#play(intent.direction);
     else if (intent.want === 'pause') this.seek(this.time);
-    else if (intent.want === 'scrub') this.seek(placeAt(this.course, intent.wall)?.time ?? 0);
+    else if (intent.want === 'scrub') this.seek(placeAt(this.schedule, intent.wall)?.time ?? 0);
     else if (intent.want === 'step' || intent.want === 'moment') this.#step(intent.by);
     else if (intent.want === 'next' || intent.want === 'back') this.#step(intent.want === 'next' ? 1 : -1);
     else if (intent.want === 'open-partition') {
@@ -120,8 +123,8 @@ export class Comparison {
 
   #play(direction: Direction): void {
     if (direction === 'forwards' && this.time >= this.end) this.time = 0;
-    this.#playback.start(this.course, markAt(this.time), direction);
-    this.#frames.ask();
+    this.#playback.start(this.schedule, markAt(this.time), direction);
+    this.#frames.request();
     this.#changed();
   }
 
@@ -129,7 +132,7 @@ export class Comparison {
     const frame = this.#playback.advance(now);
     if (frame === null) return;
     this.time = frame.place.time;
-    if (!frame.ended) this.#frames.ask();
+    if (!frame.ended) this.#frames.request();
     this.#changed();
   }
 }

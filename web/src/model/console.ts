@@ -6,23 +6,24 @@ import { quoted } from '../text/story_line';
 
 export interface OpenConsole {
   tool: Tool;
-  /** Every topic when there is none. */
+  /** Null means all topics. */
   topic: string | null;
-  /** The producer or consumer that stands for the tool; the first one when there is none. */
+  /** The producer or consumer that stands for the tool; null means the first one. */
   client: string | null;
-  /** The choice among those of the tool; the first when it is empty. */
+  /** The selected option of the tool; empty means its first. */
   option: string;
+  /** The status message, such as the result of copying. */
   said: string | null;
 }
 
-export const closedBefore: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', said: null };
+export const initialConsole: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', said: null };
 
 export function clientsOf(board: Board, tool: Tool): readonly string[] {
   const clients = tool === 'producer' ? board.producers : tool === 'consumer' ? board.consumers : [];
   return clients.map(({ node }) => node);
 }
 
-/** The line that prints it; an empty one prints what was run so far, none at all nothing. */
+/** The story line that prints the tool's output. An empty line prints all commands run so far; null prints nothing. */
 export function printingLine(
   { tool, topic, client, option }: OpenConsole,
   board: Board,

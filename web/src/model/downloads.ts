@@ -8,7 +8,7 @@ import type { Presenter } from './presenter';
 const NOTICE_DELAY_MS = 300;
 
 /** Resolves to null if the download fails. `retry` is then what *Try again* does. */
-export type Download = <T>(part: Part, coming: Promise<T>, retry: () => void) => Promise<T | null>;
+export type Download = <T>(part: Part, pending: Promise<T>, retry: () => void) => Promise<T | null>;
 
 export class Downloads {
   readonly #presenter: Presenter;
@@ -19,9 +19,9 @@ export class Downloads {
     this.#presenter = presenter;
   }
 
-  readonly download: Download = async (part, coming, retry) => {
+  readonly download: Download = async (part, pending, retry) => {
     const notice = setTimeout(() => this.#isClosed || this.#presenter.set({ loading: part }), NOTICE_DELAY_MS);
-    const loaded = await inTime(part, coming).catch(() => null);
+    const loaded = await inTime(part, pending).catch(() => null);
     clearTimeout(notice);
     if (this.#isClosed) return null;
     if (this.#presenter.state.loading === part) this.#presenter.set({ loading: null });

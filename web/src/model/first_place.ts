@@ -1,8 +1,8 @@
 // Where a story is opened when no moment is asked for.
 
-import { nothingSeen } from '../engine/sight';
 import { stopOf } from '../engine/timeline';
 import type { Mark } from '../engine/view';
+import { emptyViewport } from '../engine/viewport';
 import type { Run } from './run';
 
 const SETS_UP = ['cluster', 'topic', 'producer', 'console-producer', 'consumer'];
@@ -20,5 +20,5 @@ export function firstPlace(run: Run, atStop = false): Mark {
   const lastSetup = acts.findLast(({ position }) => position <= beforeAction)?.position ?? 0;
   const caption = captions.find(({ position }) => position >= lastSetup);
   const position = Math.min(beforeAction, caption?.position ?? beforeAction);
-  return { position, time: run.board(position, nothingSeen).time };
+  return { position, time: run.board(position, emptyViewport).time };
 }

@@ -1,8 +1,15 @@
 // The fields that an action's form shows first, with their common values. All other optional fields are folded.
 
-import type { Known } from './menu';
+import type { ActMark, Board } from '../engine/view';
 import { numbersOf, topicsOf } from './partition_name';
 import { freeClientName, freeName } from './recipes';
+
+/** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
+export interface MenuContext {
+  board: Board;
+  partitions: readonly string[];
+  acts: readonly ActMark[];
+}
 
 /** The value to begin with, then the values to offer as buttons. */
 type Defaults = readonly [initial: string | number, ...presets: (string | number)[]];
@@ -15,8 +22,12 @@ export const replacedBy: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** By field name. `subject` is the partition, topic or process whose menu has the command. */
-export function formDefaults(known: Known, command: string, subject: string): Readonly<Record<string, Defaults>> {
-  const { board, partitions } = known;
+export function formDefaults(
+  context: MenuContext,
+  command: string,
+  subject: string,
+): Readonly<Record<string, Defaults>> {
+  const { board, partitions } = context;
   const partition = board.partitions.find(({ name }) => name === subject);
   const copies = [1, 2, 3, 4, 5].slice(0, board.brokers.length);
   switch (command) {
@@ -36,9 +47,9 @@ export function formDefaults(known: Known, command: string, subject: string): Re
     }
     case 'producer':
     case 'console-producer':
-      return { name: [freeClientName(known, command)], acks: [''] };
+      return { name: [freeClientName(context, command)], acks: [''] };
     case 'consumer':
-      return { name: [freeClientName(known, command)], 'group.id': [''], 'isolation.level': [''] };
+      return { name: [freeClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
     case 'produce':
       return { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''] };
     case 'rate':

@@ -3,10 +3,10 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
-import { type Course, CourseBuilder } from './course';
 import text from './free_play.story?raw';
-import type { Group } from './grouping';
+import type { MomentGroup } from './grouping';
 import { ARRIVALS } from './pacing';
+import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export const FREE_PLAY: string = text;
 export const FREE_PLAY_TOPIC = 'orders';
@@ -19,10 +19,10 @@ export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-ack
 export const LINK_DELAY = 180_000;
 export const USUAL_DELAY = 200_000;
 
-/** Known by its caption, which survives links and changed settings. */
+/** Free play is recognised by its first caption id, which survives links and changed settings. */
 export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
 
-/** ms on the screen for 1 µs of the cluster: ten times slower than life. */
+/** ms on the screen for 1 µs of the cluster: ten times slower than real time. */
 const SLOW_MOTION = 0.01;
 /** µs. A longer wait is shortened, except for its start and for the flight of the message that ends it. */
 const LONG_WAIT = 700_000;
@@ -30,59 +30,60 @@ const BEFORE_FOLD = 120_000;
 const FLIGHT = 100_000;
 /** ms between the answer to an acks=1 record and its first copy: time enough to crash the leader. */
 const TIME_TO_LOSE = 2400;
-/** The controllers' connections are not slowed, so the last µs before each of their moments are stretched to so many ms. */
-const OF_THE_QUORUM = /^(vote|quorum|metadata|controller)-/;
+/** The controllers' connections are not slowed, so the last `QUICK_FLIGHT` µs before their moments take `QUICK_FLIGHT_WALL` ms. */
+const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
 
-export function liveCourse(begin: Mark, end: Mark, groups: readonly Group[]): Course {
-  const course = new CourseBuilder(begin);
-  const travel = (to: Mark, least = 0, most?: number) =>
-    course.go('travel', to, Math.max(least, (to.time - course.place.time) * SLOW_MOTION), most);
+export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
+  const schedule = new ScheduleBuilder(begin);
+  const travel = (to: Mark, minWall = 0, most?: number) =>
+    schedule.go('travel', to, Math.max(minWall, (to.time - schedule.place.time) * SLOW_MOTION), most);
   groups.forEach(({ place, kind }, index) => {
-    const { position, time } = course.place;
+    const { position, time } = schedule.place;
     const wait = place.time - time;
     if (wait > LONG_WAIT) {
       travel({ position, time: time + BEFORE_FOLD }, 0, place.position - 1);
       const until = place.time - (ARRIVALS.has(kind) ? FLIGHT : 1);
-      course.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
+      schedule.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
     }
-    if (OF_THE_QUORUM.test(kind)) {
-      travel({ position, time: Math.max(course.place.time, place.time - QUICK_FLIGHT) }, 0, place.position - 1);
+    if (QUORUM_MOMENT.test(kind)) {
+      travel({ position, time: Math.max(schedule.place.time, place.time - QUICK_FLIGHT) }, 0, place.position - 1);
       travel(place, QUICK_FLIGHT_WALL);
     } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? TIME_TO_LOSE : 0);
   });
   travel(end);
-  return course.build();
+  return schedule.build();
 }
 
 /**
- * How much faster than its course free play runs. A broker takes a producer's next request only after it has answered the one
+ * How much faster than its schedule free play runs. A broker takes a producer's next request only after it has answered the one
  * before, so records that are sent in quick succession would otherwise queue for a whole round of replication.
  */
-export function hurry({ producers, partitions }: Board): number {
+export function speedUpFactor({ producers, partitions }: Board): number {
   const isQueued = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
   return isQueued && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
 }
 
 /** While only idle fetches travel: about 20 frames a second. */
-const REST_WITH_FETCHES_MS = 35;
+const DELAY_WITH_FETCHES_MS = 35;
 /** While only the rings of parked requests move: about 12 frames a second. */
-const REST_WITH_RINGS_MS = 68;
+const DELAY_WITH_RINGS_MS = 68;
 
 /**
- * How long (ms) the page may rest before the next frame. Free play never ends, and most of its time only routine is on the stage:
+ * How long (ms) the page may wait before the next frame. Free play never ends, and mostly shows only idle traffic:
  * small dots and slow rings, which need few frames.
  */
-export function restBetweenFrames({ messages, producers }: Board): number {
+export function frameDelayMs({ messages, producers }: Board): number {
   if (messages.some(({ idle }) => !idle) || producers.some(({ waiting }) => waiting > 0)) return 0;
-  return messages.some(({ kind }) => kind.startsWith('fetch')) ? REST_WITH_FETCHES_MS : REST_WITH_RINGS_MS;
+  return messages.some(({ kind }) => kind.startsWith('fetch')) ? DELAY_WITH_FETCHES_MS : DELAY_WITH_RINGS_MS;
 }
 
 /** After these commands a follower may fall behind, although no connection is broken. */
-const DELAYS = ['slow', 'slow-disk', 'hold-replica'];
+const DELAYING_COMMANDS = ['slow', 'slow-disk', 'hold-replica'];
 
 /** How far (µs) free play is computed ahead: past a broker's session, and if a follower may lag, past its lag time. */
-export function horizon({ links }: Board, { acts }: Timeline): number {
-  const mayLag = links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYS.includes(command));
+export function lookAheadMicros({ links }: Board, { acts }: Timeline): number {
+  const mayLag =
+    links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYING_COMMANDS.includes(command));
   return mayLag ? 50_000_000 : 12_000_000;
 }

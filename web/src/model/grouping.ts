@@ -7,7 +7,7 @@ import { isInternal } from './partition_name';
 import { firstWhere } from './sorted';
 
 /** Moments that are shown as one. */
-export interface Group {
+export interface MomentGroup {
   /** Where it is shown: after its last moment, or for a retry loop after the first. */
   place: Mark;
   /** The kind of its most important moment. */
@@ -17,38 +17,39 @@ export interface Group {
   count: number;
   /** From the first of them to the last (µs). */
   lasts: number;
+  /** How many captions stop here. */
   captions: number;
 }
 
-/** Moments below this weight pass unseen: an idle fetch, a heartbeat. */
-const LEAST_WEIGHT = 3;
+/** Moments below this weight are not shown, such as an idle fetch or a heartbeat. */
+const MIN_WEIGHT = 3;
 /** From this weight on (leader changes, actions, findings) a moment is shown even outside the rows in focus. */
-export const ALWAYS_SEEN = 9;
+export const ALWAYS_SHOWN = 9;
 /** With more partitions than this, the default focus is only the open row. */
 const FEW_ROWS = 8;
 const MILLISECOND = 1000;
 /** Attempts up to this far apart (µs) are one retry loop. A client backs off for up to 1.2 s. */
 const RETRY_APART = 2_000_000;
 /** A loop begins when something is refused or lost … */
-const FAILS: ReadonlySet<string> = new Set(['produce-refused', 'connection-lost']);
+const STARTS_RETRY_LOOP: ReadonlySet<string> = new Set(['produce-refused', 'connection-lost']);
 /** … goes on with what is tried again … */
-const TRIES: ReadonlySet<string> = new Set([...FAILS, 'produce-sent']);
+const CONTINUES_RETRY_LOOP: ReadonlySet<string> = new Set([...STARTS_RETRY_LOOP, 'produce-sent']);
 /** … and is over when it has worked, or nobody tries any more. */
-const ENDS: ReadonlySet<string> = new Set(['acknowledged', 'refused', 'leader-changed']);
+const ENDS_RETRY_LOOP: ReadonlySet<string> = new Set(['acknowledged', 'refused', 'leader-changed']);
 
 /** The last result for each time line. A long run takes tens of milliseconds to group. */
-const cached = new WeakMap<Timeline, { key: string; groups: readonly Group[] }>();
+const cached = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
 
 /** Groups of moments up to a place, and the captions, in the order of the run. `open` is the row that is open on the board. */
-export function groupsOf(timeline: Timeline, end: Mark, open: string | null = null): readonly Group[] {
+export function groupsOf(timeline: Timeline, end: Mark, open: string | null = null): readonly MomentGroup[] {
   const key = `${firstFrom(timeline.moments, end.position + 1)} ${hasManyRows(timeline) ? open : null}`;
   const known = cached.get(timeline);
-  const groups = known?.key === key ? known.groups : grouped(timeline, end, open);
+  const groups = known?.key === key ? known.groups : computeGroups(timeline, end, open);
   cached.set(timeline, { key, groups });
   return groups;
 }
 
-function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
+function computeGroups(timeline: Timeline, end: Mark, open: string | null): MomentGroup[] {
   const grouping = new Grouping();
   const focus = new Focus(timeline, open);
   let step: Moment[] = [];
@@ -58,7 +59,7 @@ function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
       grouping.add(step);
       step = [];
     }
-    if (isSeen(moment, timeline.begin, focus)) step.push(moment);
+    if (isShown(moment, timeline.begin, focus)) step.push(moment);
   }
   grouping.add(step);
   return withCaptions(grouping.groups, timeline);
@@ -67,25 +68,25 @@ function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
 /** False if no group can lie after this position. */
 export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
   const later = moments.slice(firstFrom(moments, position + 1));
-  return later.some(({ weight }) => weight >= LEAST_WEIGHT) || captions.some((one) => stopOf(one).position > position);
+  return later.some(({ weight }) => weight >= MIN_WEIGHT) || captions.some((one) => stopOf(one).position > position);
 }
 
 export function hasManyRows({ partitions }: Timeline): boolean {
   return partitions.length > FEW_ROWS;
 }
 
-function isSeen({ position, weight, partition }: Moment, begin: Mark, focus: Focus): boolean {
-  if (position <= begin.position || weight < LEAST_WEIGHT) return false;
-  if (weight >= ALWAYS_SEEN || partition === null) return true;
+function isShown({ position, weight, partition }: Moment, begin: Mark, focus: Focus): boolean {
+  if (position <= begin.position || weight < MIN_WEIGHT) return false;
+  if (weight >= ALWAYS_SHOWN || partition === null) return true;
   return focus.rowsAt(position)?.has(partition) ?? !isInternal(partition);
 }
 
 class Grouping {
-  readonly groups: Group[] = [];
+  readonly groups: MomentGroup[] = [];
   /** By kind: the last group of that kind, and the time of its first moment. */
-  readonly #recent = new Map<string, { group: Group; since: number }>();
+  readonly #recent = new Map<string, { group: MomentGroup; since: number }>();
   /** By partition: a retry loop that goes on, and the time of its last try. */
-  readonly #loops = new Map<string | null, { group: Group; since: number; last: number }>();
+  readonly #loops = new Map<string | null, { group: MomentGroup; since: number; last: number }>();
 
   /** Adds the moments of one step, as a new group or to an existing one. */
   add(step: readonly Moment[]): void {
@@ -93,9 +94,9 @@ class Grouping {
     if (first === undefined) return;
     const main = step.reduce((a, b) => (b.weight > a.weight ? b : a));
     const { position, time, kind, weight, partition } = main;
-    for (const moment of step) if (ENDS.has(moment.kind)) this.#loops.delete(moment.partition);
+    for (const moment of step) if (ENDS_RETRY_LOOP.has(moment.kind)) this.#loops.delete(moment.partition);
     const loop = this.#loops.get(partition);
-    if (loop !== undefined && TRIES.has(kind) && time - loop.last <= RETRY_APART) {
+    if (loop !== undefined && CONTINUES_RETRY_LOOP.has(kind) && time - loop.last <= RETRY_APART) {
       loop.last = time;
       loop.group.count += step.length;
       loop.group.lasts = time - loop.since;
@@ -112,7 +113,7 @@ class Grouping {
     const group = { place: { position, time }, kind, weight, partition, count: step.length, lasts: 0, captions: 0 };
     this.groups.push(group);
     this.#recent.set(kind, { group, since: time });
-    if (FAILS.has(kind)) this.#loops.set(partition, { group, since: time, last: time });
+    if (STARTS_RETRY_LOOP.has(kind)) this.#loops.set(partition, { group, since: time, last: time });
   }
 }
 
@@ -155,12 +156,12 @@ class Focus {
     const { captions } = this.#timeline;
     while ((captions[this.#caption + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
       this.#caption += 1;
-      const spoken = captions[this.#caption]?.focus.filter((name) => this.#partitions.has(name)) ?? [];
-      this.#rows = spoken.length > 0 ? new Set(spoken) : this.#open;
+      const named = captions[this.#caption]?.focus.filter((name) => this.#partitions.has(name)) ?? [];
+      this.#rows = named.length > 0 ? new Set(named) : this.#open;
     }
     while ((this.#byHand[this.#act + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
       this.#act += 1;
-      const reached = reachedBy(this.#timeline, this.#byHand[this.#act] as ActMark);
+      const reached = firstPartitionAfter(this.#timeline, this.#byHand[this.#act] as ActMark);
       this.#acted = this.#open === null || reached === null ? this.#open : new Set([...this.#open, reached]);
     }
     const acted = this.#act < 0 ? undefined : this.#byHand[this.#act];
@@ -169,10 +170,10 @@ class Focus {
   }
 }
 
-function withCaptions(groups: Group[], { captions, begin }: Timeline): Group[] {
+function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): MomentGroup[] {
   // A group stands at its last moment, and others may have begun since its first one.
   const all = groups.sort((a, b) => a.place.position - b.place.position);
-  const alone: Group[] = [];
+  const alone: MomentGroup[] = [];
   let i = 0;
   for (const { position, time } of captions.map(stopOf)) {
     if (position < begin.position) continue;
@@ -200,16 +201,16 @@ export function actSince(timeline: Timeline, position: number): ActMark | null {
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
 
-/** What to look at: what the caption speaks of, or after an act the first partition that it reached. */
+/** The partitions in focus: those that the caption names, or after an act the first one that it affected. */
 export function focusAt(timeline: Timeline, position: number): string[] {
   const act = actSince(timeline, position);
   if (act === null) return captionAt(timeline, position)?.focus ?? [];
-  const reached = reachedBy(timeline, act);
+  const reached = firstPartitionAfter(timeline, act);
   return reached === null ? [] : [reached];
 }
 
 /** The first partition in which something happens after an act. */
-function reachedBy({ moments }: Timeline, act: ActMark): string | null {
+function firstPartitionAfter({ moments }: Timeline, act: ActMark): string | null {
   for (let i = firstFrom(moments, act.position); i < moments.length; i++) {
     const partition = moments[i]?.partition ?? null;
     if (partition !== null && !isInternal(partition)) return partition;

@@ -5,8 +5,8 @@ import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
 import type { Trouble } from '../text/trouble';
 import type { Intent } from './intent';
-import { listsOf } from './opening';
 import type { Presenter } from './presenter';
+import { listsOf } from './story_opener';
 
 /** Intents that a reel can serve. Questions about a selection are answered once the engine has loaded. */
 const ON_REEL: ReadonlySet<Intent['want']> = new Set([
@@ -59,15 +59,15 @@ export class Handover {
   }
 
   /** Queues an intent that needs the engine, and returns whether it did. */
-  keeps(intent: Intent): boolean {
-    const { recorded } = this.#presenter.room;
+  queueIfEngineNeeded(intent: Intent): boolean {
+    const { recorded } = this.#presenter.host;
     if (recorded === undefined) return false;
-    if (intent.want === 'way-on') {
+    if (intent.want === 'recover') {
       this.#presenter.set({ trouble: null, waiting: true });
       recorded.engineWanted();
       return true;
     }
-    // Closing the message of a failed download gives up what waited for it.
+    // Closing the message of a failed download drops the intents that waited for it.
     if (intent.want === 'dismiss' && !this.#presenter.state.waiting) this.takeQueue();
     if (intent.want === 'draft' && this.#waiting.some(isAct)) this.#waiting.push(intent);
     if (intent.want === 'story') {
@@ -89,7 +89,7 @@ export class Handover {
       this.#waiting.push({ want: 'draft', change: this.#presenter.state.draft });
     this.#waiting.push(intent);
     this.#presenter.set({ waiting: true, actsWaiting: this.#waiting.filter(isAct).length });
-    this.#presenter.room.recorded?.engineWanted();
+    this.#presenter.host.recorded?.engineWanted();
   }
 
   /** Empties the queue, and returns what was in it. */
@@ -99,31 +99,31 @@ export class Handover {
   }
 
   /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
-  offer(room: EngineHost): void {
+  offer(host: EngineHost): void {
     // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
-    if (this.#presenter.room.recorded !== undefined) this.#next = room;
+    if (this.#presenter.host.recorded !== undefined) this.#next = host;
   }
 
   get due(): EngineHost | null {
     const { playing, shown, selected, waiting } = this.#presenter.state;
-    // Free play never stands still, and only the engine can inspect a selection.
+    // Free play never pauses, and only the engine can inspect a selection.
     return playing === null || selected !== null || shown?.live || waiting || this.#waiting.length > 0
       ? this.#next
       : null;
   }
 
   /** Moves the run to the engine, at the same position. Returns the queued intents. */
-  takeOver(room: EngineHost): readonly Intent[] {
+  takeOver(host: EngineHost): readonly Intent[] {
     const presenter = this.#presenter;
     const { run } = presenter;
     const { shown } = presenter.state;
     this.#next = null;
     if (run !== null && shown !== null) {
-      run.moveTo(room.engine);
+      run.moveTo(host.engine);
       presenter.replan();
     }
     const waited = this.takeQueue();
-    presenter.set(listsOf(room.engine));
+    presenter.set(listsOf(host.engine));
     if (presenter.state.trouble?.kind === 'engine-did-not-load') presenter.set({ trouble: null });
     presenter.refresh();
     return waited;

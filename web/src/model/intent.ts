@@ -1,14 +1,13 @@
 // Everything the user can ask the store to do.
 
-import type { Question } from '../engine/engine';
-import type { StoryListing } from '../engine/view';
+import type { Question } from '../engine/question';
+import type { ConfigView, StoryListing } from '../engine/view';
 import type { OpenConsole } from './console';
+import type { Entity } from './entity';
 import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
 import type { Direction } from './playback';
-import type { Editing } from './state';
 import type { Target } from './target';
-import type { Thing } from './thing';
 
 export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
 
@@ -18,7 +17,7 @@ export interface Draft {
   topic: string;
   key: string;
   value: string;
-  /** A number when it was chosen; text as it was typed, for the engine to check. */
+  /** A number if it was picked from the list; a string if it was typed, which the engine validates. */
   partition: 'auto' | number | string;
   acks: Acks;
   headers: string;
@@ -28,21 +27,30 @@ export interface Draft {
 }
 
 /** A rectangle on the screen (px). */
-export interface Place {
+export interface ScreenRect {
   left: number;
   top: number;
   right: number;
   bottom: number;
 }
 
-/** What was pasted or dropped. An object, so that the same text brought twice counts twice. */
-export interface Brought {
+/** What was pasted or dropped. An object, so that the same text pasted twice counts twice. */
+export interface PastedContent {
   content: string | readonly Blob[];
 }
 
+/** The tab of the edit dialog, and whose settings it shows. */
+export interface Editing {
+  tab: 'settings' | 'rules' | 'story';
+  of: ConfigOf | null;
+}
+
+/** The owner of settings: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
+export type ConfigOf = Pick<ConfigView, 'scope' | 'of'>;
+
 export type Intent =
   | { want: 'play'; direction: Direction }
-  /** Beyond the end of what has been played. */
+  /** Continues past the end of what has been computed. */
   | { want: 'play-on' }
   | { want: 'pause' }
   | { want: 'step'; by: 1 | -1 }
@@ -51,24 +59,24 @@ export type Intent =
   /** To the caption before, or to the moment before. */
   | { want: 'back' }
   | { want: 'go'; position: number; time?: number }
-  /** To a time beyond the end of what has been played. */
+  /** Jumps to a time past the end of what has been computed. */
   | { want: 'go-ahead'; time: number }
   /** A place written as in the element's attribute `at`. */
   | { want: 'at'; at: string }
-  /** A wall time of the course that the time bar shows. */
+  /** Jumps to a wall time of the playback schedule. */
   | { want: 'scrub'; wall: number }
   | { want: 'start' }
   | { want: 'end' }
   | { want: 'faster' }
   | { want: 'slower' }
   | { want: 'pace'; pace: Pace }
-  /** With `add`, toggles the thing within the current selection. */
-  | { want: 'select'; thing: Thing | null; add?: boolean }
+  /** With `add`, toggles the entity within the current selection. */
+  | { want: 'select'; entity: Entity | null; add?: boolean }
   /** The next click adds to the selection, as with Shift. For touch screens. */
   | { want: 'select-more' }
   | { want: 'ask'; question: Question }
-  /** Opens a thing's menu beside it; null closes it. */
-  | { want: 'menu'; target: Target | null; at?: Place | null }
+  /** Opens an entity's menu beside it; null closes it. */
+  | { want: 'menu'; target: Target | null; at?: ScreenRect | null }
   /** Opens the form of a menu entry; null returns to the list. */
   | { want: 'offer'; key: string | null }
   /** Input in a menu's field. */
@@ -83,15 +91,15 @@ export type Intent =
   | { want: 'close-console' }
   | { want: 'ledger'; open: boolean }
   | { want: 'ledger-part'; part: OpenLedger['part'] }
-  /** Opens a row and selects its record, or nothing where the record is gone; none closes it. */
-  | { want: 'ledger-row'; row: { producer: string; n: number } | null; record: Thing | null }
+  /** Opens a row and selects its record, if that still exists; null closes the row. */
+  | { want: 'ledger-row'; row: { producer: string; n: number } | null; record: Entity | null }
   | { want: 'return-to'; branch: number }
   | { want: 'rename'; branch: number; title: string }
   | { want: 'undo' }
   | { want: 'redo' }
-  /** None closes the row that is open below an overview. */
+  /** Null closes the row that is open below an overview. */
   | { want: 'open-partition'; partition: string | null }
-  /** The first lane of the other partitions that is in sight. */
+  /** Scrolls the lanes of the other partitions to this row. */
   | { want: 'lane-rows'; first: number }
   | { want: 'details'; open: boolean }
   | { want: 'overview' | 'internals'; shown: boolean }
@@ -108,11 +116,11 @@ export type Intent =
   /** Opens "Can my settings lose a record?"; null closes it. */
   | { want: 'find-loss'; request: { paste?: string } | null }
   | { want: 'find-story'; open: boolean }
-  | { want: 'your-cluster'; open: boolean; brought?: Brought }
+  | { want: 'your-cluster'; open: boolean; pasted?: PastedContent }
   | { want: 'learn'; page: string | null }
   | { want: 'own-story'; text: string; title: string; level?: string }
-  /** Opens the rule of this name beside where it was asked for; none closes it. */
-  | { want: 'rule'; rule: { name: string; at: Place } | null }
+  /** Opens the rule of this name beside `at`; null closes it. */
+  | { want: 'rule'; rule: { name: string; at: ScreenRect } | null }
   | { want: 'share'; open: boolean }
   /** Null closes the comparison. */
   | { want: 'what-if'; whatIf: WhatIfRequest | null }
@@ -122,7 +130,8 @@ export type Intent =
   | { want: 'disk-layer'; shown: boolean }
   | { want: 'dismiss' }
   | { want: 'stop-opening' }
-  | { want: 'way-on' };
+  /** The button of an error message: try again, play anyway, or open another story. */
+  | { want: 'recover' };
 
 export interface WhatIfRequest {
   /** Such as `acks=all`; null while the user chooses. */

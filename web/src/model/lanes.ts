@@ -1,30 +1,30 @@
-// Fetches the lanes of the time line for a course: in full for the open partition, and in short for the other visible ones.
+// Fetches the lanes of the time line for a playback schedule: in full for the open partition, and in short for the other visible ones.
 
 import type { Lanes } from '../engine/view';
-import { type Course, placeAt } from './course';
 import type { Run } from './run';
+import { type PlaybackSchedule, placeAt } from './schedule';
 
 /** The resolution: changes within one of this many columns are merged. */
 const COLUMNS = 640;
 /** Client marks within this many columns are merged. */
 const PER_MARK = 4;
 /** How many other partitions are visible at once. Their neighbours are fetched too, for scrolling. */
-export const IN_SIGHT = 3;
-const BESIDE = 3;
+export const VISIBLE_LANES = 3;
+const OVERSCAN = 3;
 
 /** Partitions by their index in the time line. */
-export interface Rows {
+export interface LaneRows {
   /** Drawn in full. */
   open: number | null;
   /** Partitions of later topics with the same name; their lanes continue the open one. */
   successors: readonly number[];
-  /** One line each, below one another; only those in sight are asked for. */
+  /** One line each, below one another; only the visible ones are fetched. */
   others: readonly number[];
-  /** The first of the others that is in sight. */
+  /** The first of the others that is visible. */
   first: number;
 }
 
-export function rowsOf(partitions: readonly string[], open: string | null, first: number): Rows {
+export function rowsOf(partitions: readonly string[], open: string | null, first: number): LaneRows {
   const place = open === null ? -1 : partitions.indexOf(open);
   const successors = [...partitions.keys()].filter((other) => other > place && partitions[other] === open);
   const others = [...partitions.keys()].filter((other) => partitions[other] !== open);
@@ -35,29 +35,32 @@ export function rowsOf(partitions: readonly string[], open: string | null, first
     open: place < 0 ? null : place,
     successors,
     others,
-    first: Math.max(0, Math.min(first, others.length - IN_SIGHT)),
+    first: Math.max(0, Math.min(first, others.length - VISIBLE_LANES)),
   };
 }
 
 /** The other partitions whose lanes are drawn, each with its row. */
-export function drawn({ others, first }: Rows): readonly { place: number; row: number }[] {
-  const from = Math.max(0, first - BESIDE);
-  return others.slice(from, first + IN_SIGHT + BESIDE).map((place, i) => ({ place, row: from + i }));
+export function drawn({ others, first }: LaneRows): readonly { place: number; row: number }[] {
+  const from = Math.max(0, first - OVERSCAN);
+  return others.slice(from, first + VISIBLE_LANES + OVERSCAN).map((place, i) => ({ place, row: from + i }));
 }
 
-export function lanesOf(run: Run, course: Course, rows: Rows): Lanes {
+export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): Lanes {
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
-    const place = placeAt(course, (column / COLUMNS) * course.length);
+    const place = placeAt(schedule, (column / COLUMNS) * schedule.length);
     edges[2 * column] = Math.floor(place?.time ?? 0);
     edges[2 * column + 1] = place?.least ?? 0;
   }
   const others = drawn(rows).map(({ place }) => place);
-  return joined(run.lanes(edges, PER_MARK, rows.open === null ? [] : [rows.open, ...rows.successors], others), rows);
+  return joinRecreatedTopic(
+    run.lanes(edges, PER_MARK, rows.open === null ? [] : [rows.open, ...rows.successors], others),
+    rows,
+  );
 }
 
 /** A topic that was deleted and created again is drawn as one lane. */
-export function joined(all: Lanes, { open, successors }: Rows): Lanes {
+export function joinRecreatedTopic(all: Lanes, { open, successors }: LaneRows): Lanes {
   if (open === null || successors.length === 0) return all;
   const isOpen = ({ partition }: { partition: number | null }) =>
     partition !== null && [open, ...successors].includes(partition);

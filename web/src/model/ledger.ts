@@ -1,7 +1,7 @@
 // The state of the open ledger: its tab, and the expanded row.
 
 import type { LedgerRow } from '../engine/view';
-import type { Thing } from './thing';
+import type { Entity } from './entity';
 
 export interface OpenLedger {
   part: 'records' | 'costs';
@@ -12,8 +12,8 @@ export interface OpenLedger {
 /** How many of the newest records are listed. */
 export const ROWS = 200;
 
-/** The record on the board: in the leader's log, or else wherever it lies. */
-export function recordOf({ partition, copies }: LedgerRow): Thing | null {
+/** The record on the board: in the leader's log, or else in any replica that has it. */
+export function recordOf({ partition, copies }: LedgerRow): Entity | null {
   const held = copies.filter(({ offset }) => offset !== null);
   const copy = held.find(({ leads }) => leads) ?? held[0];
   if (partition === null || copy === undefined || copy.offset === null) return null;

@@ -1,12 +1,12 @@
-// Builds a thing's menu from the engine's list of commands, and turns a chosen entry into a story line.
+// Builds an entity's menu from the engine's list of commands, and turns a chosen entry into a story line.
 
-import type { ActMark, ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
+import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
-import { formDefaults, replacedBy } from './form_defaults';
-import { makesSense } from './menu_rules';
+import type { Entity } from './entity';
+import { formDefaults, type MenuContext, replacedBy } from './form_defaults';
+import { isApplicable } from './menu_rules';
 import { topicsOf } from './partition_name';
 import { nodeOf, type Several, type Target } from './target';
-import type { Thing } from './thing';
 
 /** What a menu of a given kind is about: broker b1, topic orders.placed. */
 interface Subject {
@@ -29,7 +29,7 @@ export interface Field {
   isCommon: boolean;
 }
 
-export interface Offer {
+export interface MenuEntry {
   /** Identifies the pair of command and subject. */
   key: string;
   label: string;
@@ -46,14 +46,7 @@ export interface Offer {
 
 export interface Section {
   subject: Subject;
-  offers: readonly Offer[];
-}
-
-/** A board, which has the partitions in sight only, and the names of all of them. */
-export interface Known {
-  board: Board;
-  partitions: readonly string[];
-  acts: readonly ActMark[];
+  offers: readonly MenuEntry[];
 }
 
 export interface Menu {
@@ -62,32 +55,38 @@ export interface Menu {
   connections: readonly Connection[];
 }
 
-/** The keys in `Entered` of a connection menu's direction and kind of traffic. */
+/** The keys in `FormValues` of a connection menu's direction and kind of traffic. */
 export const own = { way: 'way', purpose: 'purpose' } as const;
 
-export function menuOf(known: Known, commands: readonly CommandListing[], target: Target, entered: Entered): Menu {
-  const { board } = known;
+export function menuOf(
+  context: MenuContext,
+  commands: readonly CommandListing[],
+  target: Target,
+  entered: FormValues,
+): Menu {
+  const { board } = context;
   const sections = subjectsOf(board, target, entered)
     .map((subject) => ({
       subject,
-      offers: target.kind === 'several' ? offersOfSeveral(known, commands, target) : offersOf(known, commands, subject),
+      offers:
+        target.kind === 'several' ? offersOfSeveral(context, commands, target) : offersOf(context, commands, subject),
     }))
     .filter(({ offers }) => offers.length > 0);
   return { sections, connections: connectionsOf(board, target) };
 }
 
 /** The user's input in menu forms, by entry and field. */
-export type Entered = Readonly<Record<string, string>>;
+export type FormValues = Readonly<Record<string, string>>;
 
 export const enteredKey = (offer: string, field: string): string => `${offer} | ${field}`;
 
-export function fieldValue(entered: Entered, { key }: Offer, { name, initial }: Field): string {
+export function fieldValue(entered: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
   const isReplaced = replacedBy[name]?.some((other) => entered[enteredKey(key, other)]);
   return isReplaced ? '' : (entered[enteredKey(key, name)] ?? initial);
 }
 
 /** The story line for a menu entry. */
-export function lineOf(offer: Offer, entered: Entered): string {
+export function lineOf(offer: MenuEntry, entered: FormValues): string {
   const { command, filled, fields } = offer;
   const values = {
     ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(entered, offer, one).trim()])),
@@ -103,13 +102,13 @@ export function lineOf(offer: Offer, entered: Entered): string {
 }
 
 /** Whether the entry runs at once, without a form. */
-export function isPlain({ fields }: Offer): boolean {
+export function isPlain({ fields }: MenuEntry): boolean {
   return !fields.some(({ isCommon }) => isCommon);
 }
 
 // ── subjects ──
 
-function subjectsOf(board: Board, target: Target, entered: Entered): Subject[] {
+function subjectsOf(board: Board, target: Target, entered: FormValues): Subject[] {
   const broker = (id: number): Subject[] => named('broker', board.brokers.find((broker) => broker.id === id)?.node);
   const partition = (name: string): Subject[] => [
     ...named('partition', name),
@@ -150,7 +149,7 @@ function named(of: string, name: string | undefined): Subject[] {
 }
 
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
-function connectionName({ from, to }: { from: string; to: string | null }, entered: Entered): string {
+function connectionName({ from, to }: { from: string; to: string | null }, entered: FormValues): string {
   if (to === null) return from;
   const way = entered[own.way] ?? 'both';
   const purpose = entered[own.purpose] ?? '';
@@ -158,7 +157,7 @@ function connectionName({ from, to }: { from: string; to: string | null }, enter
   return purpose === '' ? ends : `${ends}:${purpose}`;
 }
 
-type Connection = Thing & { kind: 'connection' };
+type Connection = Entity & { kind: 'connection' };
 
 /** One connection per possible peer, then one for all of them. */
 function connectionsOf(board: Board, target: Target): Connection[] {
@@ -174,45 +173,47 @@ function connectionsOf(board: Board, target: Target): Connection[] {
 
 // ── entries ──
 
-function offersOf(known: Known, commands: readonly CommandListing[], subject: Subject): Offer[] {
-  const { board } = known;
+function offersOf(context: MenuContext, commands: readonly CommandListing[], subject: Subject): MenuEntry[] {
+  const { board } = context;
   return commands
     .flatMap((command) => {
       const label = command.menus.find(({ of }) => of === subject.of)?.label;
-      return label === undefined || !makesSense(board, command, subject) ? [] : offers(known, command, label, subject);
+      return label === undefined || !isApplicable(board, command, subject)
+        ? []
+        : offers(context, command, label, subject);
     })
     .filter(({ command, subject }) => accepts(board, command, subject));
 }
 
 /** The commands that take several processes, each applied to those it fits. */
-function offersOfSeveral(known: Known, commands: readonly CommandListing[], { nodes }: Several): Offer[] {
-  const { board } = known;
+function offersOfSeveral(context: MenuContext, commands: readonly CommandListing[], { nodes }: Several): MenuEntry[] {
+  const { board } = context;
   return commands.flatMap((command) => {
     const label = command.menus.find(({ of }) => of === 'broker')?.label;
     const word = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
     if (label === undefined || word === undefined) return [];
     const those = nodes.filter((name) => {
       const subject = { of: 'broker', name };
-      return makesSense(board, command, subject) && accepts(board, command, subject);
+      return isApplicable(board, command, subject) && accepts(board, command, subject);
     });
     if (those.length === 0) return [];
     const subject = { of: 'several', name: those.join(' ') };
     const only = those.length < nodes.length ? those : [];
     const open = [...command.words, ...command.keys].filter((arg) => arg !== word);
     const filled = { [word.name]: subject.name };
-    const fields = fieldsOf(known, command, subject, open);
+    const fields = fieldsOf(context, command, subject, open);
     return [{ key: `${command.name} several`, label, choice: '', only, command, subject, filled, fields }];
   });
 }
 
-/** A command of brokers alone is not offered for a controller. */
+/** A command that takes only brokers is not offered for a controller. */
 function accepts(board: Board, command: CommandListing, { of, name }: Subject): boolean {
   if (of !== 'broker' || board.brokers.some(({ node }) => node === name)) return true;
   return command.words.some(({ kind }) => kind === 'server');
 }
 
-function offers(known: Known, command: CommandListing, label: string, subject: Subject): Offer[] {
-  const filled = filledBy(known.board, command, subject);
+function offers(context: MenuContext, command: CommandListing, label: string, subject: Subject): MenuEntry[] {
+  const filled = filledBy(context.board, command, subject);
   // Only a story has use for `as=`, which names the response.
   const open = [...command.words, ...command.keys].filter(
     ({ name }, i, all) =>
@@ -230,7 +231,7 @@ function offers(known: Known, command: CommandListing, label: string, subject: S
       fields: [],
     }));
   }
-  return [{ ...offer, key, choice: '', fields: fieldsOf(known, command, subject, open) }];
+  return [{ ...offer, key, choice: '', fields: fieldsOf(context, command, subject, open) }];
 }
 
 /** The arguments that the subject fills: matched by type, and for clients by the argument's name. */
@@ -260,9 +261,14 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
   return filled;
 }
 
-function fieldsOf(known: Known, command: CommandListing, subject: Subject, args: readonly ArgListing[]): Field[] {
-  const { board, partitions } = known;
-  const defaults = formDefaults(known, command.name, subject.name);
+function fieldsOf(
+  context: MenuContext,
+  command: CommandListing,
+  subject: Subject,
+  args: readonly ArgListing[],
+): Field[] {
+  const { board, partitions } = context;
+  const defaults = formDefaults(context, command.name, subject.name);
   const nodes = (all: readonly { node: string }[]) => all.map(({ node }) => node);
   const existing: Partial<Record<ArgKind, readonly string[]>> = {
     broker: nodes(board.brokers),

@@ -1,36 +1,36 @@
-// Which commands a menu offers in a thing's present state: start only for what is down, commit only within a transaction. The
+// Which commands a menu offers in an entity's current state: start only for a process that is down, commit only within a transaction. The
 // engine checks the rest.
 
 import type { Board, CommandListing, ProcessState } from '../engine/view';
 
 /** By command. One that is not named is offered. */
-type Offered = Readonly<Record<string, boolean>>;
+type Availability = Readonly<Record<string, boolean>>;
 
-export function makesSense(
+export function isApplicable(
   board: Board,
   { name: command }: CommandListing,
   { of, name }: { of: string; name: string },
 ): boolean {
-  const isIt = ({ node }: { node: string }) => node === name;
+  const isSubject = ({ node }: { node: string }) => node === name;
   const client =
-    of === 'producer' || of === 'consumer' ? [...board.producers, ...board.consumers].find(isIt) : undefined;
+    of === 'producer' || of === 'consumer' ? [...board.producers, ...board.consumers].find(isSubject) : undefined;
   if (client?.state === 'down') return command === 'start' || command === 'print';
   if (client !== undefined)
-    return { ...ofProcess(client.state ?? 'running'), ...ofClient(board, name) }[command] ?? true;
-  // What a controller shares with brokers stands in the section before.
-  if (of === 'controller') return ofVoter(board, name)[command] ?? false;
+    return { ...processCommands(client.state ?? 'running'), ...clientCommands(board, name) }[command] ?? true;
+  // The commands that a controller shares with brokers are in the menu's previous section.
+  if (of === 'controller') return voterCommands(board, name)[command] ?? false;
   if (of === 'group')
     return (
       command === 'groups describe' ||
       (board.groups ?? []).some((group) => group.name === name && group.state === 'Empty')
     );
-  const server = of === 'broker' ? [...board.brokers, ...board.controllers].find(isIt) : undefined;
-  const isLoneController = board.quorum === undefined && board.controllers.some(isIt);
+  const server = of === 'broker' ? [...board.brokers, ...board.controllers].find(isSubject) : undefined;
+  const isLoneController = board.quorum === undefined && board.controllers.some(isSubject);
   if (isLoneController && /-disk$|^power-loss$/.test(command)) return false;
-  return server === undefined || (ofProcess(server.state)[command] ?? true);
+  return server === undefined || (processCommands(server.state)[command] ?? true);
 }
 
-function ofProcess(state: ProcessState): Offered {
+function processCommands(state: ProcessState): Availability {
   const isUp = state !== 'down';
   return {
     start: !isUp,
@@ -44,7 +44,7 @@ function ofProcess(state: ProcessState): Offered {
   };
 }
 
-function ofClient({ producers, groups = [] }: Board, client: string): Offered {
+function clientCommands({ producers, groups = [] }: Board, client: string): Availability {
   const state = producers.find(({ node }) => node === client)?.transaction?.state;
   const member = groups.flatMap(({ members }) => members).find(({ node }) => node === client);
   return {
@@ -59,7 +59,7 @@ function ofClient({ producers, groups = [] }: Board, client: string): Offered {
   };
 }
 
-function ofVoter({ quorum }: Board, controller: string): Offered {
+function voterCommands({ quorum }: Board, controller: string): Availability {
   const member = quorum?.dynamic ? quorum.members.find(({ node }) => node === controller) : undefined;
   return {
     'add-controller': member !== undefined,

@@ -1,22 +1,22 @@
 // Handles the open menu: opening it, its form input, and running the chosen line.
 
-import type { Acting } from './acting';
+import type { Actions } from './actions';
 import { changedHead } from './branch';
+import { type Entity, sameEntity } from './entity';
 import type { Intent } from './intent';
-import type { Playing } from './playing';
+import type { Player } from './player';
 import { isServer, type Presenter } from './presenter';
 import { nodeOf, type Target, targetOf } from './target';
-import { sameThing, type Thing } from './thing';
 
 export class Menus {
   readonly #presenter: Presenter;
-  readonly #playing: Playing;
-  readonly #acting: Acting;
+  readonly #player: Player;
+  readonly #actions: Actions;
 
-  constructor(presenter: Presenter, playing: Playing, acting: Acting) {
+  constructor(presenter: Presenter, player: Player, actions: Actions) {
     this.#presenter = presenter;
-    this.#playing = playing;
-    this.#acting = acting;
+    this.#player = player;
+    this.#actions = actions;
   }
 
   /** Pauses, so that the chosen action applies to the moment that the user saw. */
@@ -26,10 +26,10 @@ export class Menus {
       return;
     }
     if (this.#presenter.state.adding && isServer(target)) {
-      this.#presenter.selectAlso(target as Thing);
+      this.#presenter.selectAlso(target as Entity);
       return;
     }
-    if (this.#presenter.state.playing !== null) this.#playing.pause();
+    if (this.#presenter.state.playing !== null) this.#player.pause();
     const { shown } = this.#presenter.state;
     const about = this.#several(target) ?? (shown === null ? target : targetOf(shown.board, target));
     this.#presenter.set({
@@ -44,7 +44,7 @@ export class Menus {
     const { selected, also, shown } = this.#presenter.state;
     if (selected === null || also.length === 0 || shown === null) return null;
     const all = [selected, ...also];
-    if (target.kind === 'cluster' || target.kind === 'several' || !all.some((one) => sameThing(one, target)))
+    if (target.kind === 'cluster' || target.kind === 'several' || !all.some((one) => sameEntity(one, target)))
       return null;
     return { kind: 'several', nodes: all.flatMap((one) => nodeOf(shown.board, one) ?? []) };
   }
@@ -60,22 +60,22 @@ export class Menus {
   act(line: string): void {
     const { menu } = this.#presenter.state;
     this.#presenter.set({ menu: null });
-    this.#acting.actInSlices(line, (error) => {
+    this.#actions.actInSlices(line, (error) => {
       if (error !== null) return this.#presenter.set({ menu: menu && { ...menu, error } });
       this.#presenter.set({ menu: null, tab: 'happened', adding: false });
-      this.#playing.play('forwards');
+      this.#player.play('forwards');
     });
   }
 
-  /** The story's expectations were written for its old text, so they go. */
+  /** The story's expectations were written for its old text, so they are removed. */
   setControllers(count: number, combined: boolean): void {
-    const { run, room, state } = this.#presenter;
+    const { run, host, state } = this.#presenter;
     if (run === null) return;
-    const text = room.engine.withControllers(room.engine.withoutExpectations(run.story), count, combined);
-    this.#acting.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
+    const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
+    this.#actions.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
       const { menu, shown } = this.#presenter.state;
       if (menu !== null) this.#presenter.set({ menu: { ...menu, error } });
-      else if (shown?.live) this.#playing.play('forwards');
+      else if (shown?.live) this.#player.play('forwards');
     });
   }
 

@@ -1,8 +1,8 @@
 // Kafka's metrics over the course of a run, added up over the cluster as a dashboard would show them.
 
 import type { Sentence } from '../engine/explain';
-import { nothingSeen } from '../engine/sight';
 import type { Mark } from '../engine/view';
+import { emptyViewport } from '../engine/viewport';
 import type { Run } from './run';
 
 export interface Series {
@@ -14,15 +14,15 @@ export interface Series {
 }
 
 /** Every reading replays part of the run, so their number is bounded. */
-export const MOST_MOMENTS = 200;
-/** Brokers hear of the controller's decisions a little later, so each moment is read again after so many µs. */
+export const MAX_MOMENTS = 200;
+/** Brokers hear of the controller's decisions a little later, so each moment is read again after this many µs. */
 const AFTERWARDS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
-/** The times (µs) to read the metrics at, in order. Of too many moments, those that matter most. */
+/** The times (µs) to read the metrics at, in order. If the run has too many moments, only the most important count. */
 export function readingTimes({ timeline: { begin, end, moments } }: Run): number[] {
-  const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MOST_MOMENTS);
+  const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_MOMENTS);
   const stride = (end.time - begin.time) / EVEN_READINGS;
   const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.time + i * stride));
   const all = new Set([...even, ...important.flatMap(({ time }) => [time, time + AFTERWARDS])]);
@@ -38,7 +38,7 @@ export class MetricHistory {
 
   /** Adds the reading at a time later than those before. */
   read(run: Run, at: number): void {
-    const { position, time, brokers, controllers } = run.board(run.positionOf(at), nothingSeen);
+    const { position, time, brokers, controllers } = run.board(run.positionOf(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
     for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.metrics(node))) {

@@ -1,4 +1,4 @@
-// What is said after a user's own act. crates/explain decides it.
+// The caption and the suggestion that follow a user's act. crates/explain chooses them.
 
 import type { Narration, Sentence, Suggestion } from '../engine/explain';
 import type { Timeline } from '../engine/timeline';

@@ -1,13 +1,13 @@
 // How long each part of a run is shown. In Kafka a fetch takes a millisecond and a session ends after nine seconds, so no
 // fixed speed shows both. Event pace gives each event time to be seen and shortens the waits. Steady pace keeps one ratio of
-// model time to wall time. Both produce a course, so both can run backwards.
+// model time to wall time. Both produce a schedule, so both can run backwards.
 
 import { stopOf, type Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
 import { language } from '../text/language';
 import { inEnglish } from '../text/translation';
-import { type Course, CourseBuilder } from './course';
-import { ALWAYS_SEEN, type Group } from './grouping';
+import { ALWAYS_SHOWN, type MomentGroup } from './grouping';
+import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export type Pace = { kind: 'event'; speed: number } | { kind: 'steady'; rate: number };
 
@@ -24,8 +24,8 @@ const FOLD_ABOVE = 40 * MILLISECOND;
 const KEPT_BEFORE_FOLD = 3 * MILLISECOND;
 const KEPT_AFTER_FOLD = 4 * MILLISECOND;
 const FOLD_WALL = 900;
-/** A group and the way to it take at least this long: at most two in a second. */
-const LEAST_WALL = 500;
+/** Moving to a group and holding it take at least this long (ms), so at most two are shown per second. */
+const MIN_WALL = 500;
 /** Where this window has more than `DENSE_GROUPS` groups, they are played at a steady pace. */
 const DENSE_WINDOW = 5 * SECOND;
 const DENSE_GROUPS = 100;
@@ -48,54 +48,54 @@ export const ARRIVALS: ReadonlySet<string> = new Set([
   'metadata-truncated',
   'controller-activated',
 ]);
-/** A message takes up to so long (µs) on a healthy network, and that is shown for so long (ms). */
+/** A message takes up to `FLIGHT` µs on a healthy network, and that is shown for `FLIGHT_WALL` ms. */
 const FLIGHT = 500;
 const FLIGHT_WALL = 2200;
 
-export function eventCourse(timeline: Timeline, end: Mark, groups: readonly Group[]): Course {
+export function eventSchedule(timeline: Timeline, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
   const dense = denseGroups(groups);
   const captions = new Map(timeline.captions.map((caption) => [stopOf(caption).position, caption]));
-  const course = new CourseBuilder(timeline.begin);
+  const schedule = new ScheduleBuilder(timeline.begin);
   groups.forEach((group, i) => {
     if (!dense[i]) {
       const held = holdFor(group, captions.get(group.place.position));
-      const moves = group.place.time > course.place.time;
-      if (moves && ARRIVALS.has(group.kind)) flyTo(course, group.place);
-      else if (moves) travelTo(course, group.place, LEAST_WALL - held);
-      course.hold(group, moves ? held : Math.max(held, LEAST_WALL));
-    } else if (isSeenInACrowd(group) || !dense[i + 1]) {
-      const span = group.place.time - course.place.time;
-      course.go('travel', group.place, (span / SECOND) * DENSE_WALL_PER_SECOND);
-      if (isSeenInACrowd(group)) course.hold(group, holdFor(group, captions.get(group.place.position)));
+      const moves = group.place.time > schedule.place.time;
+      if (moves && ARRIVALS.has(group.kind)) flyTo(schedule, group.place);
+      else if (moves) travelTo(schedule, group.place, MIN_WALL - held);
+      schedule.hold(group, moves ? held : Math.max(held, MIN_WALL));
+    } else if (pausesDenseStretch(group) || !dense[i + 1]) {
+      const span = group.place.time - schedule.place.time;
+      schedule.go('travel', group.place, (span / SECOND) * DENSE_WALL_PER_SECOND);
+      if (pausesDenseStretch(group)) schedule.hold(group, holdFor(group, captions.get(group.place.position)));
     }
   });
-  if (end.time > course.place.time) travelTo(course, end, 0);
-  return course.build();
+  if (end.time > schedule.place.time) travelTo(schedule, end, 0);
+  return schedule.build();
 }
 
-export function steadyCourse(timeline: Timeline, end: Mark, rate: number): Course {
-  const course = new CourseBuilder(timeline.begin);
-  course.go('travel', end, (end.time - timeline.begin.time) / MILLISECOND / rate);
-  return course.build();
+export function steadySchedule(timeline: Timeline, end: Mark, rate: number): PlaybackSchedule {
+  const schedule = new ScheduleBuilder(timeline.begin);
+  schedule.go('travel', end, (end.time - timeline.begin.time) / MILLISECOND / rate);
+  return schedule.build();
 }
 
 /** From a place to a later one close by: one step, shown as it would be at event pace. */
-export function glide(from: Mark, to: Mark): Course {
-  const course = new CourseBuilder(from);
-  course.go('travel', to, Math.min(450, travelWall(Math.abs(to.time - from.time))));
-  return course.build();
+export function glide(from: Mark, to: Mark): PlaybackSchedule {
+  const schedule = new ScheduleBuilder(from);
+  schedule.go('travel', to, Math.min(450, travelWall(Math.abs(to.time - from.time))));
+  return schedule.build();
 }
 
 /** Even a dense stretch pauses for a new leader or a caption. */
-function isSeenInACrowd({ weight, captions }: Group): boolean {
-  return weight >= ALWAYS_SEEN || captions > 0;
+function pausesDenseStretch({ weight, captions }: MomentGroup): boolean {
+  return weight >= ALWAYS_SHOWN || captions > 0;
 }
 
-function holdFor(group: Group, caption: Caption | undefined): number {
-  const seen = group.weight < 4 ? 0 : 150 * (group.weight - 2);
-  if (group.captions === 0) return seen;
+function holdFor(group: MomentGroup, caption: Caption | undefined): number {
+  const forMoment = group.weight < 4 ? 0 : 150 * (group.weight - 2);
+  if (group.captions === 0) return forMoment;
   const letters = caption === undefined ? 0 : (language ? inEnglish(caption) : caption.headline + caption.text).length;
-  return Math.max(seen, Math.min(5000, 1200 + 20 * letters));
+  return Math.max(forMoment, Math.min(5000, 1200 + 20 * letters));
 }
 
 /** Wall time grows with the logarithm of model time. */
@@ -104,49 +104,49 @@ function travelWall(micros: number): number {
 }
 
 /** The last stretch before an arrival is slow enough to follow the message. */
-function flyTo(course: CourseBuilder, to: Mark): void {
-  const { position, time } = course.place;
-  if (to.time - time > FLIGHT) travelTo(course, { position, time: to.time - FLIGHT }, 0, to.position - 1);
-  course.go('travel', to, Math.max(LEAST_WALL, ((to.time - course.place.time) / FLIGHT) * FLIGHT_WALL));
+function flyTo(schedule: ScheduleBuilder, to: Mark): void {
+  const { position, time } = schedule.place;
+  if (to.time - time > FLIGHT) travelTo(schedule, { position, time: to.time - FLIGHT }, 0, to.position - 1);
+  schedule.go('travel', to, Math.max(MIN_WALL, ((to.time - schedule.place.time) / FLIGHT) * FLIGHT_WALL));
 }
 
-/** One round of routine: the wait for a timer, then an answer and the next request in flight. */
-export function routineCourse(from: Mark, timer: number, to: Mark): Course {
-  const course = new CourseBuilder(from);
-  course.go(
+/** One idle round: the wait for a timer, then an answer and the next request in flight. */
+export function idleRoundSchedule(from: Mark, timer: number, to: Mark): PlaybackSchedule {
+  const schedule = new ScheduleBuilder(from);
+  schedule.go(
     'travel',
     { position: from.position, time: timer },
     timer - from.time > FOLD_ABOVE ? FOLD_WALL : 0,
     to.position,
   );
-  course.go('travel', to, FLIGHT_WALL, to.position);
-  return course.build();
+  schedule.go('travel', to, FLIGHT_WALL, to.position);
+  return schedule.build();
 }
 
 /** How long (µs) such a round takes after its timer. */
 export const ROUTINE = 2 * FLIGHT;
 
-function travelTo(course: CourseBuilder, to: Mark, least: number, most = to.position - 1): void {
-  const from = course.place;
+function travelTo(schedule: ScheduleBuilder, to: Mark, minWall: number, most = to.position - 1): void {
+  const from = schedule.place;
   const span = to.time - from.time;
   if (span <= FOLD_ABOVE) {
-    course.go('travel', to, Math.max(least, travelWall(span)), most);
+    schedule.go('travel', to, Math.max(minWall, travelWall(span)), most);
     return;
   }
-  // Which position belongs to the ends of a fold only the engine knows; it finds them by the time.
+  // The positions at the ends of a fold are unknown here. The engine finds them from the time.
   const within = (time: number): Mark => ({ position: from.position, time });
 
-  course.go('travel', within(from.time + KEPT_BEFORE_FOLD), travelWall(KEPT_BEFORE_FOLD), most);
-  course.go('fold', within(to.time - KEPT_AFTER_FOLD), FOLD_WALL, most);
-  course.go('travel', to, travelWall(KEPT_AFTER_FOLD), most);
+  schedule.go('travel', within(from.time + KEPT_BEFORE_FOLD), travelWall(KEPT_BEFORE_FOLD), most);
+  schedule.go('fold', within(to.time - KEPT_AFTER_FOLD), FOLD_WALL, most);
+  schedule.go('travel', to, travelWall(KEPT_AFTER_FOLD), most);
 }
 
-function denseGroups(groups: readonly Group[]): boolean[] {
+function denseGroups(groups: readonly MomentGroup[]): boolean[] {
   let first = 0;
   let last = 0;
   return groups.map(({ place: { time } }) => {
-    while ((groups[first] as Group).place.time < time - DENSE_WINDOW / 2) first++;
-    while (last < groups.length && (groups[last] as Group).place.time <= time + DENSE_WINDOW / 2) last++;
+    while ((groups[first] as MomentGroup).place.time < time - DENSE_WINDOW / 2) first++;
+    while (last < groups.length && (groups[last] as MomentGroup).place.time <= time + DENSE_WINDOW / 2) last++;
     return last - first > DENSE_GROUPS;
   });
 }

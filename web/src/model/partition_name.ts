@@ -1,7 +1,7 @@
 // Splits partition names: the topic comes before the last hyphen, the number after it.
 
 /** With more choices than this, a form has a text field instead of a list. */
-export const MOST_TO_CHOOSE = 12;
+export const MAX_CHOICES = 12;
 
 /** Whether it is a partition of one of Kafka's own topics. */
 export const isInternal = (partition: string): boolean =>

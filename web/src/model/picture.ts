@@ -4,23 +4,23 @@ import type { Board } from '../engine/view';
 import { isInternal } from './partition_name';
 import type { State } from './state';
 
-export const MOST_PARTITIONS = 3;
-export const MOST_BROKERS = 8;
+export const MAX_PARTITIONS = 3;
+export const MAX_BROKERS = 8;
 
 export function hasOverview({ overview, shown }: State): boolean {
   if (shown === null) return false;
   // The time line knows the partitions that a story creates later, so the picture does not change midway.
-  const fits = hasFewPartitions(shown.timeline.partitions) && shown.board.brokers.length <= MOST_BROKERS;
+  const fits = hasFewPartitions(shown.timeline.partitions) && shown.board.brokers.length <= MAX_BROKERS;
   return overview ?? !fits;
 }
 
 /** Whether the overview could show more than the stage does. */
 export const offersOverview = (state: State): boolean =>
-  state.overview !== null || hasOverview(state) || (state.shown?.timeline.partitions.length ?? 0) > MOST_PARTITIONS;
+  state.overview !== null || hasOverview(state) || (state.shown?.timeline.partitions.length ?? 0) > MAX_PARTITIONS;
 
 /** The partitions that groups and transactions use do not count, unless they are many, as in a pasted internal topic. */
 function hasFewPartitions(names: readonly string[]): boolean {
-  return names.length <= 5 * MOST_PARTITIONS && names.filter((name) => !isInternal(name)).length <= MOST_PARTITIONS;
+  return names.length <= 5 * MAX_PARTITIONS && names.filter((name) => !isInternal(name)).length <= MAX_PARTITIONS;
 }
 
 /** Whether the board has something that the first picture's script does not draw. */

@@ -1,7 +1,7 @@
-// Moves along a course in wall time.
+// Advances along a playback schedule in wall time, one animation frame at a time.
 
 import type { Mark } from '../engine/view';
-import { type Course, type Place, placeAt, wallOf } from './course';
+import { type PlaybackSchedule, placeAt, type SchedulePoint, wallOf } from './schedule';
 
 export type Direction = 'forwards' | 'backwards';
 
@@ -9,62 +9,62 @@ export type Direction = 'forwards' | 'backwards';
 const LONGEST_FRAME = 100;
 
 export class Playback {
-  #course: Course | null = null;
+  #schedule: PlaybackSchedule | null = null;
   #direction: Direction = 'forwards';
   #wall = 0;
   #target = 0;
-  #before: number | null = null;
+  #lastFrameTime: number | null = null;
   speed = 1;
 
   get direction(): Direction | null {
-    return this.#course === null ? null : this.#direction;
+    return this.#schedule === null ? null : this.#direction;
   }
 
-  /** Plays from a place, skipping any hold there, up to `until` or the end of the course. */
-  start(course: Course, from: Mark, direction: Direction, until?: Mark): void {
+  /** Plays from a place, skipping any hold there, up to `until` or the end of the schedule. */
+  start(schedule: PlaybackSchedule, from: Mark, direction: Direction, until?: Mark): void {
     const forwards = direction === 'forwards';
-    this.#course = course;
+    this.#schedule = schedule;
     this.#direction = direction;
-    this.#wall = wallOf(course, from, forwards);
-    this.#target = until === undefined ? (forwards ? course.length : 0) : wallOf(course, until);
-    this.#before = null;
+    this.#wall = wallOf(schedule, from, forwards);
+    this.#target = until === undefined ? (forwards ? schedule.length : 0) : wallOf(schedule, until);
+    this.#lastFrameTime = null;
   }
 
-  /** Switches to a rebuilt course, keeping place and direction. */
-  follow(course: Course, at: Mark): void {
-    if (this.#course === null) return;
-    const before = this.#before;
-    this.start(course, at, this.#direction);
-    this.#before = before;
+  /** Switches to a rebuilt schedule, keeping place and direction. */
+  follow(schedule: PlaybackSchedule, at: Mark): void {
+    if (this.#schedule === null) return;
+    const before = this.#lastFrameTime;
+    this.start(schedule, at, this.#direction);
+    this.#lastFrameTime = before;
   }
 
   stop(): void {
-    this.#course = null;
+    this.#schedule = null;
   }
 
   /** The place at this frame, and whether it is the last one. */
-  advance(now: number): { place: Place; ended: boolean } | null {
-    if (this.#course === null) return null;
-    const passed = this.#before === null ? 0 : Math.min(LONGEST_FRAME, now - this.#before);
-    this.#before = now;
+  advance(now: number): { place: SchedulePoint; ended: boolean } | null {
+    if (this.#schedule === null) return null;
+    const passed = this.#lastFrameTime === null ? 0 : Math.min(LONGEST_FRAME, now - this.#lastFrameTime);
+    this.#lastFrameTime = now;
     const forwards = this.#direction === 'forwards';
     const next = this.#wall + (forwards ? passed : -passed) * this.speed;
     const ended = forwards ? next >= this.#target : next <= this.#target;
     this.#wall = ended ? this.#target : next;
-    const place = placeAt(this.#course, this.#wall);
+    const place = placeAt(this.#schedule, this.#wall);
     if (place === undefined) {
-      this.#course = null;
+      this.#schedule = null;
       return null;
     }
-    if (ended) this.#course = null;
+    if (ended) this.#schedule = null;
     return { place, ended };
   }
 }
 
 /** Merges any number of requests into one callback per animation frame. */
-export class Frames {
+export class FrameScheduler {
   readonly #work: (now: number) => void;
-  #asked: number | null = null;
+  #requestId: number | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The time of the last frame, and how long after the one before it came (ms). */
   #last = 0;
@@ -75,17 +75,17 @@ export class Frames {
   }
 
   /**
-   * Lets `rest` ms pass first, unless frames come slowly anyway or their clock stands still. A request without a rest ends the
-   * one under way.
+   * Waits `delay` ms first, unless frames are slow anyway or their clock is frozen. A request without a delay cancels a
+   * pending delay.
    */
-  ask(rest = 0): void {
+  request(delay = 0): void {
     clearTimeout(this.#timer);
-    if (rest > 0 && this.#interval > 0 && this.#interval < LONGEST_FRAME) {
-      this.#timer = setTimeout(() => this.ask(), rest);
+    if (delay > 0 && this.#interval > 0 && this.#interval < LONGEST_FRAME) {
+      this.#timer = setTimeout(() => this.request(), delay);
       return;
     }
-    this.#asked ??= requestAnimationFrame((now) => {
-      this.#asked = null;
+    this.#requestId ??= requestAnimationFrame((now) => {
+      this.#requestId = null;
       this.#interval = now - this.#last;
       this.#last = now;
       this.#work(now);
@@ -94,7 +94,7 @@ export class Frames {
 
   cancel(): void {
     clearTimeout(this.#timer);
-    if (this.#asked !== null) cancelAnimationFrame(this.#asked);
-    this.#asked = null;
+    if (this.#requestId !== null) cancelAnimationFrame(this.#requestId);
+    this.#requestId = null;
   }
 }

@@ -1,21 +1,21 @@
-// The plan for playing a run at a pace: its end, its course, and the moments to stop at. It is rebuilt when the run or the
+// The plan for playing a run at a pace: its end, its schedule, and the moments to stop at. It is rebuilt when the run or the
 // pace changes, and only read during playback.
 
 import { stopOf, type Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
-import type { Course } from './course';
-import { isFreePlay, liveCourse } from './free_play';
-import { type Group, groupsOf } from './grouping';
-import { eventCourse, type Pace, steadyCourse } from './pacing';
+import { freePlaySchedule, isFreePlay } from './free_play';
+import { groupsOf, type MomentGroup } from './grouping';
+import { eventSchedule, type Pace, steadySchedule } from './pacing';
 import type { Run } from './run';
+import type { PlaybackSchedule } from './schedule';
 import { firstWhere } from './sorted';
 
 export interface PlaybackPlan {
   timeline: Timeline;
   /** The end of the part worth showing. */
   end: Mark;
-  course: Course;
-  groups: readonly Group[];
+  schedule: PlaybackSchedule;
+  groups: readonly MomentGroup[];
   /** The row that was open on the board. */
   open: string | null;
   /** Free play. */
@@ -27,15 +27,16 @@ export interface PlaybackPlan {
 /** After the last thing that happened, this much is shown (µs). */
 const TAIL = 5_000;
 
-/** `open` is the row that is open on the board, `visited` the last place that somebody went to. */
+/** `open` is the row that is open on the board, `visited` the last place that the user went to. */
 export function planPlayback(run: Run, pace: Pace, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const live = isFreePlay(timeline);
   if (live && pace.kind === 'event') return planFreePlay(run, open, visited);
   const end = pace.kind === 'steady' ? timeline.end : worthShowing(run, timeline, visited);
   const groups = groupsOf(timeline, end, open);
-  const course = pace.kind === 'event' ? eventCourse(timeline, end, groups) : steadyCourse(timeline, end, pace.rate);
-  return { timeline, end, course, groups, open, live, lesson: lessonIn(run.story) };
+  const schedule =
+    pace.kind === 'event' ? eventSchedule(timeline, end, groups) : steadySchedule(timeline, end, pace.rate);
+  return { timeline, end, schedule, groups, open, live, lesson: lessonIn(run.story) };
 }
 
 function lessonIn(story: string): PlaybackPlan['lesson'] {
@@ -56,7 +57,7 @@ function planFreePlay(run: Run, open: string | null, visited: Mark | null): Play
     time < timeline.end.time
       ? { position: run.positionAt(time, begin.position, timeline.end.position), time }
       : timeline.end;
-  return { timeline, end, course: liveCourse(begin, end, groups), groups, open, live: true, lesson: null };
+  return { timeline, end, schedule: freePlaySchedule(begin, end, groups), groups, open, live: true, lesson: null };
 }
 
 /** Trims an idle tail from the run, unless the user went there. */
@@ -86,7 +87,7 @@ export function actsAhead(plan: PlaybackPlan, position: number): readonly ActMar
  * The story's actions after the next stop. They are offered only after the first acknowledgement, so as not to distract from
  * it.
  */
-export function actsBeyond(plan: PlaybackPlan, position: number): readonly ActMark[] {
+export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
   const { acts, begin, moments } = plan.timeline;
   const isAcknowledged = moments.some(
     ({ kind, position: at }) => kind === 'acknowledged' && at > begin.position && at <= position,
@@ -96,19 +97,19 @@ export function actsBeyond(plan: PlaybackPlan, position: number): readonly ActMa
 }
 
 /** The moment after a place, or before it. */
-export function momentBeside({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
+export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
   if (by > 0) return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
   return groups[firstWhere(groups, ({ place }) => !before(place)) - 1]?.place ?? timeline.begin;
 }
 
-/** Where "back" leads: to the caption before, or after a person's own act to the moment before. */
+/** Where "back" leads: to the caption before, or after an act of the user to the moment before. */
 export function stopBefore(plan: PlaybackPlan, place: Mark): Mark {
   const { captions, acts, begin } = plan.timeline;
   const isOwn = captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
   return isOwn
-    ? momentBeside(plan, place, -1)
+    ? adjacentMoment(plan, place, -1)
     : (captions.map(stopOf).findLast(({ position }) => position < place.position && position >= begin.position) ??
         begin);
 }

@@ -1,14 +1,15 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 
-import type { EngineHost, Seen } from '../engine/engine';
+import type { EngineHost } from '../engine/engine';
 import type { ExplainedLedger, ExplainedMetric, Printed } from '../engine/explain';
-import { nothingSeen } from '../engine/sight';
 import { captionMarking } from '../engine/timeline';
 import type { Board, Mark, StoryListing } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
+import { emptyViewport } from '../engine/viewport';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
-import { wallOf } from './course';
 import { acksInUse, aimedAt } from './draft';
+import { type Entity, sameEntity } from './entity';
 import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { type OpenLedger, ROWS } from './ledger';
@@ -17,55 +18,57 @@ import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView } from './question';
 import { eventsNeeded, LOG_LINES } from './recent_events';
 import type { Run } from './run';
+import { wallOf } from './schedule';
 import { initialState, type Shown, type State } from './state';
-import { sameThing, type Thing } from './thing';
 
 /** Used until the picture has said what it needs. */
-const firstSight: Seen = { ...nothingSeen, records: 16, whole: 40, fields: 8 };
+const initialViewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
 
 export class Presenter {
-  room: EngineHost;
+  host: EngineHost;
   readonly #show: (state: State) => void;
-  #together = 0;
-  #isDue = false;
+  #batchDepth = 0;
+  #needsRedraw = false;
   state: State;
   run: Run | null = null;
   plan: PlaybackPlan | null = null;
   /** The last position of this run that was ever shown. */
-  seen = 0;
+  furthestPosition = 0;
   #furthest: Mark = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
-  #drawn: (Pick<Shown, 'rows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null = null;
+  #cachedLanes: (Pick<Shown, 'rows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null =
+    null;
   /** The part of the board that the picture needs. Compared by identity. */
-  sight: Seen = firstSight;
+  viewport: Viewport = initialViewport;
 
-  constructor(room: EngineHost, show: (state: State) => void, reducedMotion: boolean) {
-    this.room = room;
+  constructor(host: EngineHost, show: (state: State) => void, reducedMotion: boolean) {
+    this.host = host;
     this.state = { ...initialState, reducedMotion };
     this.#show = show;
   }
 
   set(change: Partial<State>): void {
     this.state = { ...this.state, ...change };
-    if (this.#together > 0) this.#isDue = true;
+    if (this.#batchDepth > 0) this.#needsRedraw = true;
     else this.#show(this.state);
   }
 
   /** Batches all state changes within `work` into one redraw. */
   together<T>(work: () => T): T {
-    this.#together += 1;
+    this.#batchDepth += 1;
     try {
       return work();
     } finally {
-      this.#together -= 1;
-      if (this.#together === 0 && this.#isDue) {
-        this.#isDue = false;
+      this.#batchDepth -= 1;
+      if (this.#batchDepth === 0 && this.#needsRedraw) {
+        this.#needsRedraw = false;
         this.#show(this.state);
       }
     }
   }
 
+  /** Rebuilds the playback plan, after the run or the pace has changed. */
   replan(): void {
     if (this.run === null) return;
     this.plan = planPlayback(this.run, this.state.pace, this.openRow, this.visited);
@@ -78,60 +81,61 @@ export class Presenter {
     return shown === null ? null : (partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? null);
   }
 
+  /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
   place({ position, time }: Mark): void {
     const run = this.run;
     const plan = this.plan;
     if (run === null || plan === null) return;
-    const board = run.board(position, this.sight);
-    this.seen = Math.max(this.seen, position);
+    const board = run.board(position, this.viewport);
+    this.furthestPosition = Math.max(this.furthestPosition, position);
     const before = this.state.shown;
     const isNew = before === null || before.board !== board;
     // In a story the acks selector follows the story's producer.
     const acks = isNew && before !== null && !plan.live ? acksInUse(board) : undefined;
     if (acks !== undefined && acks !== acksInUse(before?.board))
       this.state = { ...this.state, draft: { ...this.state.draft, acks } };
-    const seenAt = Math.max(run.within(position, time), board.time);
-    const isTold = actSince(plan.timeline, position) !== null;
-    const narration = !isNew ? before.narration : isTold ? run.narration(position) : null;
-    const told = narration && (isNew ? captionOf(narration) : before.caption);
+    const shownTime = Math.max(run.within(position, time), board.time);
+    const isNarrated = actSince(plan.timeline, position) !== null;
+    const narration = !isNew ? before.narration : isNarrated ? run.narration(position) : null;
+    const narrated = narration && (isNew ? captionOf(narration) : before.caption);
     const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    if (position >= this.seen) this.#furthest = { position, time };
+    if (position >= this.furthestPosition) this.#furthest = { position, time };
     const shown: Omit<Shown, 'suggestion'> = {
       ...plan,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
       position,
-      time: seenAt,
-      wall: wallOf(plan.course, { position, time }),
+      time: shownTime,
+      wall: wallOf(plan.schedule, { position, time }),
       rows,
       lanes,
-      reached: wallOf(plan.course, this.#furthest),
+      reached: wallOf(plan.schedule, this.#furthest),
       narration,
-      caption: told ?? captionAt(plan.timeline, position),
+      caption: narrated ?? captionAt(plan.timeline, position),
       focus,
       happened: isNew ? run.happened(position, eventsNeeded(plan.timeline, board)) : before.happened,
-      ...(isNew ? this.#side(run, board, focus) : sideOf(before)),
+      ...(isNew ? this.#sidePanel(run, board, focus) : sideOf(before)),
       printed: this.#printed(plan, board, position),
-      aim: this.#aim(run),
+      aim: this.#partitionForKey(run),
       ledger: this.#ledger(isNew ? null : before.ledger),
       next: this.#nextKind(plan, position),
     };
     this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
-    // While it plays, the story of one's own act is told to a screen reader as well.
-    if (told !== null && this.state.playing === 'forwards' && !this.state.spoken.startsWith(told.headline))
-      this.set({ spoken: `${told.headline} ${told.text}` });
+    // During playback, screen readers also get the narration of the user's act.
+    if (narrated !== null && this.state.playing === 'forwards' && !this.state.spoken.startsWith(narrated.headline))
+      this.set({ spoken: `${narrated.headline} ${narrated.text}` });
   }
 
-  /** Cached until the course or the visible rows change. */
+  /** Cached until the schedule or the visible rows change. */
   #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
     const { selected, openPartition, firstLane } = this.state;
     const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
-    const before = this.#drawn;
+    const before = this.#cachedLanes;
     if (before?.plan === plan && before.open === open && before.first === firstLane) return before;
     const rows = rowsOf(plan.timeline.partitions, open, firstLane);
-    this.#drawn = { plan, open, first: firstLane, rows, lanes: lanesOf(run, plan.course, rows) };
-    return this.#drawn;
+    this.#cachedLanes = { plan, open, first: firstLane, rows, lanes: lanesOf(run, plan.schedule, rows) };
+    return this.#cachedLanes;
   }
 
   /** Derives the state again at the same place. */
@@ -140,23 +144,23 @@ export class Presenter {
     if (shown !== null) this.place({ position: shown.position, time: shown.time });
   }
 
-  select(selected: Thing | null): void {
+  select(selected: Entity | null): void {
     const { tab } = this.state;
-    const turned = selected === null ? (tab === 'inspector' ? 'happened' : tab) : tab === 'why' ? tab : 'inspector';
-    this.set({ selected, also: [], adding: false, asked: null, tab: turned });
+    const nextTab = selected === null ? (tab === 'inspector' ? 'happened' : tab) : tab === 'why' ? tab : 'inspector';
+    this.set({ selected, also: [], adding: false, asked: null, tab: nextTab });
     this.ask();
   }
 
   /** Toggles a process in the selection. Only brokers and controllers can be selected together. */
-  selectAlso(thing: Thing): void {
+  selectAlso(entity: Entity): void {
     const { selected, also } = this.state;
-    if (selected === null || !isServer(selected) || !isServer(thing)) {
-      this.select(thing);
+    if (selected === null || !isServer(selected) || !isServer(entity)) {
+      this.select(entity);
       return;
     }
     const all = [selected, ...also];
-    const others = all.filter((one) => !sameThing(one, thing));
-    const [first = null, ...rest] = others.length < all.length ? others : [...all, thing];
+    const others = all.filter((one) => !sameEntity(one, entity));
+    const [first = null, ...rest] = others.length < all.length ? others : [...all, entity];
     this.set({ selected: first, also: rest, asked: null });
     this.ask();
   }
@@ -168,14 +172,15 @@ export class Presenter {
     if (shown === null || run === null || plan === null) return;
     const { board, focus } = shown;
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    this.set({ shown: { ...shown, rows, lanes, ...this.#side(run, board, focus) } });
+    this.set({ shown: { ...shown, rows, lanes, ...this.#sidePanel(run, board, focus) } });
     if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
-      // With many rows only the open one is paced, so the course depends on it.
+      // With many rows only the open one is paced, so the schedule depends on it.
       this.replan();
       this.refresh();
     }
   }
 
+  /** Describes the moment on screen for screen readers. */
   speak(): void {
     const { shown } = this.state;
     if (shown === null || this.run === null) return;
@@ -185,7 +190,7 @@ export class Presenter {
   }
 
   timeOf(position: number): number {
-    return this.run?.board(position, this.sight).time ?? 0;
+    return this.run?.board(position, this.viewport).time ?? 0;
   }
 
   storyAfter(): StoryListing | undefined {
@@ -194,7 +199,7 @@ export class Presenter {
     return i < 0 ? undefined : stories[i + 1];
   }
 
-  #aim(run: Run): number | null {
+  #partitionForKey(run: Run): number | null {
     const { topic, key } = this.state.draft;
     return key === '' ? null : (run.partitionFor(topic, key) ?? null);
   }
@@ -237,11 +242,11 @@ export class Presenter {
   }
 
   /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
-  #side(run: Run, board: Board, focus: readonly string[]): Side {
+  #sidePanel(run: Run, board: Board, focus: readonly string[]): SidePanel {
     const { selected, asked, openPartition, sideOpen } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspected: null, metrics: [] };
     const log = this.#log(run, board.position);
-    const inspected = selected === null ? null : run.inspect(board.position, this.sight, selected);
+    const inspected = selected === null ? null : run.inspect(board.position, this.viewport, selected);
     const open = partitionInView(board, selected, openPartition, focus);
     let question = asked ?? inspected?.questions[0]?.question ?? null;
     let answer = question === null ? null : run.answer(question);
@@ -253,9 +258,9 @@ export class Presenter {
   }
 }
 
-type Side = Pick<Shown, 'log' | 'question' | 'answer' | 'inspected' | 'metrics'>;
+type SidePanel = Pick<Shown, 'log' | 'question' | 'answer' | 'inspected' | 'metrics'>;
 
-const sideOf = ({ log, question, answer, inspected, metrics }: Side): Side => ({
+const sideOf = ({ log, question, answer, inspected, metrics }: SidePanel): SidePanel => ({
   log,
   question,
   answer,
@@ -263,7 +268,7 @@ const sideOf = ({ log, question, answer, inspected, metrics }: Side): Side => ({
   metrics,
 });
 
-function metricsOf(run: Run, selected: Thing | null): ExplainedMetric[] {
+function metricsOf(run: Run, selected: Entity | null): ExplainedMetric[] {
   if (selected?.kind === 'broker') return run.metrics(`b${selected.id}`);
   return selected?.kind === 'controller' ? run.metrics(selected.node) : [];
 }

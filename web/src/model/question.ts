@@ -1,9 +1,9 @@
 // Which partition the side panel is about, and helpers for the questions of Why.
 
-import type { Question } from '../engine/engine';
+import type { Question } from '../engine/question';
 import type { Board, GroupView, PartitionView } from '../engine/view';
+import type { Entity } from './entity';
 import { isInternal } from './partition_name';
-import type { Thing } from './thing';
 
 /** The question behind a group's lag: about a partition that lags, if there is one. */
 export function lagQuestion({ name: group, offsets }: GroupView): Question {
@@ -15,14 +15,14 @@ export function sameQuestion(a: Question, b: Question): boolean {
   return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
 }
 
-/** The partition that the side panel is about: of the selection, of the opened row, of the caption, the first. */
+/** The partition that the side panel is about: that of the selection, else the open row, else the caption's, else the first. */
 export function partitionInView(
   board: Board,
-  selected: Thing | null,
+  selected: Entity | null,
   openPartition: string | null,
   focus: readonly string[],
 ): PartitionView | null {
-  const wanted = [partitionOfThing(board, selected), openPartition, ...focus];
+  const wanted = [partitionOfEntity(board, selected), openPartition, ...focus];
   for (const name of wanted) {
     const found = board.partitions.find((partition) => partition.name === name);
     if (found !== undefined) return found;
@@ -30,15 +30,15 @@ export function partitionInView(
   return board.partitions.find(({ name }) => !isInternal(name)) ?? board.partitions[0] ?? null;
 }
 
-function partitionOfThing(board: Board, thing: Thing | null): string | null {
-  switch (thing?.kind) {
+function partitionOfEntity(board: Board, entity: Entity | null): string | null {
+  switch (entity?.kind) {
     case 'record':
     case 'replica':
-      return thing.partition;
+      return entity.partition;
     case 'partition':
-      return thing.name;
+      return entity.name;
     case 'parked':
-      return board.parked.find(({ key }) => key === thing.key)?.parts[0]?.partition ?? null;
+      return board.parked.find(({ key }) => key === entity.key)?.parts[0]?.partition ?? null;
     default:
       return null;
   }

@@ -6,7 +6,7 @@ import { firstFrom } from './grouping';
 
 /** Lines of the running log. */
 export const LOG_LINES = 12;
-/** Truncated records stay on the stage for so long (µs), or until others take their place. */
+/** Truncated records stay on the stage for this long (µs), or until others take their place. */
 export const CUT_SHOWN = 250_000;
 
 /** The last event is enough, unless the stage has truncated records to show. */

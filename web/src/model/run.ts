@@ -1,36 +1,38 @@
 // An engine session, with the story and actions needed to rebuild it in a fresh engine.
 
-import { type Engine, isStoryError, type PartlyOpen, type Question, type Seen, type Session } from '../engine/engine';
+import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 import type {
   Answer,
   Arg,
   DiagramLine,
   ExplainedLedger,
   ExplainedMetric,
-  Inspected,
+  InspectorContent,
   LogLine,
   Narration,
   NextTimer,
   Printed,
   Suggestion,
 } from '../engine/explain';
-import { nothingSeen } from '../engine/sight';
-import { joined, type Timeline } from '../engine/timeline';
+import type { Question } from '../engine/question';
+import { mergeTimeline, type Timeline } from '../engine/timeline';
 import type {
   ActMark,
   Board,
   ConfigView,
-  Happened,
   Lanes,
   Ledger,
   Mark,
   MomentKindView,
-  PlayedOn,
-  Scheduled,
+  RunExtension,
+  ScheduledEvent,
+  TimedEvent,
 } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
+import { emptyViewport } from '../engine/viewport';
 import { actsAfter, lastAct } from './branch';
-import type { Thing } from './thing';
-import { atOnce, holding, opening, PIECE, reaching, trying, type Work } from './work';
+import type { Entity } from './entity';
+import { freeOnFailure, opening, PIECE, reaching, runToEnd, trying, type Work } from './work';
 
 export interface Act {
   position: number;
@@ -38,25 +40,25 @@ export interface Act {
   line: string | null;
 }
 
-/** A run as a text, from which it can be made again. */
-export interface Written {
+/** What a run can be rebuilt from: its story and the user's actions. */
+export interface RunSource {
   text: string;
   byHand: string;
 }
 
 /** The engine call in progress: a line at a position, or playing until a time (µs). */
-export type Tried = TriedLine | { until: number };
+export type EngineCall = TriedLine | { until: number };
 type TriedLine = { position: number; line: string };
 
 /** How far event pace searches for the next moment (µs of model time). */
 const LOOK_AHEAD = 360_000_000;
 /** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
-const LEAST_PIECE = 5_000_000;
-const MOST_PIECE = 20_000_000;
+const MIN_SLICE = 5_000_000;
+const MAX_SLICE = 20_000_000;
 
 /** An act that has been played on a copy of the run. */
 export interface PlayedAct extends TriedLine {
-  copy: PartlyOpen;
+  copy: PendingRun;
 }
 
 export class Run {
@@ -64,45 +66,44 @@ export class Run {
   readonly story: string;
   /** Actions that came with the story, as from a link. */
   readonly #byHand: string;
-  /** Null while the run sleeps. */
-  #awake: Session | null;
-  /** How far it had been played when it went to sleep. */
+  /** Null while the run is unloaded. It is then replayed when it is next needed. */
+  #loaded: Session | null;
+  /** How far it had been played when it was unloaded. */
   #played = 0;
-  /** What `byHand` gave when it went to sleep. Null if it was lost instead. */
-  #byHandAsleep: string | null = null;
+  /** What `byHand` gave when it was unloaded. Null if the session was lost in a panic instead. */
+  #savedByHand: string | null = null;
   /** A clone that is played on in search of a moment. It becomes the run if one is found. */
-  #ahead: { session: Session; played: PlayedOn } | null = null;
+  #ahead: { session: Session; played: RunExtension } | null = null;
   #timeline: Timeline | null = null;
-  /** The time line is known up to here. */
-  #known = 0;
+  /** The cached time line is valid up to this position. */
+  #timelineValidUntil = 0;
   #board: Board | null = null;
-  #seen: Seen | null = null;
+  #viewport: Viewport | null = null;
   #acts: readonly Act[] = [];
   #kinds: readonly MomentKindView[] | null = null;
   /** The run has reached its limit, or nothing is scheduled. */
-  #over = false;
-  #tried: Tried | null = null;
+  #isOver = false;
+  #pendingCall: EngineCall | null = null;
   readonly lookAheadFor = LOOK_AHEAD;
 
   constructor(engine: Engine, story: string, byHand = '', session: Session | null = engine.open(story, byHand)) {
     this.#engine = engine;
     this.story = story;
     this.#byHand = byHand;
-    this.#awake = session;
+    this.#loaded = session;
   }
 
   /** A run that is computed only when it is needed, from what `saved` gave. */
-  static asleep(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
+  static unloaded(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
     const run = new Run(engine, story, byHand, null);
     run.#played = played;
-    run.#byHandAsleep = byHand;
+    run.#savedByHand = byHand;
     return run;
   }
 
-  /** What it takes, beside the story, to make this run again. A sleeping run sleeps on. */
+  /** What is needed besides the story to rebuild this run. An unloaded run stays unloaded. */
   saved(): { byHand: string; played: number } {
-    if (this.#awake === null && this.#byHandAsleep !== null)
-      return { byHand: this.#byHandAsleep, played: this.#played };
+    if (this.#loaded === null && this.#savedByHand !== null) return { byHand: this.#savedByHand, played: this.#played };
     return { byHand: this.byHand(), played: this.timeline.end.position };
   }
 
@@ -111,12 +112,12 @@ export class Run {
     const fork = new Run(this.#engine, this.story, this.#byHand, this.#session.fork());
     fork.#acts = this.#acts;
     fork.#timeline = this.timeline;
-    fork.#known = this.#known;
+    fork.#timelineValidUntil = this.#timelineValidUntil;
     return fork;
   }
 
   get isOver(): boolean {
-    return this.#over;
+    return this.#isOver;
   }
 
   get acts(): readonly Act[] {
@@ -134,18 +135,18 @@ export class Run {
   }
 
   get timeline(): Timeline {
-    if (this.#timeline === null || this.#known < Number.POSITIVE_INFINITY) {
-      this.#timeline = this.#read(this.#session, this.#timeline, this.#known);
-      this.#known = Number.POSITIVE_INFINITY;
+    if (this.#timeline === null || this.#timelineValidUntil < Number.POSITIVE_INFINITY) {
+      this.#timeline = this.#readTimeline(this.#session, this.#timeline, this.#timelineValidUntil);
+      this.#timelineValidUntil = Number.POSITIVE_INFINITY;
     }
     return this.#timeline;
   }
 
   /** Cached until the position or the request changes. */
-  board(position: number, seen: Seen): Board {
-    if (this.#board?.position !== position || this.#seen !== seen) {
-      this.#board = this.#session.board(position, seen);
-      this.#seen = seen;
+  board(position: number, viewport: Viewport): Board {
+    if (this.#board?.position !== position || this.#viewport !== viewport) {
+      this.#board = this.#session.board(position, viewport);
+      this.#viewport = viewport;
     }
     return this.#board;
   }
@@ -177,7 +178,7 @@ export class Run {
     return lasts === undefined ? time : Math.min(time, lasts - 1);
   }
 
-  happened(position: number, count: number): Happened[] {
+  happened(position: number, count: number): TimedEvent[] {
     return this.#session.happened(position, count);
   }
 
@@ -197,8 +198,8 @@ export class Run {
     return this.#session.answer(question);
   }
 
-  inspect(position: number, seen: Seen, thing: Thing): Inspected | null {
-    return this.#session.inspect(position, seen, thing);
+  inspect(position: number, viewport: Viewport, entity: Entity): InspectorContent | null {
+    return this.#session.inspect(position, viewport, entity);
   }
 
   narration(position: number): Narration | null {
@@ -249,15 +250,15 @@ export class Run {
   }
 
   /** The pending timers at a place, and the most notable one in words. */
-  scheduledAfter({ position, time }: Mark): { scheduled: Scheduled[]; next: NextTimer | null } {
-    this.board(position, this.#seen ?? nothingSeen);
+  scheduledAfter({ position, time }: Mark): { scheduled: ScheduledEvent[]; next: NextTimer | null } {
+    this.board(position, this.#viewport ?? emptyViewport);
     this.#board = null;
     return { scheduled: this.#session.scheduled(), next: this.#session.nextTimer(time) };
   }
 
   digest(position: number): string {
     // Planning moves the session, so seek back even if the board is cached.
-    this.#session.board(position, nothingSeen);
+    this.#session.board(position, emptyViewport);
     return this.#session.digest();
   }
 
@@ -265,11 +266,11 @@ export class Run {
   outcomeAt({ position, time }: Mark): { outcome: string; back: number } {
     const last = this.#session.positionAt(Math.floor(time)).position;
     // `positionAt` moved the session, so seek back even if the board is cached.
-    this.#session.board(position, nothingSeen);
+    this.#session.board(position, emptyViewport);
     return { outcome: this.#session.outcomeDigest(), back: Math.max(0, last - position) };
   }
 
-  written(): Written {
+  written(): RunSource {
     return { text: this.story, byHand: this.byHand() };
   }
 
@@ -277,14 +278,14 @@ export class Run {
     return this.#session.text();
   }
 
-  /** Everything done by hand, also what was done before the story was opened here. */
+  /** All the user's actions, including those that came with a link. */
   byHand(): string {
     return this.#session.byHand();
   }
 
   /** Throws a `StoryError` and leaves the run as it was when the line is wrong. */
   act(position: number, line: string): Mark {
-    return this.adopt(atOnce(this.trying(position, line)));
+    return this.adoptStyle(runToEnd(this.trying(position, line)));
   }
 
   /** The long part of `act`. It leaves the run as it is. */
@@ -297,13 +298,13 @@ export class Run {
       panicked = !isStoryError(error);
       throw error;
     } finally {
-      this.#tried = panicked ? { position, line } : null;
+      this.#pendingCall = panicked ? { position, line } : null;
     }
   }
 
-  adopt({ position, line, copy }: PlayedAct): Mark {
+  adoptStyle({ position, line, copy }: PlayedAct): Mark {
     this.forgetAhead();
-    const end = this.#try({ position, line }, (session) => session.finishAct(position, copy));
+    const end = this.#recordingCall({ position, line }, (session) => session.finishAct(position, copy));
     this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line }];
     this.#changedFrom(position);
     return end;
@@ -317,22 +318,22 @@ export class Run {
     this.#changedFrom(Math.min(position, end.position));
   }
 
-  // ── what stops the engine ──
+  // ── panics ──
 
   /** The call during which the engine panicked. The next call replaces it. */
-  get tried(): Tried | null {
-    return this.#tried;
+  get tried(): EngineCall | null {
+    return this.#pendingCall;
   }
 
-  #try<T>(tried: Tried, work: (session: Session) => T): T {
+  #recordingCall<T>(tried: EngineCall, work: (session: Session) => T): T {
     const session = this.#session;
-    this.#tried = tried;
+    this.#pendingCall = tried;
     try {
       const done = work(session);
-      this.#tried = null;
+      this.#pendingCall = null;
       return done;
     } catch (error) {
-      if (isStoryError(error)) this.#tried = null;
+      if (isStoryError(error)) this.#pendingCall = null;
       throw error;
     }
   }
@@ -347,35 +348,35 @@ export class Run {
     return [...lines.slice(0, -1), line].join('\n');
   }
 
-  // ── beyond the end ──
+  // ── past the end ──
 
   /** Extends the run by this much model time. False if nothing is scheduled or the run is at its limit. */
   playOn(micros: number): boolean {
     this.forgetAhead();
     const before = this.timeline.end.position;
     const until = this.timeline.end.time + micros;
-    const { end, over } = this.#try({ until }, (session) => session.runOn(micros));
+    const { end, over } = this.#recordingCall({ until }, (session) => session.runOn(micros));
     this.#changedFrom(before);
-    this.#over = over;
+    this.#isOver = over;
     return end.position > before;
   }
 
   /** Plays on until a time (µs) has come, or until nothing is scheduled before it. */
   reachTime(time: number): void {
-    atOnce(this.reachingTime(time));
+    runToEnd(this.reachingTime(time));
   }
 
   *reachingTime(time: number): Work {
     const { end: from } = this.timeline;
-    let played: PlayedOn = { end: from, time: from.time, over: false };
+    let played: RunExtension = { end: from, time: from.time, over: false };
     // The stride (µs) adapts, so that each takes about one piece of work.
     for (let stride = 100_000; played.time < time && !played.over; ) {
       const { end } = played;
       const until = Math.ceil(Math.min(time, played.time + stride));
       this.forgetAhead();
-      played = this.#try({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
+      played = this.#recordingCall({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
       this.#changedFrom(end.position);
-      this.#over = played.over;
+      this.#isOver = played.over;
       const steps = played.end.position - end.position;
       stride = steps < PIECE ? 2 * stride : Math.ceil((stride * PIECE) / steps);
       if (steps > PIECE / 2) yield Math.floor((100 * (played.time - from.time)) / (time - from.time));
@@ -390,7 +391,7 @@ export class Run {
     let played = this.#session.reach(position);
     while (played.end.position < position && !played.over) played = this.#session.reach(position);
     this.#changedFrom(before);
-    this.#over = played.over;
+    this.#isOver = played.over;
   }
 
   /**
@@ -403,11 +404,11 @@ export class Run {
     const { session, played } = this.#ahead;
     const looked = played.time - end.time;
     if (played.over || looked >= LOOK_AHEAD) return null;
-    const piece = Math.min(LOOK_AHEAD, looked + Math.min(MOST_PIECE, Math.max(LEAST_PIECE, looked)));
+    const piece = Math.min(LOOK_AHEAD, looked + Math.min(MAX_SLICE, Math.max(MIN_SLICE, looked)));
     const until = end.time + piece;
     // The last step may lie before the time that was played.
-    this.#ahead.played = this.#try({ until }, () => session.runOn(until - played.end.time));
-    return this.#read(session, this.timeline, end.position);
+    this.#ahead.played = this.#recordingCall({ until }, () => session.runOn(until - played.end.time));
+    return this.#readTimeline(session, this.timeline, end.position);
   }
 
   /** Adopts the copy that searched ahead as the run. */
@@ -415,11 +416,11 @@ export class Run {
     if (this.#ahead === null) return;
     const before = this.timeline.end.position;
     free(this.#session);
-    this.#awake = this.#ahead.session;
+    this.#loaded = this.#ahead.session;
     const { over } = this.#ahead.played;
     this.#ahead = null;
     this.#changedFrom(before);
-    this.#over = over;
+    this.#isOver = over;
   }
 
   forgetAhead(): void {
@@ -438,40 +439,40 @@ export class Run {
 
   /** Replays the story and its actions in a fresh engine. */
   rebuild(): void {
-    this.lost();
-    atOnce(this.waking());
+    this.dropSession();
+    runToEnd(this.loading());
   }
 
   /** Forgets the session without freeing it, as after a panic. */
-  lost(): void {
-    if (this.#awake !== null) this.#byHandAsleep = null;
+  dropSession(): void {
+    if (this.#loaded !== null) this.#savedByHand = null;
     this.#ahead = null;
-    this.#awake = null;
+    this.#loaded = null;
     this.#changedFrom(0);
     this.#timeline = null;
   }
 
   /** Frees the session. It is replayed when next needed. */
-  sleep(): void {
-    if (this.#awake === null) return;
+  unload(): void {
+    if (this.#loaded === null) return;
     const { byHand, played } = this.saved();
     this.free();
-    this.lost();
+    this.dropSession();
     this.#played = played;
-    this.#byHandAsleep = byHand;
+    this.#savedByHand = byHand;
   }
 
   get #session(): Session {
-    return this.#awake ?? atOnce(this.waking());
+    return this.#loaded ?? runToEnd(this.loading());
   }
 
-  /** Replays the run if it sleeps. If that is stopped, it sleeps on. */
-  *waking(): Work<Session> {
-    if (this.#awake === null) {
+  /** Replays an unloaded run. If that is cancelled, it stays unloaded. */
+  *loading(): Work<Session> {
+    if (this.#loaded === null) {
       const session = yield* opening(this.#engine, [this.story, this.#byHand]);
-      this.#awake = yield* holding(session, this.#replaying(session));
+      this.#loaded = yield* freeOnFailure(session, this.#replaying(session));
     }
-    return this.#awake;
+    return this.#loaded;
   }
 
   *#replaying(session: Session): Work {
@@ -485,19 +486,19 @@ export class Run {
 
   free(): void {
     this.forgetAhead();
-    if (this.#awake !== null) free(this.#awake);
+    if (this.#loaded !== null) free(this.#loaded);
   }
 
   /** Invalidates what is cached after this position. */
   #changedFrom(position: number): void {
-    this.#over = false;
-    this.#known = Math.min(this.#known, position);
+    this.#isOver = false;
+    this.#timelineValidUntil = Math.min(this.#timelineValidUntil, position);
     this.#board = null;
   }
 
-  #read(session: Session, known: Timeline | null, from: number): Timeline {
+  #readTimeline(session: Session, known: Timeline | null, from: number): Timeline {
     this.#kinds ??= this.#engine.momentKinds();
-    return joined(known, session.timeline(from), from, this.#kinds);
+    return mergeTimeline(known, session.timeline(from), from, this.#kinds);
   }
 }
 

@@ -2,9 +2,10 @@
 // written with a delay.
 
 import type { ActMark, Mark } from '../engine/view';
-import { lastAct, type Parting } from './branch';
+import type { StoryHead } from './branch';
+import { type ForkPoint, lastAct } from './branch';
 import type { Intent } from './intent';
-import type { State, StoryHead } from './state';
+import type { State } from './state';
 
 export interface SavedBranch {
   id: number;
@@ -16,9 +17,10 @@ export interface SavedBranch {
   /** The last position that had been computed. */
   played: number;
   title: string | null;
-  parted: Parting | null;
+  parted: ForkPoint | null;
   acts: readonly ActMark[];
   at: Mark;
+  /** The furthest position that was shown. */
   seen: number;
   isPrefix: boolean;
 }
@@ -40,14 +42,14 @@ export interface SavedWork {
   waiting: Intent[];
 }
 
-/** Whether the page holds more than a shipped story or free play as it comes. */
+/** Whether the page holds more than a shipped story or untouched free play. */
 export function hasWork({ shown, story, branches, actsWaiting }: State): boolean {
   if (shown === null) return false;
   const isOwnStory = story?.name === null && !shown.live;
   return isOwnStory || branches.length > 1 || actsWaiting > 0 || lastAct(shown.timeline) !== undefined;
 }
 
-/** Only the page itself writes this, so a glance at its shape is enough. */
+/** Only the page itself writes this, so a shallow check is enough. */
 export function isSavedWork(value: unknown): value is SavedWork {
   const { format, branches } = (value ?? {}) as Partial<SavedWork>;
   return format === 1 && Array.isArray(branches?.all) && branches.all.some(({ id }) => id === branches.current);

@@ -1,10 +1,10 @@
-// Does long work of the engine in slices, so that the page keeps answering, shows the progress and can be stopped.
+// Does long work of the engine in slices, so that the page stays responsive, shows the progress and can be stopped.
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
 import { groupsOf } from './grouping';
 import { Run } from './run';
-import { holding, opening, PIECE, type Work } from './work';
+import { freeOnFailure, opening, PIECE, type Work } from './work';
 
 /** Units of work done at once. Work of ordinary length fits in, so it is synchronous on any machine. */
 const FIRST_SLICE = 6_000;
@@ -12,7 +12,7 @@ const FIRST_SLICE = 6_000;
 const SAMPLE = 1_000;
 const SLICE_MS = 20;
 
-export type Opened = { run: Run } | { error: StoryError };
+export type OpenResult = { run: Run } | { error: StoryError };
 
 interface Job {
   /** Yields the progress after each slice. */
@@ -21,27 +21,30 @@ interface Job {
   stopListening(): void;
 }
 
-export class Slices {
+export class SliceRunner {
   readonly #report: (percent: number | null) => void;
-  readonly #guarded: (work: () => void, room: EngineHost) => void;
+  readonly #withPanicRecovery: (work: () => void, host: EngineHost) => void;
   #job: Job | null = null;
-  #last: Parameters<Slices['open']> | null = null;
+  #last: Parameters<SliceRunner['open']> | null = null;
 
   /** `report` gets null when no work is under way any more. */
-  constructor(report: (percent: number | null) => void, guarded: (work: () => void, room: EngineHost) => void) {
+  constructor(
+    report: (percent: number | null) => void,
+    withPanicRecovery: (work: () => void, host: EngineHost) => void,
+  ) {
     this.#report = report;
-    this.#guarded = guarded;
+    this.#withPanicRecovery = withPanicRecovery;
   }
 
   /** Opens a run and plays it on to `time` (µs), in place of any work under way. */
-  open(room: EngineHost, request: Parameters<Engine['open']>, done: (opened: Opened) => void, time = 0): void {
+  open(host: EngineHost, request: Parameters<Engine['open']>, done: (opened: OpenResult) => void, time = 0): void {
     this.stop();
-    this.#last = [room, request, done, time];
-    this.start(room, openingRun(room.engine, request, time), done);
+    this.#last = [host, request, done, time];
+    this.start(host, openingRun(host.engine, request, time), done);
   }
 
   /** Short work is done at once. Long work takes the place of any that is under way, and true is returned. */
-  start<T>(room: EngineHost, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
+  start<T>(host: EngineHost, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
     const first = firstSlice(work);
     if (first.done) {
       done(first.value);
@@ -53,8 +56,8 @@ export class Slices {
       done(result);
     });
     // An engine that restarts takes the half-done work with it.
-    this.#job = { slices, stopped, stopListening: room.onRestart(() => this.#end()?.stopped()) };
-    this.#nextSlice(room, this.#job);
+    this.#job = { slices, stopped, stopListening: host.onRestart(() => this.#end()?.stopped()) };
+    this.#nextSlice(host, this.#job);
     return true;
   }
 
@@ -76,12 +79,12 @@ export class Slices {
     return job;
   }
 
-  #nextSlice(room: EngineHost, job: Job): void {
+  #nextSlice(host: EngineHost, job: Job): void {
     const slice = job.slices.next();
     if (slice.done) return;
     this.#report(slice.value);
     inNextTask(() => {
-      if (this.#job === job) this.#guarded(() => this.#nextSlice(room, job), room);
+      if (this.#job === job) this.#withPanicRecovery(() => this.#nextSlice(host, job), host);
     });
   }
 }
@@ -110,19 +113,19 @@ function* laterSlices<T>(work: Work<T>, progress: number, done: (result: T) => v
   done(piece.value);
 }
 
-function* openingRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<Opened> {
+function* openingRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<OpenResult> {
   try {
     const run = new Run(engine, request[0], request[1], yield* opening(engine, request));
-    return { run: yield* holding(run, preparing(run, time)) };
+    return { run: yield* freeOnFailure(run, preparing(run, time)) };
   } catch (error) {
     if (isStoryError(error)) return { error };
     throw error;
   }
 }
 
-/** Wakes a run, plays it on to a time (µs), and fills the caches that its first picture needs. */
+/** Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs. */
 export function* preparing(run: Run, time: number): Work {
-  yield* run.waking();
+  yield* run.loading();
   if (time > 0) yield* run.reachingTime(time);
   yield 100;
   const { timeline } = run;

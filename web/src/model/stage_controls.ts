@@ -3,7 +3,7 @@
 import type { Board, PartitionView } from '../engine/view';
 import { FREE_PLAY, FREE_PLAY_TOPIC, LINK_DELAY } from './free_play';
 import type { Intent } from './intent';
-import { MOST_BROKERS } from './picture';
+import { MAX_BROKERS } from './picture';
 
 export interface Stepper {
   name: 'partitions' | 'copies' | 'minIsr';
@@ -41,7 +41,7 @@ export function topicSteppers(board: Board, topic: string): Stepper[] {
       name: 'copies',
       value: copies,
       less: copies > 1 ? reassign(all, (one) => withoutFollower(one, copies - 1)) : null,
-      more: copies < MOST_BROKERS ? addCopy(board, all, copies + 1) : null,
+      more: copies < MAX_BROKERS ? addCopy(board, all, copies + 1) : null,
     },
     {
       name: 'minIsr',

@@ -1,54 +1,42 @@
 // The page's state. Only the store writes it; every panel reads it.
 
-import type { Question } from '../engine/engine';
 import type {
   Answer,
   ExplainedLedger,
   ExplainedMetric,
-  Inspected,
+  InspectorContent,
   LogLine,
   Narration,
   Printed,
   Suggestion,
 } from '../engine/explain';
+import type { Question } from '../engine/question';
 import type {
   ActMark,
   Board,
   Caption,
   CommandListing,
-  ConfigView,
   EventRule,
-  Happened,
   Lanes,
   RuleListing,
   StoryError,
   StoryListing,
+  TimedEvent,
 } from '../engine/view';
 import type { Part, Trouble } from '../text/trouble';
-import type { Stopped } from './beyond';
-import type { Branch } from './branch';
+import type { Branch, StoryHead } from './branch';
 import type { OpenConsole } from './console';
-import type { Group } from './grouping';
-import type { Brought, Draft, Place, Tab, WhatIfRequest } from './intent';
-import type { Rows } from './lanes';
+import type { Entity } from './entity';
+import type { MomentGroup } from './grouping';
+import type { Draft, Editing, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { LaneRows } from './lanes';
 import type { OpenLedger } from './ledger';
-import type { Entered } from './menu';
+import type { FormValues } from './menu';
 import type { Pace } from './pacing';
+import type { IdleStop } from './play_past_end';
 import type { Direction } from './playback';
 import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
-import type { Thing } from './thing';
-
-export interface StoryHead {
-  /** None for a story written into the page. */
-  name: string | null;
-  title: string;
-  summary: string;
-  /** The name of the course's level that it is. */
-  level?: string;
-  /** The run plays a challenge's solution, so reaching the goal in it does not count. */
-  showsSolution?: boolean;
-}
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
 export interface Shown extends PlaybackPlan {
@@ -56,53 +44,45 @@ export interface Shown extends PlaybackPlan {
   position: number;
   /** µs, between the time of this position and that of the next. */
   time: number;
-  /** Milliseconds along the course. */
+  /** Milliseconds along the playback schedule. */
   wall: number;
-  /** The furthest that was ever shown, along the course. */
+  /** The furthest wall time that has been shown. */
   reached: number;
-  /** The partitions that the time line shows, and how they fared. */
-  rows: Rows;
+  /** The partitions that the time line shows, and their lanes. */
+  rows: LaneRows;
   lanes: Lanes;
   caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
-  /** After a person's own act; its caption is the one shown. */
+  /** Set after an act of the user. `caption` is then made from it. */
   narration: Narration | null;
   suggestion: Suggestion | null;
   focus: string[];
-  happened: Happened[];
+  happened: TimedEvent[];
   /** This and the next four are empty while the side panel is closed. */
   log: LogLine[];
   question: Question | null;
   answer: Answer | null;
   /** Of the selection; null until the engine has loaded. */
-  inspected: Inspected | null;
+  inspected: InspectorContent | null;
   /** Of the selected broker or controller. */
   metrics: ExplainedMetric[];
-  /** What the console prints; none while it is closed. */
+  /** What the console prints; null while it is closed. */
   printed: Printed[] | null;
-  /** None while it is closed. */
+  /** Null while the ledger is closed. */
   ledger: ExplainedLedger | null;
-  /** The partition that the key of the draft leads to; none without a key. */
+  /** The partition that the produce form's key hashes to; null without a key. */
   aim: number | null;
+  /** What *Next* does. */
   next: 'step' | 'story' | 'play-on';
 }
 
 /** A menu that is open. */
 export interface OpenMenu {
   target: Target;
-  at: Place | null;
+  at: ScreenRect | null;
   /** The entry whose form is shown. */
   offer: string | null;
   error: StoryError | null;
 }
-
-/** The tab of the edit dialog, and whose settings it shows. */
-export interface Editing {
-  tab: 'settings' | 'rules' | 'story';
-  of: ConfigOf | null;
-}
-
-/** The owner of settings: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
-export type ConfigOf = Pick<ConfigView, 'scope' | 'of'>;
 
 export interface State {
   stories: StoryListing[];
@@ -118,38 +98,39 @@ export interface State {
   faultLink: string | null;
   playing: Direction | null;
   pace: Pace;
-  /** A wait that is being passed over, in µs; or moments that are shown as one. */
-  passing: { fold: number | null; crowd: Group | null } | null;
+  /** What playback is skipping: a wait of `fold` µs, or a group of moments that are shown as one. */
+  passing: { fold: number | null; crowd: MomentGroup | null } | null;
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
-  stopped: Stopped | null;
+  stopped: IdleStop | null;
+  /** The user has played or moved in this story. */
   touched: boolean;
-  /** A story of somebody's own was opened where its set-up ends. */
+  /** A story that is not shipped was opened at the end of its setup. */
   openedAtSetUp: boolean;
   /** The story on screen was opened by a link. */
   fromLink: boolean;
-  selected: Thing | null;
+  selected: Entity | null;
   /** Brokers and controllers selected together with it, to act on all. */
-  also: readonly Thing[];
+  also: readonly Entity[];
   /** The next process that is chosen on the stage is selected as well, instead of opening its menu. */
   adding: boolean;
   /** The user's question, which replaces the default one. */
   asked: Question | null;
   openPartition: string | null;
-  /** The first of the other partitions that is in sight in the time line. */
+  /** The first of the other partitions that is visible in the time line. */
   firstLane: number;
   /** The details: lanes in the time bar, and the panels beside the picture. */
   lanesOpen: boolean;
   sideOpen: boolean;
-  /** Whether the overview of all partitions is shown; null until the person chooses. */
+  /** Whether the overview of all partitions is shown; null until the user chooses. */
   overview: boolean | null;
   /** The stage's layer of offsets, metadata and single messages. */
   internals: boolean;
   menu: OpenMenu | null;
   /** What was put into menus' forms; it stays when a menu closes. */
-  entered: Entered;
+  entered: FormValues;
   console: OpenConsole | null;
   /** The rule whose popover is open, and its anchor. */
-  rule: { name: string; at: Place } | null;
+  rule: { name: string; at: ScreenRect } | null;
   ledger: OpenLedger | null;
   /** The runs that one can go to, the one on screen among them. */
   branches: Branch[];
@@ -172,7 +153,7 @@ export interface State {
   learn: string | null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen: boolean;
-  brought: Brought | null;
+  pasted: PastedContent | null;
   /** The run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null;
   /** The dialog with links and exports is open. */
@@ -183,9 +164,9 @@ export interface State {
   /** How far each log is flushed is marked on the stage. */
   diskLayer: boolean;
   reducedMotion: boolean;
-  /** Something that was asked for waits for the engine. */
+  /** An intent is waiting for a download. */
   waiting: boolean;
-  /** How many of the user's acts are among that. */
+  /** How many of the waiting intents are acts. */
   actsWaiting: number;
   /** A part of the page that the user waits for. */
   loading: Part | null;
@@ -240,7 +221,7 @@ export const initialState: State = {
   finding: false,
   learn: null,
   clusterOpen: false,
-  brought: null,
+  pasted: null,
   whatIf: null,
   sharing: false,
   editing: null,
@@ -254,7 +235,7 @@ export const initialState: State = {
   spoken: '',
 };
 
-/** What a person has opened stays open in the next story. Whether that needs the overview depends on its size. */
+/** The views that stay open in the next story. The overview is reset, because it depends on the size of the cluster. */
 export function openedViews({ lanesOpen, sideOpen, internals }: State): Partial<State> {
   return { lanesOpen, sideOpen, internals, overview: null };
 }

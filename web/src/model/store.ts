@@ -1,29 +1,31 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
 
-import type { Engine, EngineHost, Seen } from '../engine/engine';
+import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
 import type { Mark, StoryError } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
 import type { Trouble, TroubleText } from '../text/trouble';
-import { Acting } from './acting';
+import { Actions } from './actions';
+import type { StoryHead } from './branch';
 import { Branches } from './branches';
 import type { Comparison } from './comparison';
 import { type Download, Downloads } from './downloads';
+import { sameEntity } from './entity';
 import { FREE_PLAY } from './free_play';
 import { Handover } from './handover';
 import type { Intent } from './intent';
-import type { OpenedLink } from './linked';
-import { Links } from './links';
+import type { OpenedLink } from './link_content';
+import { LinkOpener } from './link_opener';
 import { Menus } from './menus';
-import { Opening, type Wanted } from './opening';
-import { Playing } from './playing';
+import { Player } from './player';
 import { Presenter } from './presenter';
-import type { Run, Tried, Written } from './run';
+import type { EngineCall, Run, RunSource } from './run';
 import { hasWork, type SavedWork } from './saved_work';
-import { Slices } from './slices';
-import type { State, StoryHead } from './state';
+import { SliceRunner } from './slices';
+import type { State } from './state';
+import { StoryOpener, type StoryRequest } from './story_opener';
 import { noStorage, type TabStorage } from './tab_storage';
-import { sameThing } from './thing';
 
 export class Store {
   /** For what has to outlive a reload. */
@@ -35,41 +37,41 @@ export class Store {
   intercept: ((intent: Intent) => boolean) | undefined;
   readonly #downloads: Downloads;
   readonly #presenter: Presenter;
-  readonly #playing: Playing;
+  readonly #player: Player;
   readonly #branches: Branches;
-  readonly #slices: Slices;
-  readonly #opening: Opening;
-  readonly #links: Links;
-  readonly #acting: Acting;
+  readonly #slices: SliceRunner;
+  readonly #opener: StoryOpener;
+  readonly #links: LinkOpener;
+  readonly #actions: Actions;
   readonly #menus: Menus;
   readonly #handover: Handover;
   #stopListening: () => void;
-  #tried: Tried | null = null;
+  #tried: EngineCall | null = null;
 
-  constructor(room: EngineHost, show: (state: State) => void, reducedMotion = false, storage = noStorage) {
+  constructor(host: EngineHost, show: (state: State) => void, reducedMotion = false, storage = noStorage) {
     this.storage = storage;
-    this.#presenter = new Presenter(room, show, reducedMotion);
+    this.#presenter = new Presenter(host, show, reducedMotion);
     this.#downloads = new Downloads(this.#presenter);
     this.download = this.#downloads.download;
     this.#handover = new Handover(this.#presenter);
-    this.#playing = new Playing(
+    this.#player = new Player(
       this.#presenter,
-      (work) => this.#guarded(work),
+      (work) => this.#withPanicRecovery(work),
       () => this.send({ want: 'play-on' }),
     );
     this.#branches = new Branches(this.#presenter);
-    this.#slices = new Slices(
+    this.#slices = new SliceRunner(
       (opening) => {
         if (opening !== this.state.opening) this.#presenter.set({ opening });
       },
-      (work, room) => this.#guarded(work, room),
+      (work, host) => this.#withPanicRecovery(work, host),
     );
     // Only the full page has a storage.
-    this.#opening = new Opening(this.#presenter, this.#playing, this.#branches, this.#slices, storage !== noStorage);
-    this.#links = new Links(this.#presenter, this.#playing, this.#opening, this.#branches, this.#slices);
-    this.#acting = new Acting(this.#presenter, this.#playing, this.#branches, this.#slices);
-    this.#menus = new Menus(this.#presenter, this.#playing, this.#acting);
-    this.#stopListening = room.onRestart(() => this.#rebuild());
+    this.#opener = new StoryOpener(this.#presenter, this.#player, this.#branches, this.#slices, storage !== noStorage);
+    this.#links = new LinkOpener(this.#presenter, this.#player, this.#opener, this.#branches, this.#slices);
+    this.#actions = new Actions(this.#presenter, this.#player, this.#branches, this.#slices);
+    this.#menus = new Menus(this.#presenter, this.#player, this.#actions);
+    this.#stopListening = host.onRestart(() => this.#rebuild());
   }
 
   get state(): State {
@@ -81,26 +83,26 @@ export class Store {
   }
 
   get storyText(): string | null {
-    return this.#guarded(() => this.#presenter.run?.text() ?? null) ?? null;
+    return this.#withPanicRecovery(() => this.#presenter.run?.text() ?? null) ?? null;
   }
 
   /** The picture needs another part of the board. */
-  see(sight: Seen): void {
-    if (this.#presenter.sight === sight) return;
-    this.#presenter.sight = sight;
+  setViewport(viewport: Viewport): void {
+    if (this.#presenter.viewport === viewport) return;
+    this.#presenter.viewport = viewport;
     this.refresh();
   }
 
-  open(wanted: Wanted, at: string | null = null): void {
-    this.#guarded(() => this.#opening.open(wanted, at));
+  open(wanted: StoryRequest, at: string | null = null): void {
+    this.#withPanicRecovery(() => this.#opener.open(wanted, at));
   }
 
   /** Opens a story on a reel or in the engine. */
-  openIn(room: EngineHost, wanted: Wanted, at: string | null = null): void {
-    this.#enter(room);
-    this.#guarded(() => {
+  openIn(host: EngineHost, wanted: StoryRequest, at: string | null = null): void {
+    this.#switchHost(host);
+    this.#withPanicRecovery(() => {
       this.#handover.forget();
-      this.#opening.open(wanted, at);
+      this.#opener.open(wanted, at);
     });
   }
 
@@ -110,31 +112,31 @@ export class Store {
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
-  openLink(room: EngineHost, link: OpenedLink): void {
-    const found = () => {
-      this.#enter(room);
+  openLink(host: EngineHost, link: OpenedLink): void {
+    const beforeShow = () => {
+      this.#switchHost(host);
       this.#handover.forget();
     };
-    this.#guarded(() => this.#links.open(room, link, found), room);
+    this.#withPanicRecovery(() => this.#links.open(host, link, beforeShow), host);
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
-  openLinkOnReel(room: EngineHost, link: OpenedLink): boolean {
-    const found = () => {
-      this.#enter(room);
+  openLinkOnReel(host: EngineHost, link: OpenedLink): boolean {
+    const beforeShow = () => {
+      this.#switchHost(host);
       this.#handover.forget();
     };
-    return this.#guarded(() => this.#links.openOnReel(room.engine, link, found), room) ?? false;
+    return this.#withPanicRecovery(() => this.#links.openOnReel(host.engine, link, beforeShow), host) ?? false;
   }
 
   refuseLink(words: TroubleText): void {
     if (this.state.actsWaiting === 0) this.#presenter.set({ waiting: false });
-    this.#guarded(() => this.#links.refuse(words));
+    this.#withPanicRecovery(() => this.#links.refuse(words));
   }
 
-  /** Says that the user waits, unless the engine runs already. */
+  /** Shows the loading notice, unless the engine has taken over already. */
   awaitEngine(): void {
-    if (this.#presenter.room.recorded !== undefined) this.#presenter.set({ waiting: true });
+    if (this.#presenter.host.recorded !== undefined) this.#presenter.set({ waiting: true });
   }
 
   /** What was asked for could not be downloaded. The run on screen stays. */
@@ -145,7 +147,7 @@ export class Store {
 
   /** Null if nothing would be lost by a reload. */
   savedWork(): SavedWork | null {
-    const branches = hasWork(this.state) ? this.#guarded(() => this.#branches.saved()) : null;
+    const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.saved()) : null;
     if (!branches) return null;
     const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
     const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
@@ -154,8 +156,8 @@ export class Store {
 
   /** Needs the engine. `failed` is called if that cannot play the work any more. */
   restore(work: SavedWork, failed: () => void): void {
-    this.#guarded(() =>
-      this.#acting.restore(work, (isRestored) => {
+    this.#withPanicRecovery(() =>
+      this.#actions.restore(work, (isRestored) => {
         if (!isRestored) return failed();
         for (const intent of work.waiting) this.#handle(intent);
       }),
@@ -163,7 +165,7 @@ export class Store {
   }
 
   /** The call during which the engine panicked. */
-  get tried(): Tried | null {
+  get tried(): EngineCall | null {
     return this.#tried;
   }
 
@@ -173,43 +175,44 @@ export class Store {
 
   /** Queries the current run directly. Null while there is no run or no engine. */
   read<T>(work: (run: Run, state: State) => T): T | null {
-    const { run, room, state } = this.#presenter;
-    if (run === null || room.recorded !== undefined) return null;
-    return this.#guarded(() => work(run, state)) ?? null;
+    const { run, host, state } = this.#presenter;
+    if (run === null || host.recorded !== undefined) return null;
+    return this.#withPanicRecovery(() => work(run, state)) ?? null;
   }
 
   /** Runs a line at the current position. Returns its error, if any. */
   act(line: string): StoryError | null {
-    return this.#guarded(() => this.#acting.act(line)) ?? null;
+    return this.#withPanicRecovery(() => this.#actions.act(line)) ?? null;
   }
 
   /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
-  actInSlices(...act: Parameters<Acting['actInSlices']>): boolean {
-    return this.#guarded(() => this.#acting.actInSlices(...act)) ?? false;
+  actInSlices(...act: Parameters<Actions['actInSlices']>): boolean {
+    return this.#withPanicRecovery(() => this.#actions.actInSlices(...act)) ?? false;
   }
 
   /** Runs another text and keeps the current run as a branch. Resolves to its error, if any; never, if the user stops it. */
-  rerun(written: Written, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
-    return new Promise((resolve) => this.#guarded(() => this.#acting.rerun(written, story, at, resolve)));
+  rerun(written: RunSource, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
+    return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(written, story, at, resolve)));
   }
 
   get engine(): Engine {
-    return this.#presenter.room.engine;
+    return this.#presenter.host.engine;
   }
 
   /** Runs a part of the store that is loaded on demand. */
-  drive(work: (presenter: Presenter, playing: Playing) => void): void {
-    this.#guarded(() => work(this.#presenter, this.#playing));
+  drive(work: (presenter: Presenter, player: Player) => void): void {
+    this.#withPanicRecovery(() => work(this.#presenter, this.#player));
   }
 
   send(intent: Intent): void {
     if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
-    if (intent.want === 'way-on' && this.#downloads.retry()) return;
+    if (intent.want === 'recover' && this.#downloads.retry()) return;
     const recorded = this.#placeOfRecorded(intent);
-    if (recorded !== null) this.#guarded(() => this.#actOnReel(intent, recorded));
-    else if (intent.want === 'way-on' && this.#links.asks) this.#guarded(() => this.#links.playAnyway());
-    else if (this.#handover.keeps(intent)) this.#takeOver();
-    else this.#guarded(() => this.#handle(intent));
+    if (recorded !== null) this.#withPanicRecovery(() => this.#actOnReel(intent, recorded));
+    else if (intent.want === 'recover' && this.#links.awaitsConfirmation)
+      this.#withPanicRecovery(() => this.#links.playAnyway());
+    else if (this.#handover.queueIfEngineNeeded(intent)) this.#takeOver();
+    else this.#withPanicRecovery(() => this.#handle(intent));
   }
 
   setReducedMotion(reducedMotion: boolean): void {
@@ -217,34 +220,34 @@ export class Store {
   }
 
   /** The engine has loaded. It takes over from the reel when playback pauses. */
-  engineIsThere(room: EngineHost): void {
-    this.#handover.offer(room);
+  engineLoaded(host: EngineHost): void {
+    this.#handover.offer(host);
     this.#takeOver();
   }
 
   /** The recordings of first acts have loaded. One of them may be what waits. */
-  recordedActsAreThere(): void {
+  recordedActsLoaded(): void {
     if (this.state.actsWaiting === 0 || !this.state.waiting) return;
-    this.#guarded(() => {
+    this.#withPanicRecovery(() => {
       for (const intent of this.#handover.takeQueue()) this.send(intent);
     });
   }
 
   /** The engine could not be loaded; the reel goes on. */
-  engineIsMissing(trouble: Trouble): void {
+  engineFailed(trouble: Trouble): void {
     this.#handover.refuse(trouble);
   }
 
   /** Reads the current position from the engine again. */
   refresh(): void {
-    this.#guarded(() => this.#presenter.refresh());
+    this.#withPanicRecovery(() => this.#presenter.refresh());
   }
 
   close(): void {
     this.#downloads.close();
     this.#slices.stop();
     this.#stopListening();
-    this.#playing.end();
+    this.#player.end();
     this.#branches.free();
   }
 
@@ -255,57 +258,58 @@ export class Store {
     const { run, state } = presenter;
     switch (intent.want) {
       case 'play':
-        this.#playing.play(intent.direction);
+        this.#player.play(intent.direction);
         return;
       case 'play-on':
-        this.#playing.on();
+        this.#player.playPastEnd();
         return;
       case 'pause':
-        this.#playing.pause();
+        this.#player.pause();
         return;
       case 'step':
-        this.#playing.step(intent.by);
+        this.#player.step(intent.by);
         return;
       case 'moment':
-        this.#playing.toMoment(intent.by);
+        this.#player.toMoment(intent.by);
         return;
       case 'next':
         this.#next();
         return;
       case 'back':
-        this.#playing.back();
+        this.#player.back();
         return;
       case 'go':
-        this.#playing.go({ position: intent.position, time: intent.time ?? presenter.timeOf(intent.position) });
+        this.#player.go({ position: intent.position, time: intent.time ?? presenter.timeOf(intent.position) });
         return;
       case 'go-ahead':
-        this.#playing.goAhead(intent.time);
+        this.#player.goAhead(intent.time);
         return;
       case 'at':
-        this.#opening.goTo(intent.at);
+        this.#opener.goTo(intent.at);
         return;
       case 'scrub':
-        this.#playing.scrub(intent.wall);
+        this.#player.scrub(intent.wall);
         return;
       case 'start':
-        if (run !== null) this.#playing.go(run.timeline.begin);
+        if (run !== null) this.#player.go(run.timeline.begin);
         return;
       case 'end':
-        if (state.shown !== null) this.#playing.go(state.shown.end);
+        if (state.shown !== null) this.#player.go(state.shown.end);
         return;
       case 'faster':
-        this.#playing.changePace(1);
+        this.#player.changePace(1);
         return;
       case 'slower':
-        this.#playing.changePace(-1);
+        this.#player.changePace(-1);
         return;
       case 'pace':
-        this.#playing.setPace(intent.pace);
+        this.#player.setPace(intent.pace);
         return;
       case 'select':
-        if (intent.thing !== null && !intent.add) presenter.set({ sideOpen: true });
-        if (intent.add && intent.thing !== null) presenter.selectAlso(intent.thing);
-        else presenter.select(sameThing(intent.thing, state.selected) && state.also.length === 0 ? null : intent.thing);
+        if (intent.entity !== null && !intent.add) presenter.set({ sideOpen: true });
+        if (intent.add && intent.entity !== null) presenter.selectAlso(intent.entity);
+        else
+          presenter.select(sameEntity(intent.entity, state.selected) && state.also.length === 0 ? null : intent.entity);
         return;
       case 'select-more':
         presenter.set({ adding: true, menu: null });
@@ -349,19 +353,19 @@ export class Store {
         return;
       case 'ledger-row':
         presenter.expandLedgerRow(intent.row);
-        if (intent.row !== null && !sameThing(intent.record, state.selected)) presenter.select(intent.record);
+        if (intent.row !== null && !sameEntity(intent.record, state.selected)) presenter.select(intent.record);
         return;
       case 'return-to':
-        this.#acting.returnTo(intent.branch);
+        this.#actions.returnTo(intent.branch);
         return;
       case 'rename':
         this.#branches.rename(intent.branch, intent.title);
         return;
       case 'undo':
-        this.#acting.undo();
+        this.#actions.undo();
         return;
       case 'redo':
-        this.#acting.redo();
+        this.#actions.redo();
         return;
       case 'lane-rows':
         presenter.set({ firstLane: intent.first });
@@ -376,11 +380,11 @@ export class Store {
         presenter.set({ [intent.want]: intent.shown });
         return;
       case 'free-play':
-        this.#playing.waitsForReader = true;
-        this.#opening.open({ text: intent.text ?? FREE_PLAY, isFreePlay: true });
+        this.#player.waitsForReader = true;
+        this.#opener.open({ text: intent.text ?? FREE_PLAY, isFreePlay: true });
         return;
       case 'send-record':
-        this.#acting.sendRecord(intent.partition, intent.losesAnswer);
+        this.#actions.sendRecord(intent.partition, intent.losesAnswer);
         return;
       case 'open-partition':
         presenter.set({ openPartition: intent.partition });
@@ -391,13 +395,13 @@ export class Store {
         presenter.refresh();
         return;
       case 'produce':
-        this.#acting.produce();
+        this.#actions.produce();
         return;
       case 'produce-to':
-        this.#acting.produceTo(intent.partition);
+        this.#actions.produceTo(intent.partition);
         return;
       case 'story':
-        this.#opening.open({ name: intent.listing.name });
+        this.#opener.open({ name: intent.listing.name });
         return;
       case 'tab':
         presenter.set({ tab: intent.tab, sideOpen: true });
@@ -410,11 +414,11 @@ export class Store {
         presenter.set({ helpOpen: intent.open });
         return;
       case 'metrics':
-        if (intent.open) this.#playing.pause();
+        if (intent.open) this.#player.pause();
         presenter.set({ metricsOpen: intent.open });
         return;
       case 'find-loss':
-        if (intent.request !== null) this.#playing.pause();
+        if (intent.request !== null) this.#player.pause();
         presenter.set({ findingLoss: intent.request });
         return;
       case 'find-story':
@@ -424,22 +428,22 @@ export class Store {
         presenter.set({ learn: intent.page });
         return;
       case 'your-cluster':
-        if (intent.open) this.#playing.pause();
-        presenter.set({ clusterOpen: intent.open, brought: intent.brought ?? null, whatIf: null });
+        if (intent.open) this.#player.pause();
+        presenter.set({ clusterOpen: intent.open, pasted: intent.pasted ?? null, whatIf: null });
         return;
       case 'own-story':
-        this.#opening.open(intent);
+        this.#opener.open(intent);
         return;
       case 'edit':
-        if (intent.editing !== null) this.#playing.pause();
+        if (intent.editing !== null) this.#player.pause();
         presenter.set({ editing: intent.editing, menu: null });
         return;
       case 'share':
-        if (intent.open && state.playing !== null) this.#playing.pause();
+        if (intent.open && state.playing !== null) this.#player.pause();
         presenter.set({ sharing: intent.open, menu: null });
         return;
       case 'what-if':
-        if (state.playing !== null) this.#playing.pause();
+        if (state.playing !== null) this.#player.pause();
         presenter.set({ whatIf: intent.whatIf, menu: null, touched: true });
         return;
       case 'idle-messages':
@@ -452,34 +456,34 @@ export class Store {
         presenter.set({ trouble: null, stopped: null });
         return;
       case 'stop-opening':
-        this.#opening.stop();
+        this.#opener.stop();
         return;
-      case 'way-on':
-        this.#opening.wayOn();
+      case 'recover':
+        this.#opener.recover();
         return;
     }
   }
 
-  #follow({ action }: Suggestion): void {
+  #followSuggestion({ action }: Suggestion): void {
     if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ want: 'act', line: action.line });
     else {
       // The suggestion to risk a record is followed by one to crash the leader in time.
-      if (action.acks === '1') this.#playing.waitsForReader = true;
+      if (action.acks === '1') this.#player.waitsForReader = true;
       this.send({ want: 'draft', change: { acks: action.acks } });
       this.send({ want: 'send-record', partition: action.partition });
     }
   }
 
-  /** On in the story, after its end to the next one, and in free play to what is suggested. */
+  /** *Next*: follows the suggestion if there is one, else plays to the story's next stop, else opens the next story. */
   #next(): void {
     const suggestion = this.state.shown?.suggestion ?? null;
     if (suggestion !== null) {
-      this.#follow(suggestion);
+      this.#followSuggestion(suggestion);
       return;
     }
     if (this.state.shown?.next !== 'story') {
-      this.#playing.next();
+      this.#player.next();
       return;
     }
     const following = this.#presenter.storyAfter();
@@ -487,55 +491,56 @@ export class Store {
   }
 
   #placeOfRecorded(intent: Intent): Mark | null {
-    if (this.#presenter.room.recorded === undefined) return null;
+    if (this.#presenter.host.recorded === undefined) return null;
     if (intent.want === 'act') return this.#handover.placeOfRecorded(intent.line);
     const line =
-      intent.want === 'send-record' && !intent.losesAnswer ? this.#acting.lineToSend(intent.partition) : null;
+      intent.want === 'send-record' && !intent.losesAnswer ? this.#actions.lineToSend(intent.partition) : null;
     return line === null ? null : this.#handover.placeOfRecorded(line);
   }
 
-  /** The act is done where it was recorded, so that the engine later computes the very run that the user has seen. */
+  /** The act runs where it was recorded, so that the engine later computes the very run that the user has seen. */
   #actOnReel(intent: Intent, place: Mark): void {
     // The reel may have been waiting at its end, from which the act leads away.
     const waiting = this.#handover.takeQueue().filter(({ want }) => want !== 'play-on');
-    this.#playing.go(place);
+    this.#player.go(place);
     // The idle seconds that were watched beyond this place are no branch.
-    this.#presenter.seen = place.position;
+    this.#presenter.furthestPosition = place.position;
     this.#handle(intent);
     for (const other of waiting) this.send(other);
-    this.#presenter.room.recorded?.engineWanted();
+    this.#presenter.host.recorded?.engineWanted();
   }
 
-  #enter(room: EngineHost): void {
+  #switchHost(host: EngineHost): void {
     this.#stopListening();
-    this.#stopListening = room.onRestart(() => this.#rebuild());
-    this.#presenter.room = room;
+    this.#stopListening = host.onRestart(() => this.#rebuild());
+    this.#presenter.host = host;
   }
 
   #takeOver(): void {
-    const room = this.#handover.due;
-    if (room === null) return;
-    this.#enter(room);
-    this.#guarded(() => {
-      const waited = this.#handover.takeOver(room);
-      this.#opening.settle();
+    const host = this.#handover.due;
+    if (host === null) return;
+    this.#switchHost(host);
+    this.#withPanicRecovery(() => {
+      const waited = this.#handover.takeOver(host);
+      this.#opener.settle();
       this.#links.settle();
       for (const intent of waited) this.#handle(intent);
     });
   }
 
-  // ── when the engine stops ──
+  // ── panics ──
 
-  #guarded<T>(work: () => T, room = this.#presenter.room): T | undefined {
+  /** Runs `work` with one redraw at its end. If the engine panics, restarts it, reports that and returns undefined. */
+  #withPanicRecovery<T>(work: () => T, host = this.#presenter.host): T | undefined {
     try {
       const result = this.#presenter.together(work);
       this.#takeOver();
       return result;
     } catch (error) {
-      if (!room.isDead(error)) throw error;
+      if (!host.isDead(error)) throw error;
       const position = this.state.shown?.position ?? 0;
       this.#tried = this.#presenter.run?.tried ?? null;
-      room.restart();
+      host.restart();
       if (this.state.shown !== null) {
         const { position: rebuilt } = this.state.shown;
         this.#presenter.set({ trouble: { kind: 'engine-stopped', position, rebuilt }, faultLink: null });
@@ -549,9 +554,9 @@ export class Store {
     const presenter = this.#presenter;
     const { run } = presenter;
     const { shown } = presenter.state;
-    this.#playing.end();
+    this.#player.end();
     if (run === null || shown === null) {
-      this.#opening.broken({ kind: 'engine-stopped-for-good' });
+      this.#opener.broken({ kind: 'engine-stopped-for-good' });
       return;
     }
     try {
@@ -561,9 +566,9 @@ export class Store {
       presenter.replan();
       presenter.place({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
     } catch (error) {
-      if (!presenter.room.isDead(error)) throw error;
+      if (!presenter.host.isDead(error)) throw error;
       presenter.run = null;
-      this.#opening.broken({ kind: 'engine-stopped-for-good' });
+      this.#opener.broken({ kind: 'engine-stopped-for-good' });
     }
   }
 }

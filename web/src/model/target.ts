@@ -1,12 +1,12 @@
-// What a menu can be opened for: a thing, several processes together, the cluster as a whole.
+// What a menu can be opened for: an entity, several processes together, the cluster as a whole.
 
 import type { Board } from '../engine/view';
-import type { Thing } from './thing';
+import type { Entity } from './entity';
 
-/** Every thing has a menu, and so have several processes together and the cluster as a whole. */
-export type Target = Thing | Several | { kind: 'cluster' };
+/** Every entity has a menu, and so have several processes together and the cluster as a whole. */
+export type Target = Entity | Several | { kind: 'cluster' };
 
-/** Brokers and controllers, by what a story calls them. */
+/** Brokers and controllers, by their names in a story. */
 export interface Several {
   kind: 'several';
   nodes: readonly string[];

@@ -1,6 +1,6 @@
 // Long computations of the engine, as generators that pause often. `slices.ts` decides when to let the page draw.
 
-import { type Engine, isStoryError, type PartlyOpen, type Session } from '../engine/engine';
+import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 
 /**
  * Yields its progress in percent, after about every `PIECE` units of work. Given a deadline on the clock of
@@ -11,7 +11,7 @@ export type Work<T = void> = Generator<number, T, number | undefined>;
 /** A unit is a step, or a replica changed in one. */
 export const PIECE = 200;
 
-export function atOnce<T>(work: Work<T>): T {
+export function runToEnd<T>(work: Work<T>): T {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
@@ -19,7 +19,7 @@ export function atOnce<T>(work: Work<T>): T {
 }
 
 /** Does work on an object in the engine's memory, and frees the object if the work fails or is stopped. */
-export function* holding<T extends { free(): void }>(held: T, work: Iterable<number>): Work<T> {
+export function* freeOnFailure<T extends { free(): void }>(held: T, work: Iterable<number>): Work<T> {
   let mustFree = true;
   try {
     yield* work;
@@ -36,16 +36,16 @@ export function* holding<T extends { free(): void }>(held: T, work: Iterable<num
 
 export function* opening(engine: Engine, request: Parameters<Engine['open']>): Work<Session> {
   const started = engine.startOpening?.(...request);
-  return started === undefined ? engine.open(...request) : (yield* holding(started, advancing(started))).finish();
+  return started === undefined ? engine.open(...request) : (yield* freeOnFailure(started, advancing(started))).finish();
 }
 
 /** Plays a line on a copy of the session, for `Session.finishAct`. */
-export function* trying(session: Session, position: number, line: string): Work<PartlyOpen> {
+export function* trying(session: Session, position: number, line: string): Work<PendingRun> {
   const started = session.startAct(position, line);
-  return yield* holding(started, advancing(started));
+  return yield* freeOnFailure(started, advancing(started));
 }
 
-function* advancing(started: PartlyOpen): Work {
+function* advancing(started: PendingRun): Work {
   let deadline: number | undefined;
   while (!(deadline === undefined ? started.advance(PIECE) : started.advanceUntil(deadline))) {
     deadline = yield started.progress();

@@ -8,37 +8,51 @@ import { branchWords, runName } from '../text/branch';
 import { page, storyTitle } from '../text/page';
 import { type Icon, icon } from './icon';
 
-export function past(state: State, send: Send): TemplateResult | typeof nothing {
+export function branchControls(state: State, send: Send): TemplateResult | typeof nothing {
   const { branches, branch, undoes: act, undone, story } = state;
   const other = branches.find(({ id }) => id === state.compared);
   if (act === null && branches.length < 2) return nothing;
   const canCompare = other !== undefined && other.id !== branch && isSameStory(other.story, story);
   return html`<div class="past" part="past">
-    ${branches.length < 2 ? nothing : kept(state, send)}
+    ${branches.length < 2 ? nothing : branchList(state, send)}
     <div class="past-ways">
-      ${canCompare ? way('compare', branchWords.compare, runName(other), '', branchWords.compareTitle, () => send({ want: 'return-to', branch: other.id })) : nothing}
-      ${act === null ? nothing : way('undo', branchWords.undo, act.label, 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
-      ${undone === null ? nothing : way('redo', branchWords.redo, '', 'Control+Shift+Z', 'Control Shift Z', () => send({ want: 'redo' }))}
+      ${canCompare ? historyButton('compare', branchWords.compare, runName(other), '', branchWords.compareTitle, () => send({ want: 'return-to', branch: other.id })) : nothing}
+      ${act === null ? nothing : historyButton('undo', branchWords.undo, act.label, 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
+      ${undone === null ? nothing : historyButton('redo', branchWords.redo, '', 'Control+Shift+Z', 'Control Shift Z', () => send({ want: 'redo' }))}
     </div>
   </div>`;
 }
 
-function way(sign: Icon, name: string, what: string, keys: string, title: string, go: () => void): TemplateResult {
+function historyButton(
+  sign: Icon,
+  name: string,
+  what: string,
+  keys: string,
+  title: string,
+  go: () => void,
+): TemplateResult {
   return html`<button type="button" class="quiet-button with-icon" aria-keyshortcuts=${keys || nothing} title=${title} @click=${go}>
     ${icon(sign)}<span>${name}${what === '' ? nothing : html` <code>${what}</code>`}</span></button>`;
 }
 
-function kept({ branches, branch, story }: State, send: Send): TemplateResult {
+/** The collapsible list of all branches, those of the current story first. */
+function branchList({ branches, branch, story }: State, send: Send): TemplateResult {
   const here = branches.find(({ id }) => id === branch);
   const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
   const elsewhere = branches.filter((one) => !ofThisStory.includes(one));
   return html`<details class="branches" part="branches">
     <summary><span>${branchWords.runs(branches.length)} <strong>${here === undefined ? '' : runName(here)}</strong></span></summary>
-    <ul>${[...ofThisStory, ...elsewhere].map((one) => run(one, branches, one.id === branch, ofThisStory.includes(one), send))}</ul>
+    <ul>${[...ofThisStory, ...elsewhere].map((one) => branchItem(one, branches, one.id === branch, ofThisStory.includes(one), send))}</ul>
   </details>`;
 }
 
-function run(one: Branch, all: readonly Branch[], isHere: boolean, isOfThisStory: boolean, send: Send): TemplateResult {
+function branchItem(
+  one: Branch,
+  all: readonly Branch[],
+  isHere: boolean,
+  isOfThisStory: boolean,
+  send: Send,
+): TemplateResult {
   const name = runName(one);
   const parent = all.find(({ id }) => id === one.parted?.from);
   const parts =

@@ -4,13 +4,13 @@ import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ActMark } from '../engine/view';
 import type { Send } from '../model/intent';
-import { actsAhead, actsBeyond } from '../model/playback_plan';
+import { actsAfterNextStop, actsAhead } from '../model/playback_plan';
 import type { Shown, State } from '../model/state';
 import { comingAct } from '../text/coming';
 import { frameWords } from '../text/frame';
 import { say } from '../text/messages';
 import { page } from '../text/page';
-import { stopped } from './passing';
+import { stoppedNote } from './playback_notes';
 import { withTerms } from './terms';
 
 export function caption(state: State, send: Send): TemplateResult {
@@ -23,7 +23,7 @@ export function caption(state: State, send: Send): TemplateResult {
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
     <div class="caption-way">${primaryButton(state, send)}${shortcut(state, send)}${changes(shown)}</div>
-    ${stopped(state, send)}
+    ${stoppedNote(state, send)}
   </section>`;
 }
 
@@ -40,7 +40,9 @@ function nextWords(shown: Shown): string | null {
   return act === undefined ? page.nextStep : page.next(act.what);
 }
 
-/** Leads straight to the first thing that the story does to a process. */
+/**
+ * A secondary button. It continues past a suggestion that has paused playback, or jumps to the story's first action on a process.
+ */
 function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeof nothing {
   if (shown === null || playing !== null) return nothing;
   if (shown.suggestion?.pauses)
@@ -48,14 +50,14 @@ function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeo
       @click=${() => send({ want: 'play', direction: 'forwards' })}>${frameWords.letItPass}</button>`;
   const { timeline, position } = shown;
   const done = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
-  const beyond = firstNamed(actsBeyond(shown, position));
+  const beyond = firstNamed(actsAfterNextStop(shown, position));
   if (beyond === undefined || firstNamed([...done, ...actsAhead(shown, position)]) !== undefined) return nothing;
   const { act, what } = beyond;
   return html`<button type="button" class="plain suggestion"
     @click=${() => send({ want: 'go', position: act.position, time: act.time })}>${page.orNow(what)}</button>`;
 }
 
-/** Everything that has followed the user's act, of which the caption tells the most important. */
+/** A popover with every change since the user's act. The caption reports only the most important one. */
 function changes(shown: Shown | null): TemplateResult | typeof nothing {
   const all = shown?.narration?.changes ?? [];
   if (all.length === 0) return nothing;

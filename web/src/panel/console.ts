@@ -1,5 +1,5 @@
-// What Kafka's command line would print at this moment, letter for letter. Each field opens its meaning. The prompt below
-// is drawn by the room `terminal`, into the place kept for it here.
+// The console panel. It shows exactly what Kafka's tools would print at this moment, and explains a field when it is selected.
+// `web/src/terminal` renders the prompt into the element reserved here.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
@@ -92,7 +92,7 @@ export function explainedOutput(spans: readonly OutputSpan[]): (string | Templat
   });
 }
 
-/** What the field under a click, or with the focus, means. */
+/** Shows the meaning of the clicked or focused field. */
 function explain(event: Event, send: Send): void {
   const { meaning } = (event.target as HTMLElement).dataset;
   if (meaning !== undefined) send({ want: 'console-says', words: meaning });

@@ -1,7 +1,7 @@
-// The small controls that all panels are made of.
+// Small controls shared by all panels.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Place } from '../model/intent';
+import type { ScreenRect } from '../model/intent';
 import { icon } from './icon';
 
 export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
@@ -12,7 +12,7 @@ export const asOptions = <Value extends string>(values: readonly Value[]): Optio
 export const inputValue = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value;
 
 /** Where the control that handles the event is on screen. */
-export function placeOf(event: Event): Place {
+export function placeOf(event: Event): ScreenRect {
   const { left, top, right, bottom } = (event.currentTarget as Element).getBoundingClientRect();
   return { left, top, right, bottom };
 }
@@ -85,7 +85,7 @@ export function tabList<Tab extends string>(
 }
 
 /** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
-export function placeNear(element: HTMLElement, anchor: Place): void {
+export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
   const { width, height } = element.getBoundingClientRect();
   const fitting = [anchor.bottom + 4, anchor.top - 4 - height].find(
     (top) => top >= 8 && top + height <= innerHeight - 8,

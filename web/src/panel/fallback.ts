@@ -1,11 +1,12 @@
-// An embedded story that cannot be played. The reader keeps the element's own content; the error is for the writer.
+// Shown when an embedded story cannot be played. Readers see the element's fallback content; the error is meant for the page's
+// author.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { isLocal } from '../engine/beside';
+import { isLocal } from '../engine/package_url';
 import { embeddedWords } from '../text/embedded';
 import { type Trouble, troubleText, wayWords } from '../text/trouble';
 
-/** The error is unfolded in a preview on the writer's computer, and folded on the published site. */
+/** The error is expanded in a local preview, and collapsed on the published site. */
 export function fallback(trouble: Trouble, retry: (() => void) | null): TemplateResult {
   const { title, text } = troubleText(trouble);
   return html`<slot></slot>

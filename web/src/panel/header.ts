@@ -1,9 +1,9 @@
-// The header: the ways in, the Tools menu and Share.
+// The header: the main navigation, the Tools menu and Share.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { closedBefore } from '../model/console';
+import { initialConsole } from '../model/console';
 import type { Intent, Send } from '../model/intent';
 import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
@@ -13,7 +13,7 @@ import { toolsButtonOf } from './controls';
 import { onDemand, panelsStyle } from './on_demand';
 import { pictureSwitches } from './picture_switches';
 
-/** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
+/** Re-renders only when one of its inputs changes, which moving in time does not cause. */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
   const inputs = [
@@ -39,16 +39,16 @@ function content(state: State, send: Send): TemplateResult {
       : state.story?.level
         ? 'learn'
         : 'stories';
-  const way = (name: 'freePlay' | 'learn' | 'stories' | 'yourCluster', intent: Intent) =>
+  const navButton = (name: 'freePlay' | 'learn' | 'stories' | 'yourCluster', intent: Intent) =>
     html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
       @click=${() => send(intent)}>${frameWords[name]}</button>`;
   return html`<div class="header" part="header">
     <h1>${page.name}</h1>
     <div class="ways-in" role="group" aria-label=${frameWords.ways}>
-      ${way('freePlay', state.shown?.live ? { want: 'your-cluster', open: false } : { want: 'free-play' })}
-      ${way('learn', { want: 'learn', page: '' })}
-      ${way('stories', { want: 'find-story', open: true })}
-      ${way('yourCluster', { want: 'your-cluster', open: true })}
+      ${navButton('freePlay', state.shown?.live ? { want: 'your-cluster', open: false } : { want: 'free-play' })}
+      ${navButton('learn', { want: 'learn', page: '' })}
+      ${navButton('stories', { want: 'find-story', open: true })}
+      ${navButton('yourCluster', { want: 'your-cluster', open: true })}
     </div>
     <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : nothing}</span>
     <button type="button" class="way tools-button" popovertarget="tools">${frameWords.tools}</button>
@@ -64,8 +64,8 @@ function content(state: State, send: Send): TemplateResult {
 }
 
 function tools(state: State, send: Send): TemplateResult {
-  const tool = (name: string, intent: Intent, look = '', pressed?: boolean) =>
-    html`<button type="button" class=${look} aria-pressed=${pressed ?? nothing} @click=${() => send(intent)}>${name}</button>`;
+  const tool = (name: string, intent: Intent, className = '', pressed?: boolean) =>
+    html`<button type="button" class=${className} aria-pressed=${pressed ?? nothing} @click=${() => send(intent)}>${name}</button>`;
   const openClusterMenu = (event: Event) => {
     const { left, top, right, bottom } = toolsButton(event).getBoundingClientRect();
     send({ want: 'menu', target: { kind: 'cluster' }, at: { left, top, right, bottom } });
@@ -76,7 +76,7 @@ function tools(state: State, send: Send): TemplateResult {
     ${tool(page.produce, { want: 'tab', tab: 'produce' }, 'acts')}
     <button type="button" class="cluster-button" aria-haspopup="dialog" title=${page.openCluster} @click=${openClusterMenu}>${page.cluster}</button>
     ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } }, 'acts')}
-    ${tool(page.console, hasConsole ? { want: 'close-console' } : { want: 'console', of: closedBefore }, 'console-button', hasConsole)}
+    ${tool(page.console, hasConsole ? { want: 'close-console' } : { want: 'console', of: initialConsole }, 'console-button', hasConsole)}
     ${tool(page.ledger, { want: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
     ${tool(frameWords.whatIf, { want: 'what-if', whatIf: { change: null, time: null } })}
     ${tool(page.metrics, { want: 'metrics', open: true })}
@@ -84,7 +84,7 @@ function tools(state: State, send: Send): TemplateResult {
     ${tool(page.storyText, { want: 'edit', editing: { tab: 'story', of: null } })}`;
 }
 
-/** What the picture shows only on request. */
+/** Checkboxes for the optional layers of the picture. */
 function layers({ idleMessages, diskLayer }: State, send: Send): TemplateResult {
   const layer = (name: string, want: 'idle-messages' | 'disk-layer', isShown: boolean) =>
     html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ want, shown: !isShown })} /> ${name}</label>`;

@@ -2,7 +2,7 @@
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { beside, hasPageBeside } from '../engine/beside';
+import { beside, isServedFromPackage } from '../engine/package_url';
 import type { Send } from '../model/intent';
 import { embeddedWords } from '../text/embedded';
 import { glossary, termOf } from '../text/glossary';
@@ -33,7 +33,7 @@ function content(send: Send): TemplateResult {
     </div>
     <p>${page.whatItIs}</p>
     <p>${helpWords.intro}</p>
-    ${hasPageBeside ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
+    ${isServedFromPackage ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
     <h3>${helpWords.everywhere}</h3>
     ${keys(helpKeys.everywhere)}
     ${fold(helpWords.onBoard, keys(helpKeys.onBoard))}

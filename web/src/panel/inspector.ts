@@ -11,34 +11,40 @@ import { metricWords } from '../text/metrics';
 import { inspectorWords, page } from '../text/page';
 import { button, fold, placeOf } from './controls';
 import { term, withTerms } from './terms';
-import { asks } from './why';
+import { questionButtons } from './why';
 
-export function inspector({ shown, selected }: State, off: string, send: Send): TemplateResult | typeof nothing {
+export function inspector(
+  { shown, selected }: State,
+  hiddenClass: string,
+  send: Send,
+): TemplateResult | typeof nothing {
   if (shown === null || selected === null) return nothing;
   const { inspection = null, questions = [] } = shown.inspected ?? {};
   const isGone = shown.inspected !== null && inspection === null;
   const actions = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
     @click=${(event: Event) => send({ want: 'menu', target: selected, at: placeOf(event) })}>${menuWords.actions} …</button>`;
-  return html`<section class="inspector ${off}" part="inspector" aria-labelledby="inspector-title">
+  return html`<section class="inspector ${hiddenClass}" part="inspector" aria-labelledby="inspector-title">
     <h3 id="inspector-title">${say(inspection?.title ?? page.tabs.inspector)}</h3>
     <div class="inspector-actions">
-      ${isGone ? nothing : actions}${button(menuWords.clearSelection, () => send({ want: 'select', thing: null }))}
+      ${isGone ? nothing : actions}${button(menuWords.clearSelection, () => send({ want: 'select', entity: null }))}
     </div>
-    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.gone : inspectorWords.needsEngine}</p>` : [content(inspection, asks(questions, send)), metrics(shown.metrics)]}
+    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.gone : inspectorWords.needsEngine}</p>` : [content(inspection, questionButtons(questions, send)), metrics(shown.metrics)]}
   </section>`;
 }
 
 /** Field names and the first occurrence of each glossary term open a definition. */
 function content({ notes, sections }: Inspection, questions: unknown): TemplateResult {
-  const seen = new Set(sections.flatMap(({ fields }) => fields.flatMap(({ name }) => definitionOf(say(name)) ?? [])));
-  return html`${notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), seen)}</p>`)}${questions}
-    ${sections.map(({ title, fields }) => html`${title === null ? nothing : html`<h4>${say(title)}</h4>`}${facts(fields, seen)}`)}`;
+  const markedTerms = new Set(
+    sections.flatMap(({ fields }) => fields.flatMap(({ name }) => definitionOf(say(name)) ?? [])),
+  );
+  return html`${notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), markedTerms)}</p>`)}${questions}
+    ${sections.map(({ title, fields }) => html`${title === null ? nothing : html`<h4>${say(title)}</h4>`}${facts(fields, markedTerms)}`)}`;
 }
 
-function facts(fields: readonly Field[], seen: Set<Entry>): TemplateResult | typeof nothing {
+function facts(fields: readonly Field[], markedTerms: Set<Entry>): TemplateResult | typeof nothing {
   if (fields.length === 0) return nothing;
   return html`<dl class="facts">
-    ${fields.map(({ name, value, meaning }) => fact(named(say(name)), say(value), withTerms(say(meaning), seen)))}
+    ${fields.map(({ name, value, meaning }) => fact(named(say(name)), say(value), withTerms(say(meaning), markedTerms)))}
   </dl>`;
 }
 

@@ -13,7 +13,7 @@ const CLICKER: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/** The keys of a presenter's clicker, wherever they mean nothing else. */
+/** Handles the keys of a presentation remote (Page Up, Page Down, arrows), unless the focused element uses them. */
 export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const want = CLICKER[event.key];
   if (
@@ -33,9 +33,9 @@ export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State,
   send({ want });
 }
 
-export function anywhereKey(event: KeyboardEvent, state: State, send: Send): void {
+export function handleShortcut(event: KeyboardEvent, state: State, send: Send): void {
   if (event.defaultPrevented || event.altKey) return;
-  // The console opens with the focus in its prompt. Escape closes it from there too, and the focus goes back to its menu.
+  // Escape closes the console even from its prompt, and the focus returns to the Tools button.
   const target = event.target as Element;
   if (event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null) {
     toolsButtonOf(target)?.focus();
@@ -69,12 +69,12 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, st
   }
 }
 
-/** The browser closes dialogs and popovers by itself. */
+/** What Escape closes. The browser handles dialogs and popovers itself. */
 function closeTopmost(state: State, root: ShadowRoot): Intent | null {
   if (root.querySelector(':modal, :popover-open') !== null) return null;
   if (state.console !== null) return { want: 'close-console' };
   if (state.ledger !== null) return { want: 'ledger', open: false };
-  return state.selected === null ? null : { want: 'select', thing: null };
+  return state.selected === null ? null : { want: 'select', entity: null };
 }
 
 export function isTyping(target: EventTarget | null): boolean {

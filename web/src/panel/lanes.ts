@@ -1,14 +1,14 @@
-// The lanes of the time line: leader, ISR, offsets, clients and actions. They are drawn along the course, so a shortened
-// wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all
-// lanes, each other partition one line.
+// The lanes of the expanded time line: leader, ISR, offsets, clients and actions. The x axis is playback time, so a shortened
+// wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all lanes, and
+// each other partition one line.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Band, Lane, LaneOffsets, Mark } from '../engine/view';
 import { isSameStory } from '../model/branch';
-import { type Course, placeAt, wallOf } from '../model/course';
 import type { Send } from '../model/intent';
-import { drawn, IN_SIGHT } from '../model/lanes';
+import { drawn, VISIBLE_LANES } from '../model/lanes';
+import { type PlaybackSchedule, placeAt, wallOf } from '../model/schedule';
 import type { Shown, State } from '../model/state';
 import { remOf } from '../render/sheet';
 import { runName } from '../text/branch';
@@ -26,17 +26,17 @@ import {
   offsetsSaid,
 } from '../text/time_line';
 import { epochTones } from '../tokens/tokens';
-import { type LineMark, marks, walk } from './marks';
+import { type LineMark, marks, moveFocus } from './marks';
 
-/** Heights of rows in px of text at its usual size; they grow with it. */
+/** Row heights in px at the default font size. They scale with the font. */
 export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
 const BAND = 14;
 /** Heights within a compact lane: leader above, ISR below. */
 const THIN = { leader: 6, isr: 2 } as const;
 const TICKS = 6;
 
-/** The computed drawing, cached while its inputs stay the same. */
-export interface Drawing {
+/** The data of all lanes. `at` maps a moment to its share of the width. */
+export interface LaneData {
   partition: string;
   lane: Lane | undefined;
   clients: readonly LineMark[];
@@ -45,19 +45,19 @@ export interface Drawing {
   at: (mark: Mark) => number;
 }
 
-const drawings = new WeakMap<Shown['lanes'], { of: readonly unknown[]; drawing: Drawing }>();
+const cache = new WeakMap<Shown['lanes'], { of: readonly unknown[]; laneData: LaneData }>();
 
-export function drawingOf(shown: Shown, state: State): Drawing {
-  const of = [shown.timeline, shown.course, state.branches];
-  const known = drawings.get(shown.lanes);
-  if (known?.of.every((one, i) => one === of[i])) return known.drawing;
-  const drawing = draw(shown, state);
-  drawings.set(shown.lanes, { of, drawing });
-  return drawing;
+export function laneDataOf(shown: Shown, state: State): LaneData {
+  const of = [shown.timeline, shown.schedule, state.branches];
+  const known = cache.get(shown.lanes);
+  if (known?.of.every((one, i) => one === of[i])) return known.laneData;
+  const laneData = computeLaneData(shown, state);
+  cache.set(shown.lanes, { of, laneData });
+  return laneData;
 }
 
-function draw({ course, timeline, lanes, rows }: Shown, state: State): Drawing {
-  const at = (mark: Mark) => (course.length === 0 ? 0 : wallOf(course, mark) / course.length);
+function computeLaneData({ schedule, timeline, lanes, rows }: Shown, state: State): LaneData {
+  const at = (mark: Mark) => (schedule.length === 0 ? 0 : wallOf(schedule, mark) / schedule.length);
   const laneOf = (place: number) => lanes.lanes.find((lane) => lane.partition === place);
   const name = (place: number | null) => (place === null ? '' : (timeline.partitions[place] ?? ''));
   const placed = (mark: Mark, sign: string, says: string): LineMark => {
@@ -92,29 +92,29 @@ function forks({ branches, branch, story }: State): { place: Mark; name: string 
 }
 
 export function lanes(shown: Shown, state: State, send: Send): TemplateResult {
-  const drawing = drawingOf(shown, state);
-  return html`${guard([drawing], () => still(shown, drawing, send))}`;
+  const laneData = laneDataOf(shown, state);
+  return html`${guard([laneData], () => allLanes(shown, laneData, send))}`;
 }
 
-function still({ course, timeline, rows }: Shown, drawing: Drawing, send: Send): TemplateResult {
-  const { partition, lane, at } = drawing;
+function allLanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send: Send): TemplateResult {
+  const { partition, lane, at } = laneData;
   const row = (kind: keyof typeof heights, name: TemplateResult | string, inner: unknown, hidden = false) =>
     html`<div class="lane ${kind}" data-lane=${kind}>
       <span class="lane-name" aria-hidden=${hidden ? 'true' : nothing}>${name}</span>
       <svg class="lane-line" height=${remOf(heights[kind])}>${inner}</svg>
     </div>`;
-  return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${folds(course)}</svg></div>
+  return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${shortenedWaits(schedule)}</svg></div>
     ${
       lane === undefined
         ? nothing
-        : html`${row('leader', partitionName(partition), leaders(lane, drawing, send), true)}
-          ${row('isr', lineWords.isr, inSync(lane, drawing, send), true)}
+        : html`${row('leader', partitionName(partition), leaderLane(lane, laneData, send), true)}
+          ${row('isr', lineWords.isr, isrLane(lane, laneData, send), true)}
           ${row('offsets', lineWords.offsets, offsets(lane, at))}
-          ${row('clients', lineWords.clients, marks(drawing.clients, lineWords.clientLane(partition), heights.clients, send), true)}`
+          ${row('clients', lineWords.clients, marks(laneData.clients, lineWords.clientLane(partition), heights.clients, send), true)}`
     }
-    ${rows.others.length === 0 ? nothing : others(rows.others.length, drawing, send)}
-    ${row('acts', timeline.findings.length > 0 ? lineWords.actsAndFindings : lineWords.acts, marks(drawing.acts, lineWords.actLane, heights.acts, send), true)}
-    ${row('axis', '', axis(course), true)}`;
+    ${rows.others.length === 0 ? nothing : others(rows.others.length, laneData, send)}
+    ${row('acts', timeline.findings.length > 0 ? lineWords.actsAndFindings : lineWords.acts, marks(laneData.acts, lineWords.actLane, heights.acts, send), true)}
+    ${row('axis', '', axis(schedule), true)}`;
 }
 
 interface Stretch<T> {
@@ -123,7 +123,7 @@ interface Stretch<T> {
   to: number;
 }
 
-/** From each state to the next; the last one holds to the end of the course. */
+/** Turns states into intervals that last until the next state. The last one lasts to the end of the run. */
 export function stretches<T extends Mark>(states: readonly T[], at: (mark: Mark) => number): Stretch<T>[] {
   const toNext = (next: T | undefined) => (next === undefined ? 1 : at(next));
   return states
@@ -146,10 +146,11 @@ const sameLeader = (a: Band, b: Band) => a.leader === b.leader && a.leaderEpoch 
 /** The order within an ISR has no meaning. */
 const inOrder = (isr: readonly number[]) => [...isr].sort((a, b) => a - b);
 const sameIsr = (a: Band, b: Band) => brokers(inOrder(a.isr)) === brokers(inOrder(b.isr));
+/** The CSS class that colours a band by its leader epoch. */
 export const tone = ({ leader, leaderEpoch }: Band) =>
   leader === null ? 'nobody' : `epoch-${leaderEpoch % epochTones}`;
 
-function leaders({ bands }: Lane, { at, partition }: Drawing, send: Send): SVGTemplateResult {
+function leaderLane({ bands }: Lane, { at, partition }: LaneData, send: Send): SVGTemplateResult {
   const all = merged(stretches(bands, at), sameLeader);
   return bandRow(all, lineWords.leaderLane(partition), send, ({ state }, to) => ({
     kind: tone(state),
@@ -158,7 +159,7 @@ function leaders({ bands }: Lane, { at, partition }: Drawing, send: Send): SVGTe
   }));
 }
 
-function inSync({ bands }: Lane, { at, partition }: Drawing, send: Send): SVGTemplateResult {
+function isrLane({ bands }: Lane, { at, partition }: LaneData, send: Send): SVGTemplateResult {
   const all = merged(stretches(bands, at), sameIsr);
   return bandRow(all, lineWords.isrLane(partition), send, ({ state }, to) => ({
     kind: 'isr',
@@ -167,7 +168,7 @@ function inSync({ bands }: Lane, { at, partition }: Drawing, send: Send): SVGTem
   }));
 }
 
-interface Said {
+interface BandText {
   kind: string;
   label: string;
   says: string;
@@ -178,12 +179,12 @@ function bandRow(
   all: readonly Stretch<Band>[],
   name: string,
   send: Send,
-  said: (stretch: Stretch<Band>, to: number | null) => Said,
+  textOf: (stretch: Stretch<Band>, to: number | null) => BandText,
 ): SVGTemplateResult {
   const states = all.map(({ state }) => state);
-  return svg`<g class="bands" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => walk(event, states, send)}>
+  return svg`<g class="bands" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => moveFocus(event, states, send)}>
     ${all.map((stretch, i) => {
-      const { kind, label, says } = said(stretch, states[i + 1]?.time ?? null);
+      const { kind, label, says } = textOf(stretch, states[i + 1]?.time ?? null);
       // A nested svg cuts off what does not fit.
       return svg`<svg class="band ${kind}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
         x=${percent(stretch.from)} width=${percent(stretch.to - stretch.from)} y=${remOf((heights.leader - BAND) / 2)} height=${remOf(BAND)}>
@@ -195,6 +196,7 @@ function bandRow(
   </g>`;
 }
 
+/** Step charts of the log end offset and the high watermark. */
 function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResult {
   const all = stretches<LaneOffsets>(offsets, at);
   const low = Math.min(...all.map(({ state }) => state.highWatermark));
@@ -216,13 +218,13 @@ function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResu
 }
 
 /** A compact lane for each other partition. Only visible ones are rendered. */
-function others(count: number, { others, at }: Drawing, send: Send): TemplateResult {
+function others(count: number, { others, at }: LaneData, send: Send): TemplateResult {
   const scrolled = (event: Event) => {
     const box = event.currentTarget as HTMLElement;
     send({ want: 'lane-rows', first: Math.floor(box.scrollTop / (box.scrollHeight / count)) });
   };
   const first = others[0]?.row ?? 0;
-  return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(IN_SIGHT + 0.5, count)}`} @scroll=${scrolled}>
+  return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}>
     <div .style=${`height: ${remOf(count * heights.other)}`}>
       ${others.map(
         ({
@@ -231,9 +233,9 @@ function others(count: number, { others, at }: Drawing, send: Send): TemplateRes
           lane,
         }) => html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
           <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.open(partition)} tabindex=${row === first ? 0 : -1}
-            @keydown=${walkOthers} @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
+            @keydown=${moveAmongLanes} @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
           <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>
-            ${lane === undefined ? '' : thin(lane, at)}
+            ${lane === undefined ? '' : compactLane(lane, at)}
           </svg>
         </div>`,
       )}
@@ -247,7 +249,7 @@ function partitionName(partition: string): TemplateResult {
   return html`<span class="partition" title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
 }
 
-function walkOthers(event: KeyboardEvent): void {
+function moveAmongLanes(event: KeyboardEvent): void {
   const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
   const row = (event.currentTarget as HTMLElement).parentElement;
   if (by === undefined || row === null) return;
@@ -257,8 +259,8 @@ function walkOthers(event: KeyboardEvent): void {
   next?.focus();
 }
 
-/** Leader above, ISR below: broken where it is smaller than it has been. */
-function thin({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
+/** A compact lane: the leader above, and the ISR below. The ISR line is dashed where the ISR is below its largest size. */
+function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
   const all = stretches(bands, at);
   const whole = Math.max(...bands.map(({ isr }) => isr.length));
   const top = (heights.other - THIN.leader - THIN.isr - 1) / 2;
@@ -269,20 +271,20 @@ function thin({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] 
   return [...merged(all, sameLeader).map(bar), ...merged(all, sameIsr).map(under)];
 }
 
-/** A wait that is passed over: shaded over all lanes. */
-function folds(course: Course): SVGTemplateResult[] {
-  return course.legs
-    .filter(({ gait }) => gait === 'fold')
+/** Shades the shortened waits across all lanes. */
+function shortenedWaits(schedule: PlaybackSchedule): SVGTemplateResult[] {
+  return schedule.segments
+    .filter(({ mode }) => mode === 'fold')
     .map(({ starts, ends }) => {
-      const [x, width] = [percent(starts / course.length), percent((ends - starts) / course.length)];
+      const [x, width] = [percent(starts / schedule.length), percent((ends - starts) / schedule.length)];
       return svg`<rect class="fold" x=${x} width=${width} height="100%" />`;
     });
 }
 
-/** Times since the story began, at even distances. They are uneven in time, because waits are shortened. */
-function axis(course: Course): SVGTemplateResult[] {
-  const labels = Array.from({ length: TICKS }, (_, i) => placeAt(course, (i / TICKS) * course.length)).map((place) =>
-    place === undefined ? '' : `${clock(place.time)} s`,
+/** Evenly spaced time labels. Their values are uneven, because waits are shortened. */
+function axis(schedule: PlaybackSchedule): SVGTemplateResult[] {
+  const labels = Array.from({ length: TICKS }, (_, i) => placeAt(schedule, (i / TICKS) * schedule.length)).map(
+    (place) => (place === undefined ? '' : `${clock(place.time)} s`),
   );
   return labels.flatMap((label, i) =>
     label === labels[i - 1]

@@ -1,4 +1,4 @@
-// The durability ledger: a row per record, which opens to the chain of what became of it; and what the run cost.
+// The durability ledger. It has a row for each record, which expands to the record's history, and a tab with the run's costs.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -101,7 +101,7 @@ function record(row: LedgerRow, history: History | null, send: Send): TemplateRe
     ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${chain(row, history)}</td></tr>` : nothing}`;
 }
 
-/** Number of the broker and whether it is there, on disk or in the page cache. */
+/** One copy of a record: its broker's id, and whether it is absent, in the page cache or on disk. */
 function copy(one: LedgerCopy): TemplateResult {
   const title = copyTitle(one);
   return html`<span class="copy ${one.process === 'down' ? 'down' : ''}" title=${title}><span aria-hidden="true"><span class="broker">${one.broker}</span>${disk(one)}</span><span class="unseen">${title}; </span></span>`;
@@ -109,19 +109,19 @@ function copy(one: LedgerCopy): TemplateResult {
 
 /** The cause of a problem comes first, then the record's history. */
 function chain(row: LedgerRow, { problems, steps }: History): TemplateResult {
-  const seen = new Set<Entry>();
+  const markedTerms = new Set<Entry>();
   return html`<div class="became" role="group" aria-label=${words.chain(recordName(row))}>
-    ${problems.map((problem) => verdict(problem, seen))}
-    <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), seen)}</li>`)}</ol>
+    ${problems.map((problem) => verdict(problem, markedTerms))}
+    <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), markedTerms)}</li>`)}</ol>
   </div>`;
 }
 
-function verdict({ message, prevention: { title, remedies } }: Problem, seen: Set<Entry>): TemplateResult {
+function verdict({ message, prevention: { title, remedies } }: Problem, markedTerms: Set<Entry>): TemplateResult {
   const items = remedies.map(
     ({ settings, reason }) =>
       html`<li>${settings.map((setting, n) => html`${n === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`,
   );
-  return html`<div class="verdict"><p>${withTerms(say(message), seen)}</p><p class="kept-with">${say(title)}</p>
+  return html`<div class="verdict"><p>${withTerms(say(message), markedTerms)}</p><p class="kept-with">${say(title)}</p>
     ${items.length === 0 ? nothing : html`<ul class="remedies">${items}</ul>`}</div>`;
 }
 
@@ -147,7 +147,7 @@ function disk({ offset, flushed }: Pick<LedgerCopy, 'offset' | 'flushed'>): Temp
   return html`<svg class="sign" viewBox="0 0 12 12">${shape}</svg>`;
 }
 
-/** As on the board: full is committed, an outline is not; what is gone is struck. */
+/** The symbol for a record's state: filled if committed, outlined if not, a cross if lost. */
 function sign(fate: FateSign): TemplateResult {
   return html`<svg class="sign" viewBox="0 0 12 12" aria-hidden="true">${shapes[fate]}</svg>`;
 }

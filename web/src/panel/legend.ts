@@ -26,7 +26,7 @@ const entries = () =>
       html`<dt aria-hidden="true">${sample()}</dt><dd>${words.signs[name as keyof typeof samples]}</dd>`,
   );
 
-/** Filled only while it is open. */
+/** The popover has content only while it is open. */
 const fill = ({ target, newState }: ToggleEvent) => render(newState === 'open' ? entries() : [], target as HTMLElement);
 
 export const legend = (): TemplateResult => html`

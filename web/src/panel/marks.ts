@@ -1,5 +1,5 @@
-// The marks on the time line: client events, actions, forks and findings. A row of marks is one tab stop, and the arrow keys
-// move within it.
+// The marks on the time line: client events, actions, forks and invariant violations. A row of marks is one tab stop, and the
+// arrow keys move within it.
 
 import { type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
@@ -38,20 +38,20 @@ export function marks(
   send: Send,
 ): TemplateResult | SVGTemplateResult | '' {
   if (all.length === 0) return '';
-  return svg`<g class="marks" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => walk(event, all, send)}>
-    ${all.map((mark, i) => one(mark, i === 0, height))}
+  return svg`<g class="marks" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => moveFocus(event, all, send)}>
+    ${all.map((mark, i) => markNode(mark, i === 0, height))}
   </g>`;
 }
 
-function one({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVGTemplateResult {
-  // A nested svg stands at a percentage; the shape in it is in px.
+function markNode({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVGTemplateResult {
+  // A nested svg can be positioned by a percentage while its shape stays in px.
   return svg`<svg class="mark ${sign}" role="button" aria-label=${says} tabindex=${isFirst ? 0 : -1} x="${x * 100}%" y=${remOf(height / 2)} overflow="visible">
     <circle class="ring" r="9" />${shape(sign)}<title>${says}</title>
   </svg>`;
 }
 
 /** Arrow keys move between marks; Enter and Space seek to one. */
-export function walk(event: KeyboardEvent, all: readonly Mark[], send: Send): void {
+export function moveFocus(event: KeyboardEvent, all: readonly Mark[], send: Send): void {
   const toolbar = event.currentTarget as Element;
   const items = [...toolbar.querySelectorAll<SVGElement>('[role=button]')];
   const here = items.indexOf((event.target as Element).closest('[role=button]') as SVGElement);

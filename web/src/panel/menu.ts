@@ -1,14 +1,15 @@
-// A thing's action menu: common actions first, the others folded. The entries come from the engine.
+// The action menu of a broker, partition, client or connection. Common actions come first, and the others are collapsed. The
+// entries come from the engine.
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { closedBefore, type OpenConsole } from '../model/console';
-import type { Intent, Send } from '../model/intent';
-import { isPlain, lineOf, type Menu, menuOf, type Offer, own } from '../model/menu';
+import { initialConsole, type OpenConsole } from '../model/console';
+import type { ConfigOf, Intent, Send } from '../model/intent';
+import { isPlain, lineOf, type Menu, type MenuEntry, menuOf, own } from '../model/menu';
 import { isRare } from '../model/menu_rules';
 import { isServer } from '../model/presenter';
 import { addMember, addTransactionalProducer } from '../model/recipes';
-import type { ConfigOf, OpenMenu, Shown, State } from '../model/state';
+import type { OpenMenu, Shown, State } from '../model/state';
 import type { Target } from '../model/target';
 import { offerLabel, sectionTitle, menuWords as words } from '../text/menu';
 import { page } from '../text/page';
@@ -28,15 +29,15 @@ export function menu(state: State, send: Send): TemplateResult {
   };
   // A fold changes the menu's height. Its event does not bubble.
   const toggled = { capture: true, handleEvent: (event: Event) => place(event.currentTarget as HTMLElement, open) };
-  return html`<dialog class="menu" aria-labelledby="menu-title" ${ref(shows(open))}
+  return html`<dialog class="menu" aria-labelledby="menu-title" ${ref(syncDialog(open))}
     @cancel=${back} @close=${() => open !== null && close()} @toggle=${toggled}
-    @keydown=${walk} @click=${(event: Event) => event.target === event.currentTarget && close()}>
+    @keydown=${moveFocus} @click=${(event: Event) => event.target === event.currentTarget && close()}>
     ${open === null || shown === null ? nothing : content(state, shown, open, send)}
   </dialog>`;
 }
 
 /** Opens or closes the dialog. When its content changes, it is placed again and its first control gets the focus. */
-function shows(open: OpenMenu | null) {
+function syncDialog(open: OpenMenu | null) {
   const view = open === null ? '' : JSON.stringify([open.target, open.offer]);
   // In a microtask, because the content has not been drawn yet.
   return (element: Element | undefined) =>
@@ -57,8 +58,8 @@ function place(dialog: HTMLElement, open: OpenMenu | null): void {
   if (open !== null) placeNear(dialog, open.at ?? { left, right: left, top: 0, bottom: innerHeight / 4 });
 }
 
-/** Arrow keys move between the entries and folds that are in sight. */
-function walk(event: KeyboardEvent): void {
+/** Arrow keys move between the visible entries and collapsed sections. */
+function moveFocus(event: KeyboardEvent): void {
   const stops = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('.entry, summary')];
   const all = stops.filter((stop) => stop.checkVisibility());
   const at = all.indexOf(event.target as HTMLElement);
@@ -126,7 +127,7 @@ function entry(
 }
 
 /** An entry that runs at once has a second button if it has options. */
-function offerEntry(offer: Offer, send: Send): TemplateResult {
+function offerEntry(offer: MenuEntry, send: Send): TemplateResult {
   const intent = intentOf(offer);
   const only = offer.only.length === 0 ? '' : ` (${words.only(offer.only)})`;
   const label = `${offerLabel(offer.label, offer.choice)}${intent.want === 'act' ? '' : ' …'}${only}`;
@@ -141,10 +142,13 @@ function offerEntry(offer: Offer, send: Send): TemplateResult {
   );
 }
 
-/** Printing, producing and settings have panels of their own. */
-function intentOf(offer: Offer): Intent {
+/**
+ * What choosing an entry does. Console output, producing and settings open their own panels; other entries run at once or open a
+ * form.
+ */
+function intentOf(offer: MenuEntry): Intent {
   const [command, { of, name }] = [offer.command.name, offer.subject];
-  const printing = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...closedBefore, ...view } });
+  const printing = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...initialConsole, ...view } });
   const settings = (scope: ConfigOf['scope']): Intent => ({
     want: 'edit',
     editing: { tab: 'settings', of: { scope, of: name } },
@@ -166,7 +170,7 @@ function intentOf(offer: Offer): Intent {
   return isPlain(offer) ? { want: 'act', line: lineOf(offer, {}) } : { want: 'offer', key: offer.key };
 }
 
-/** Entries that stand for several story lines. */
+/** Entries that run several story lines, and the choice of the number of controllers. */
 function recipes(shown: Shown, target: Target, send: Send): unknown {
   const { groups = [], controllers, quorum } = shown.board;
   if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
 import type { Send } from '../model/intent';
-import { enteredKey, type Field, fieldValue, isPlain, lineOf, type Offer } from '../model/menu';
+import { enteredKey, type Field, fieldValue, isPlain, lineOf, type MenuEntry } from '../model/menu';
 import type { State } from '../model/state';
 import { asSentence, fieldLabel, menuWords as words } from '../text/menu';
 import { withCode } from './code';
@@ -14,7 +14,7 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
   return error ? html`<p class="error" role="alert">${asSentence(error.reason)}</p>` : nothing;
 }
 
-export function form(state: State, offer: Offer, send: Send): TemplateResult {
+export function form(state: State, offer: MenuEntry, send: Send): TemplateResult {
   const line = lineOf(offer, state.entered);
   const submit = (event: Event) => {
     event.preventDefault();
@@ -35,7 +35,7 @@ export function form(state: State, offer: Offer, send: Send): TemplateResult {
   </form>`;
 }
 
-function field({ entered, shown }: State, offer: Offer, field: Field, send: Send): TemplateResult {
+function field({ entered, shown }: State, offer: MenuEntry, field: Field, send: Send): TemplateResult {
   const value = fieldValue(entered, offer, field);
   const enter = (value: string) => send({ want: 'enter', key: enteredKey(offer.key, field.name), value });
   const label = fieldLabel(offer.command.name, field.name);

@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';
 import { notKafka } from '../text/not_kafka';
 
-export function notKafkaNote(off: readonly string[], bare: boolean, send: Send): TemplateResult {
-  const look = () => send({ want: 'edit', editing: { tab: 'rules', of: null } });
+export function notKafkaNote(rulesOff: readonly string[], isMinimal: boolean, send: Send): TemplateResult {
+  const openRules = () => send({ want: 'edit', editing: { tab: 'rules', of: null } });
   return html`<div class="not-kafka" part="not-kafka" role="status">
-    <p><strong>${notKafka.title}</strong> ${notKafka.rules(off)}</p>
-    ${bare ? nothing : html`<button type="button" class="quiet-button" aria-haspopup="dialog" @click=${look}>${notKafka.look}</button>`}
+    <p><strong>${notKafka.title}</strong> ${notKafka.rules(rulesOff)}</p>
+    ${isMinimal ? nothing : html`<button type="button" class="quiet-button" aria-haspopup="dialog" @click=${openRules}>${notKafka.look}</button>`}
   </div>`;
 }

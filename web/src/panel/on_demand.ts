@@ -1,5 +1,5 @@
-// Loads the panels that the first picture does not need: when one is first drawn, or when the page is idle. Until then a
-// notice stands in for each one that is needed.
+// Loads the panels that the first picture does not need, when one is first drawn or the page is idle. Until then, a notice
+// replaces each panel that is needed.
 
 import { html, nothing } from 'lit/html.js';
 import { inTime } from '../engine/download';
@@ -9,11 +9,11 @@ type Loaded = typeof import('./panels');
 type Panels = Omit<Loaded, 'style'>;
 
 /** Delay (ms) before a failed load is retried, as panels are drawn many times a second. */
-const TRY_AGAIN = 3_000;
+const RETRY_MS = 3_000;
 
 let panels: Loaded | null = null;
-let coming: Promise<void> | null = null;
-/** The last try failed. */
+let download: Promise<void> | null = null;
+/** Whether the last attempt to load them failed. */
 let isMissing = false;
 const redraws = new Set<() => void>();
 
@@ -23,7 +23,7 @@ function drawAgain(): void {
 
 /** Never rejects. */
 export function fetchPanels(): Promise<void> {
-  coming ??= inTime('the panels', import('./panels')).then(
+  download ??= inTime('the panels', import('./panels')).then(
     (loaded) => {
       panels = loaded;
       drawAgain();
@@ -32,16 +32,16 @@ export function fetchPanels(): Promise<void> {
       isMissing = true;
       drawAgain();
       setTimeout(() => {
-        coming = null;
+        download = null;
         drawAgain();
-      }, TRY_AGAIN);
+      }, RETRY_MS);
     },
   );
-  return coming;
+  return download;
 }
 
 /** Calls back when the panels have loaded. Returns a function that unsubscribes. */
-export function onArrival(redraw: () => void): () => void {
+export function onPanelsLoaded(redraw: () => void): () => void {
   redraws.add(redraw);
   return () => redraws.delete(redraw);
 }
@@ -51,7 +51,7 @@ export function panelsStyle(): string | null {
   return panels?.style ?? null;
 }
 
-/** One of the panels, to be drawn as a function; its script is fetched when it is needed. */
+/** Wraps a panel's render function. Calling it with `isNeeded` starts the download if the panels have not loaded yet. */
 export function onDemand<Name extends keyof Panels>(name: Name) {
   return (isNeeded: boolean, ...args: Parameters<Panels[Name]>): unknown => {
     if (panels !== null) return (panels[name] as (...args: unknown[]) => unknown)(...args);

@@ -1,6 +1,6 @@
 // The entry point of the script that `on_demand.ts` loads.
 
-export { past } from './branches';
+export { branchControls } from './branches';
 export { consolePanel } from './console';
 export { help } from './help';
 export { inspector } from './inspector';

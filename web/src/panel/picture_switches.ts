@@ -6,9 +6,9 @@ import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 
-/** `look` is their class. */
-export function pictureSwitches(state: State, look: string, send: Send): TemplateResult {
+/** `className` is set on each button. */
+export function pictureSwitches(state: State, className: string, send: Send): TemplateResult {
   const button = (want: 'overview' | 'internals', isOn: boolean) =>
-    html`<button type="button" class=${look} aria-pressed=${isOn} title=${frameWords.pictureHints[want]} @click=${() => send({ want, shown: !isOn })}>${frameWords.pictures[want]}</button>`;
+    html`<button type="button" class=${className} aria-pressed=${isOn} title=${frameWords.pictureHints[want]} @click=${() => send({ want, shown: !isOn })}>${frameWords.pictures[want]}</button>`;
   return html`${offersOverview(state) ? button('overview', hasOverview(state)) : nothing}${button('internals', state.internals)}`;
 }

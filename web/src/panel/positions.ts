@@ -8,11 +8,11 @@ import { define } from '../text/glossary';
 import { page, positionWords } from '../text/page';
 import { term } from './terms';
 
-export function positions({ shown, selected, openPartition }: State, off: string): TemplateResult {
+export function positions({ shown, selected, openPartition }: State, hiddenClass: string): TemplateResult {
   if (shown === null) return html``;
   const partition = partitionInView(shown.board, selected, openPartition, shown.focus);
   if (partition === null) return html``;
-  return html`<section class="positions ${off}" part="positions">
+  return html`<section class="positions ${hiddenClass}" part="positions">
     <table>
       <caption>${page.positions} <code>${partition.name}</code></caption>
       <thead>

@@ -3,18 +3,19 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Draft, Send } from '../model/intent';
-import { MOST_TO_CHOOSE, numbersOf, topicsOf } from '../model/partition_name';
+import { MAX_CHOICES, numbersOf, topicsOf } from '../model/partition_name';
 import type { State } from '../model/state';
 import { define } from '../text/glossary';
 import { produceWords as words } from '../text/page';
 import { asOptions, choices, fold, inputValue, select } from './controls';
 import { term } from './terms';
 
-export function produce({ shown, draft, draftError }: State, off: string, send: Send): TemplateResult {
+export function produce({ shown, draft, draftError }: State, hiddenClass: string, send: Send): TemplateResult {
   const change = (change: Partial<Draft>) => send({ want: 'draft', change });
   const partitions = shown?.timeline.partitions ?? [];
   const topics = topicsOf(partitions);
-  if (topics.length === 0) return html`<section class="produce ${off}"><p class="quiet">${words.noTopic}</p></section>`;
+  if (topics.length === 0)
+    return html`<section class="produce ${hiddenClass}"><p class="quiet">${words.noTopic}</p></section>`;
   const submit = (event: Event) => {
     event.preventDefault();
     send({ want: 'produce' });
@@ -36,11 +37,11 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
   const aim = (chosen: string) =>
     change({ partition: numbers.find((number) => String(number) === chosen) ?? (chosen || 'auto') });
   const partition =
-    numbers.length > MOST_TO_CHOOSE
+    numbers.length > MAX_CHOICES
       ? input('partition', words.auto, draft.partition === 'auto' ? '' : draft.partition, aim)
       : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
           ${choices(words.partition, [['auto', words.auto], ...asOptions(numbers.map(String))], [String(draft.partition)], aim)}</div>`;
-  return html`<section class="produce ${off}" part="produce" aria-labelledby="produce-title">
+  return html`<section class="produce ${hiddenClass}" part="produce" aria-labelledby="produce-title">
     <h3 id="produce-title">${words.heading(draft.topic)}</h3>
     <form @submit=${submit} autocomplete="off">
       ${

@@ -1,4 +1,4 @@
-// How far a long run has been computed, and the way to stop it.
+// A progress bar for computing a long run, with a button to stop.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';

@@ -1,4 +1,4 @@
-// The time line as one line: who led as bands, and as points the steps of a story or what a person did.
+// The collapsed time line: one line coloured by leader epoch, with a dot for each story step or user action.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, svg, type TemplateResult } from 'lit/html.js';
@@ -6,33 +6,33 @@ import { stopOf } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import type { Shown } from '../model/state';
 import { styled } from '../render/styled';
-import { type Drawing, stretches, tone } from './lanes';
+import { type LaneData, stretches, tone } from './lanes';
 
-/** The share of the course that the line spans. Free play is computed ahead, and its line ends at the present. */
-export function spanOf({ live, reached, course }: Shown): number {
-  return live && course.length > 0 ? Math.min(1, Math.max(reached, LEAST_SPAN) / course.length) : 1;
+/** The share of the playback schedule that the line spans. Free play is computed ahead, and its line ends at the present. */
+export function spanOf({ live, reached, schedule }: Shown): number {
+  return live && schedule.length > 0 ? Math.min(1, Math.max(reached, MIN_SPAN) / schedule.length) : 1;
 }
 
-/** ms. */
-const LEAST_SPAN = 12_000;
+/** In free play the line spans at least this many ms of playback. */
+const MIN_SPAN = 12_000;
 
-export function pointsOf({ timeline }: Shown, { at }: Drawing): (Mark & { x: number })[] {
+export function pointsOf({ timeline }: Shown, { at }: LaneData): (Mark & { x: number })[] {
   return [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)].map((mark) => ({
     ...mark,
     x: at(mark),
   }));
 }
 
-export function rail(shown: Shown, drawing: Drawing, played: number): TemplateResult {
+export function rail(shown: Shown, laneData: LaneData, played: number): TemplateResult {
   const marks = () => [
-    stretches(drawing.lane?.bands ?? [], drawing.at).map(
+    stretches(laneData.lane?.bands ?? [], laneData.at).map(
       ({ state, from, to }) =>
         svg`<line class=${tone(state)} x1="${from * 100}%" x2="${to * 100}%" y1="50%" y2="50%" />`,
     ),
-    pointsOf(shown, drawing).map(({ x }) => svg`<circle cx="${x * 100}%" cy="50%" r="0.22em" />`),
+    pointsOf(shown, laneData).map(({ x }) => svg`<circle cx="${x * 100}%" cy="50%" r="0.22em" />`),
   ];
   return html`<div class="rail" aria-hidden="true">
-    <svg width="${(100 / spanOf(shown)).toFixed(1)}%" height="100%">${guard([drawing], marks)}</svg>
+    <svg width="${(100 / spanOf(shown)).toFixed(1)}%" height="100%">${guard([laneData], marks)}</svg>
     <div class="rail-ahead" ${styled(`translate: ${played * 100}%`)}></div>
   </div>`;
 }

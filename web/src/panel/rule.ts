@@ -3,7 +3,7 @@
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
-import type { Place, Send } from '../model/intent';
+import type { ScreenRect, Send } from '../model/intent';
 import type { State } from '../model/state';
 import { page } from '../text/page';
 import { ruleWords } from '../text/rule';
@@ -45,13 +45,13 @@ function withoutIt({ name, says, without, since }: RuleListing, isOff: boolean):
 }
 
 /** Opens the popover beside its anchor. Returns a new function each time, so that Lit calls it on every render. */
-function showAt(place: Place | null): (element: Element | undefined) => void {
+function showAt(place: ScreenRect | null): (element: Element | undefined) => void {
   return (element) => {
     if (element !== undefined && place !== null) queueMicrotask(() => show(element as HTMLElement, place));
   };
 }
 
-function show(popover: HTMLElement, anchor: Place): void {
+function show(popover: HTMLElement, anchor: ScreenRect): void {
   if (!popover.isConnected || popover.matches(':popover-open')) return;
   popover.showPopover();
   placeNear(popover, anchor);

@@ -9,7 +9,7 @@ import { button, placeOf } from './controls';
 
 export function selection({ shown, selected, also, adding }: State, send: Send): TemplateResult | typeof nothing {
   if (shown === null || selected === null || (also.length === 0 && !adding)) return nothing;
-  const nodes = [selected, ...also].flatMap((thing) => nodeOf(shown.board, thing) ?? []);
+  const nodes = [selected, ...also].flatMap((entity) => nodeOf(shown.board, entity) ?? []);
   const act = (event: Event) => send({ want: 'menu', target: { kind: 'several', nodes }, at: placeOf(event) });
   return html`<div class="selection" part="selection" role="group" aria-label=${menuWords.several(nodes)}>
     <p role="status"><strong>${menuWords.several(nodes)}</strong> ${adding ? menuWords.chooseMore : nothing}</p>
@@ -18,6 +18,6 @@ export function selection({ shown, selected, also, adding }: State, send: Send):
         ? nothing
         : html`<button type="button" class="primary" aria-haspopup="dialog" @click=${act}>${menuWords.actOnAll}</button>`
     }
-    ${button(menuWords.clearSelection, () => send({ want: 'select', thing: null }))}
+    ${button(menuWords.clearSelection, () => send({ want: 'select', entity: null }))}
   </div>`;
 }

@@ -30,7 +30,7 @@ export class TabbedDialog<Tab extends string> {
     root.append(this.#place);
   }
 
-  /** Shows the tab as it is now; null closes. */
+  /** Renders the dialog with this tab; null closes it. */
   draw(tab: Tab | null): void {
     this.#tab = tab;
     const { name } = this.#owner;
@@ -54,7 +54,7 @@ export class TabbedDialog<Tab extends string> {
     this.#place.remove();
   }
 
-  /** Each tab gets a new panel, so that it is not scrolled as far as the one before. */
+  /** Each tab gets a new panel element, so that it does not inherit the scroll position of the previous one. */
   #content(tab: Tab, closed: () => void): TemplateResult {
     const { name, tabs, words, panel, turn } = this.#owner;
     return html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(words.close, closed)}</div>

@@ -4,9 +4,9 @@ import { html, type TemplateResult } from 'lit/html.js';
 import { type Entry, markTerms, termOf } from '../text/glossary';
 import { placeNear, placeOf } from './controls';
 
-export function withTerms(text: string, seen?: Set<Entry>): (string | TemplateResult)[] {
-  const parts = markTerms(text, seen).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
-  // Terms at the odd places, so that the next sentence finds their nodes there.
+export function withTerms(text: string, markedTerms?: Set<Entry>): (string | TemplateResult)[] {
+  const parts = markTerms(text, markedTerms).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
+  // Keep terms at odd indexes, so that Lit can reuse their nodes for the next sentence.
   return typeof parts[0] === 'object' ? ['', ...parts] : parts;
 }
 
@@ -16,7 +16,7 @@ export function term(text: string, entry: Entry): TemplateResult {
     event.preventDefault();
     open(event, entry);
   };
-  // A button element would not break within a line, and would let its line break before a comma.
+  // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
   return html`<span class="term" role="button" tabindex="0" title=${entry.definition} @click=${opens} @keydown=${opens}>${text}</span>`;
 }
 

@@ -1,4 +1,4 @@
-// Start, step, play, pace and the scrubber over the lanes. Its keys act while the focus is in it.
+// The time bar: buttons to step and play, the pace, the time line and the view switches. Its keys work while it has the focus.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -14,24 +14,24 @@ import { clock } from '../text/quantity';
 import { primaryButton } from './caption';
 import { type Icon, icon } from './icon';
 import { legend } from './legend';
-import { passing } from './passing';
 import { pictureSwitches } from './picture_switches';
+import { playbackNote } from './playback_notes';
 import { timeLine } from './time_line';
 
-export function timeBar(state: State, bare: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
+export function timeBar(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
-  const isOpen = lanesOpen || (state.sideOpen && !bare);
+  const isOpen = lanesOpen || (state.sideOpen && !isMinimal);
   const hasRun = lastAct(shown.timeline) !== undefined || (!shown.live && shown.next !== 'step');
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
     <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
     ${timeLine(shown, state, send)}
-    <p class="fold-note">${passing(state)}</p>
+    <p class="fold-note">${playbackNote(state)}</p>
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
-      ${bare || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
-      ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
-      ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
+      ${isMinimal || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
+      ${isMinimal || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
+      ${shown.live && !isMinimal ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       ${pictureSwitches(state, 'way roomy', send)}
       ${guard([], legend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
@@ -41,7 +41,7 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
   </section>`;
 }
 
-/** Back and play; with the details open also single steps, playing backwards, the clock and the pace. */
+/** Back and Play. With the details open, it adds single steps, reverse play, the clock and the pace. */
 function controls(state: State, shown: Shown, send: Send): TemplateResult {
   const button = (name: Icon, label: string, intent: Intent, more = '') =>
     html`<button type="button" class="control ${more}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
@@ -61,7 +61,7 @@ function controls(state: State, shown: Shown, send: Send): TemplateResult {
     <output class="clock" aria-live="off">${clock(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>`;
 }
 
-/** Event pace and its speeds, steady pace and its rates, in one list. */
+/** One drop-down with the speeds of event pace and the rates of steady pace. */
 function pace({ pace }: State, send: Send): TemplateResult {
   const choose = (event: Event) => {
     const [kind, number] = (event.target as HTMLSelectElement).value.split(' ');
@@ -86,7 +86,7 @@ function timeKey(event: KeyboardEvent, { playing, compared, lanesOpen }: State, 
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   // Leave arrow keys to a select, and Space to a button.
   const isList = target.localName === 'select';
-  // Single steps are a detail; without the details the arrows on a button are a clicker's.
+  // With the details closed, arrow keys on a button are left to `clickerKey`, which moves by story steps.
   if (!lanesOpen && event.key.startsWith('Arrow') && target.localName === 'button') return;
   const intent = intentOfKey(event, playing !== null, compared);
   if (intent === null || isList || (event.key === ' ' && target.localName === 'button')) return;

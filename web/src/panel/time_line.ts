@@ -4,31 +4,31 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
-import { placeAt } from '../model/course';
 import type { Send } from '../model/intent';
+import { placeAt } from '../model/schedule';
 import type { Shown, State } from '../model/state';
 import { styled } from '../render/styled';
 import { timeWords } from '../text/page';
 import { clock } from '../text/quantity';
 import { legend, lineWords, readout } from '../text/time_line';
-import { type Drawing, drawingOf, lanes } from './lanes';
+import { type LaneData, laneDataOf, lanes } from './lanes';
 import { type LineMark, shape } from './marks';
 import { pointsOf, rail, spanOf } from './rail';
 
 /** The slider's resolution. */
-const NOTCHES = 10_000;
+const SLIDER_STEPS = 10_000;
 /** A press within this many px snaps to a mark. */
-const NEAR = 8;
-const NEAR_TOUCH = 16;
+const SNAP_PX = 8;
+const TOUCH_SNAP_PX = 16;
 
 export function timeLine(shown: Shown, state: State, send: Send): TemplateResult {
-  const drawing = drawingOf(shown, state);
+  const laneData = laneDataOf(shown, state);
   const span = state.lanesOpen ? 1 : spanOf(shown);
-  const length = shown.course.length * span;
+  const length = shown.schedule.length * span;
   const x = length === 0 ? 0 : Math.min(1, shown.wall / length);
-  return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, drawing, span, send)}
-      @pointermove=${(event: PointerEvent) => peek(event, shown, drawing, span)} @pointerleave=${unpeek}>
-    ${state.lanesOpen ? html`<div class="lanes">${lanes(shown, state, send)}</div>` : rail(shown, drawing, x)}
+  return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, laneData, span, send)}
+      @pointermove=${(event: PointerEvent) => showReadout(event, shown, laneData, span)} @pointerleave=${hideReadout}>
+    ${state.lanesOpen ? html`<div class="lanes">${lanes(shown, state, send)}</div>` : rail(shown, laneData, x)}
     <div class="over">
       ${slider(shown, length, send)}
       <div class="playhead" ${styled(`transform: translateX(${x * 100}%)`)} aria-hidden="true"></div>
@@ -45,35 +45,36 @@ export function timeLine(shown: Shown, state: State, send: Send): TemplateResult
 
 function slider({ wall, time, caption }: Shown, length: number, send: Send): TemplateResult {
   const scrub = (event: Event) =>
-    send({ want: 'scrub', wall: (Number((event.target as HTMLInputElement).value) / NOTCHES) * length });
-  const at = length === 0 ? 0 : Math.round((wall / length) * NOTCHES);
+    send({ want: 'scrub', wall: (Number((event.target as HTMLInputElement).value) / SLIDER_STEPS) * length });
+  const at = length === 0 ? 0 : Math.round((wall / length) * SLIDER_STEPS);
   const spoken = [`${clock(time)} s`, caption?.headline].filter(Boolean).join(', ');
-  return html`<input type="range" class="scrubber" min="0" max=${NOTCHES} step="1" .value=${live(String(at))}
+  return html`<input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(at))}
     aria-label=${timeWords.scrubber} aria-valuetext=${spoken} @input=${scrub} />`;
 }
 
-/** Of the width over which time runs. */
+/** The pointer's x as a share (0 to 1) of the time axis. */
 function share(event: PointerEvent, over: Element): number {
   const { left, width } = over.getBoundingClientRect();
   return width === 0 ? 0 : Math.min(1, Math.max(0, (event.clientX - left) / width));
 }
 
-function press(event: PointerEvent, shown: Shown, drawing: Drawing, span: number, send: Send): void {
+function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: number, send: Send): void {
   const target = event.target as Element;
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
   if (event.button !== 0 || over === null || target.closest('button, .legend') !== null) return;
   const { left, width } = over.getBoundingClientRect();
-  if (event.clientX < left - NEAR) return;
+  if (event.clientX < left - SNAP_PX) return;
   const kind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
-  const near = event.pointerType === 'touch' ? NEAR_TOUCH : NEAR;
-  const marks = kind === undefined ? pointsOf(shown, drawing) : marksOf(kind, drawing);
+  const near = event.pointerType === 'touch' ? TOUCH_SNAP_PX : SNAP_PX;
+  const marks = kind === undefined ? pointsOf(shown, laneData) : marksOf(kind, laneData);
   const mark = nearest(marks, share(event, over) * span, (near / width) * span);
   (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
-  const scrub = (moved: PointerEvent) => send({ want: 'scrub', wall: share(moved, over) * span * shown.course.length });
+  const scrub = (moved: PointerEvent) =>
+    send({ want: 'scrub', wall: share(moved, over) * span * shown.schedule.length });
   if (mark === null) scrub(event);
   else send({ want: 'go', position: mark.position, time: mark.time });
   track.setPointerCapture(event.pointerId);
@@ -88,7 +89,7 @@ function press(event: PointerEvent, shown: Shown, drawing: Drawing, span: number
 }
 
 /** The marks of the row under the pointer. */
-function marksOf(kind: string, { clients, acts }: Drawing): readonly LineMark[] {
+function marksOf(kind: string, { clients, acts }: LaneData): readonly LineMark[] {
   return kind === 'clients' ? clients : kind === 'acts' ? acts : [];
 }
 
@@ -102,14 +103,14 @@ function nearest(marks: readonly (Mark & { x: number })[], x: number, within: nu
 }
 
 /** Updates the hover readout directly, to avoid a full render on every pointer move. */
-function peek(event: PointerEvent, { course }: Shown, { lane, others }: Drawing, span: number): void {
+function showReadout(event: PointerEvent, { schedule }: Shown, { lane, others }: LaneData, span: number): void {
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
   const tip = track.querySelector<HTMLElement>('.peek');
   if (event.pointerType === 'touch' || over === null || tip === null) return;
   const row = (event.target as Element).closest<HTMLElement>('[data-lane]');
   const at = share(event, over);
-  const place = placeAt(course, at * span * course.length);
+  const place = placeAt(schedule, at * span * schedule.length);
   const { left } = over.getBoundingClientRect();
   tip.hidden = place === undefined || event.clientX < left;
   if (place === undefined) return;
@@ -127,7 +128,7 @@ function peek(event: PointerEvent, { course }: Shown, { lane, others }: Drawing,
   tip.style.setProperty('--back', `${-at * 100}%`);
 }
 
-function unpeek(event: PointerEvent): void {
+function hideReadout(event: PointerEvent): void {
   const tip = (event.currentTarget as HTMLElement).querySelector<HTMLElement>('.peek');
   if (tip !== null) tip.hidden = true;
 }
@@ -144,7 +145,7 @@ function legendPopover(): TemplateResult {
   </div>`;
 }
 
-/** As it looks in its lane. */
+/** A legend entry's symbol, as it looks in its lane. */
 function sample(sign: string): SVGTemplateResult {
   switch (sign) {
     case 'offsets':

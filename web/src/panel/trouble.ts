@@ -1,4 +1,4 @@
-// An error or notice with its recovery action. It stands above the picture, or in its place if there is none.
+// An error or notice with a button for recovery. It appears above the picture, or in its place if there is no picture.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { page } from '../text/page';
@@ -6,19 +6,19 @@ import { faultWords, type Trouble, troubleText, wayWords } from '../text/trouble
 import { icon } from './icon';
 
 export function trouble(
-  what: Trouble,
-  onWay: () => void,
+  problem: Trouble,
+  onRecover: () => void,
   onDismiss: (() => void) | null,
   faultLink: string | null = null,
 ): TemplateResult {
-  const { title, text, way, calm = false } = troubleText(what);
+  const { title, text, way, calm = false } = troubleText(problem);
   return html`<section class="trouble ${calm ? 'calm' : ''}" role=${calm ? 'status' : 'alert'}>
     <div>
       <h2>${title}</h2>
       <p>${text}</p>
-      ${faultLink === null ? nothing : reproduces(faultLink)}
+      ${faultLink === null ? nothing : faultLinkField(faultLink)}
     </div>
-    ${way === null ? nothing : html`<button type="button" class="primary" @click=${onWay}>${wayWords[way]}</button>`}
+    ${way === null ? nothing : html`<button type="button" class="primary" @click=${onRecover}>${wayWords[way]}</button>`}
     ${
       onDismiss === null
         ? nothing
@@ -27,18 +27,18 @@ export function trouble(
   </section>`;
 }
 
-/** A link to copy; where the page may not write to the clipboard, it is selected. */
-function reproduces(link: string): TemplateResult {
+/** A link that reproduces an engine panic, with a copy button. If the clipboard is not allowed, the link is selected instead. */
+function faultLinkField(link: string): TemplateResult {
   const copy = async (event: Event) => {
     const place = (event.currentTarget as HTMLElement).parentElement as HTMLElement;
     const field = place.querySelector('input') as HTMLInputElement;
-    const said = place.querySelector('[role="status"]') as HTMLElement;
+    const status = place.querySelector('[role="status"]') as HTMLElement;
     field.select();
     const isCopied = await navigator.clipboard.writeText(link).then(
       () => true,
       () => false,
     );
-    said.textContent = isCopied ? faultWords.copied : faultWords.notCopied;
+    status.textContent = isCopied ? faultWords.copied : faultWords.notCopied;
   };
   return html`<div class="fault-link">
     <label><span>${faultWords.reproduces}</span>

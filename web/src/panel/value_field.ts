@@ -1,4 +1,4 @@
-// A value that is chosen by a button or typed, in the action forms and the settings.
+// A field whose value is chosen with a button or typed. The action forms and the settings use it.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -18,12 +18,12 @@ export interface ValueField {
 }
 
 /** With more choices than this, a field is a drop-down list. */
-const MOST_BUTTONS = 4;
+const MAX_BUTTONS = 4;
 
 export function valueField(field: ValueField, value: string, enter: (value: string) => void): TemplateResult {
   const { label, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
-  if (field.choices.length > MOST_BUTTONS)
+  if (field.choices.length > MAX_BUTTONS)
     return select(
       label,
       asOptions([...new Set([...(isOptional ? [fallback] : []), chosen, ...field.choices])]),

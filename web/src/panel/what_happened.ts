@@ -14,11 +14,15 @@ import { ruleWords } from '../text/rule';
 import { placeOf } from './controls';
 import { withTerms } from './terms';
 
-export function whatHappened({ shown, selected, openPartition }: State, off: string, send: Send): TemplateResult {
+export function whatHappened(
+  { shown, selected, openPartition }: State,
+  hiddenClass: string,
+  send: Send,
+): TemplateResult {
   if (shown === null) return html``;
   const inView = partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? '';
   const isAtEvent = shown.log.at(-1)?.lastPosition === shown.position;
-  return html`<section class="happened ${off}" part="what-happened" aria-labelledby="happened-title">
+  return html`<section class="happened ${hiddenClass}" part="what-happened" aria-labelledby="happened-title">
     <h3 id="happened-title">${page.whatHappened}</h3>
     <div class="log">${guard([shown.log, isAtEvent, inView], () => lines(shown, inView, send))}</div>
   </section>`;
@@ -26,10 +30,10 @@ export function whatHappened({ shown, selected, openPartition }: State, off: str
 
 function lines({ log: all, position }: Shown, inView: string, send: Send): TemplateResult {
   if (all.length === 0) return html`<p class="quiet">${page.nothingYet}</p>`;
-  const seen = new Set<Entry>();
+  const markedTerms = new Set<Entry>();
   const one = (line: LogLine) => html`<li class=${line.lastPosition === position ? 'newest' : ''}>
     <button type="button" class="plain at" title=${page.goToEvent} @click=${() => send({ want: 'go', position: line.position, time: line.time })}>${clock(line.time)}</button>
-    <span>${withTerms(say(line.message), seen)}${ruleSign(line.rule, send)}${
+    <span>${withTerms(say(line.message), markedTerms)}${ruleSign(line.rule, send)}${
       line.refused ? whyRefused(line.position, send) : ''
     }${line.partition === null || line.partition === inView ? '' : html` <code>${line.partition}</code>`}</span>
   </li>`;

@@ -2,8 +2,8 @@
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Question } from '../engine/engine';
 import type { Step, SuggestedQuestion } from '../engine/explain';
+import type { Question } from '../engine/question';
 import type { Send } from '../model/intent';
 import { sameQuestion } from '../model/question';
 import type { State } from '../model/state';
@@ -12,7 +12,7 @@ import { say } from '../text/messages';
 import { page, whyWords } from '../text/page';
 import { withTerms } from './terms';
 
-export function why({ shown, selected, asked }: State, off: string, send: Send): TemplateResult {
+export function why({ shown, selected, asked }: State, hiddenClass: string, send: Send): TemplateResult {
   const { question = null, answer = null, inspected, board } = shown ?? {};
   const chain = answer?.chain ?? [];
   const others = (inspected?.questions ?? []).filter(
@@ -20,19 +20,21 @@ export function why({ shown, selected, asked }: State, off: string, send: Send):
   );
   const many = (board?.partitions.length ?? 0) > 1;
   const partition = question !== null && 'partition' in question && many ? question.partition : null;
-  const away =
-    (selected !== null || asked !== null) && !isPlain(question) && !others.some((one) => isPlain(one.question));
-  return html`<section class="why ${off}" part="why" aria-labelledby="why-title">
+  const offersDefault =
+    (selected !== null || asked !== null) &&
+    !isDefaultQuestion(question) &&
+    !others.some((one) => isDefaultQuestion(one.question));
+  return html`<section class="why ${hiddenClass}" part="why" aria-labelledby="why-title">
     <h3 id="why-title" tabindex="-1" ${ref(focusWhenAsked(asked))}>${answer === null ? page.tabs.why : say(answer.title)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
-    ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : links(chain, causes(chain) > LONG, new Set())}
-    ${asks(others, send)}
-    ${away ? html`<button type="button" class="plain ask" @click=${() => send({ want: 'select', thing: null })}>${page.askAboutHighWatermark}</button>` : nothing}
+    ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
+    ${questionButtons(others, send)}
+    ${offersDefault ? html`<button type="button" class="plain ask" @click=${() => send({ want: 'select', entity: null })}>${page.askAboutHighWatermark}</button>` : nothing}
   </section>`;
 }
 
-/** What can be asked about the selected thing, as buttons. */
-export function asks(questions: readonly SuggestedQuestion[], send: Send): TemplateResult | typeof nothing {
+/** Buttons for the questions that can be asked about the selected item. */
+export function questionButtons(questions: readonly SuggestedQuestion[], send: Send): TemplateResult | typeof nothing {
   if (questions.length === 0) return nothing;
   const one = ({ question, title }: SuggestedQuestion) =>
     html`<li><button type="button" class="plain ask" @click=${() => send({ want: 'ask', question })}>${say(title)}</button></li>`;
@@ -40,7 +42,7 @@ export function asks(questions: readonly SuggestedQuestion[], send: Send): Templ
 }
 
 /** Whether this is the default question. */
-function isPlain(question: Question | null): boolean {
+function isDefaultQuestion(question: Question | null): boolean {
   return question?.kind === 'high-watermark' && question.broker === undefined;
 }
 
@@ -57,31 +59,38 @@ function focusWhenAsked(asked: Question | null): (element: Element | undefined) 
 }
 
 /** With more causes than this, the middle of each chain and the later branches are collapsed. */
-const LONG = 8;
+const MAX_EXPANDED_CAUSES = 8;
 /** How many branches stay expanded. */
-const BRANCHES = 3;
+const MAX_EXPANDED_BRANCHES = 3;
 
-function causes(chain: readonly Step[]): number {
-  return chain.reduce((sum, { branches }) => branches.reduce((sum, chain) => sum + causes(chain), sum + 1), 0);
+function countCauses(chain: readonly Step[]): number {
+  return chain.reduce((sum, { branches }) => branches.reduce((sum, chain) => sum + countCauses(chain), sum + 1), 0);
 }
 
-function link({ message, branches }: Step, isLast: boolean, isLong: boolean, seen: Set<Entry>): TemplateResult {
+function causeItem(
+  { message, branches }: Step,
+  isLast: boolean,
+  isLong: boolean,
+  markedTerms: Set<Entry>,
+): TemplateResult {
   const isRoot = isLast && branches.length === 0;
-  const shown = isLong && branches.length > BRANCHES + 1 ? BRANCHES : branches.length;
-  const branch = (seen: Set<Entry>) => (chain: Step[]) => html`<li>${links(chain, isLong, seen)}</li>`;
+  const shown = isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
+  const branch = (markedTerms: Set<Entry>) => (chain: Step[]) =>
+    html`<li>${causeList(chain, isLong, markedTerms)}</li>`;
   return html`<li class=${isRoot ? 'root' : ''}>
-    ${isRoot ? html`<span class="unseen">${whyWords.root}: </span>` : nothing}${withTerms(say(message), seen)}
-    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, shown).map(branch(seen))}</ul>`}
-    ${shown === branches.length ? nothing : html`<details class="between"><summary>${whyWords.branchesMore(branches.length - shown)}</summary><ul class="branching">${branches.slice(shown).map(branch(new Set(seen)))}</ul></details>`}
+    ${isRoot ? html`<span class="unseen">${whyWords.root}: </span>` : nothing}${withTerms(say(message), markedTerms)}
+    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, shown).map(branch(markedTerms))}</ul>`}
+    ${shown === branches.length ? nothing : html`<details class="between"><summary>${whyWords.branchesMore(branches.length - shown)}</summary><ul class="branching">${branches.slice(shown).map(branch(new Set(markedTerms)))}</ul></details>`}
   </li>`;
 }
 
 /** A long chain shows its first cause and its root. A single step between them is not worth collapsing. */
-function links(chain: readonly Step[], isLong: boolean, seen: Set<Entry>): TemplateResult {
-  const one = (seen: Set<Entry>) => (cause: Step) => link(cause, cause === chain.at(-1), isLong, seen);
-  if (!isLong || chain.length < 4) return html`<ol class="chain">${chain.map(one(seen))}</ol>`;
+function causeList(chain: readonly Step[], isLong: boolean, markedTerms: Set<Entry>): TemplateResult {
+  const one = (markedTerms: Set<Entry>) => (cause: Step) =>
+    causeItem(cause, cause === chain.at(-1), isLong, markedTerms);
+  if (!isLong || chain.length < 4) return html`<ol class="chain">${chain.map(one(markedTerms))}</ol>`;
   const between = chain.slice(1, -1);
-  return html`<ol class="chain">${chain.slice(0, 1).map(one(seen))}
-    <li class="between"><details><summary>${whyWords.stepsBetween(between.length)}</summary><ol class="chain">${between.map(one(new Set(seen)))}</ol></details></li>
-    ${chain.slice(-1).map(one(seen))}</ol>`;
+  return html`<ol class="chain">${chain.slice(0, 1).map(one(markedTerms))}
+    <li class="between"><details><summary>${whyWords.stepsBetween(between.length)}</summary><ol class="chain">${between.map(one(new Set(markedTerms)))}</ol></details></li>
+    ${chain.slice(-1).map(one(markedTerms))}</ol>`;
 }

@@ -1,30 +1,30 @@
 // Dragging a connection sideways adds latency: the further, the more. Keyboard users have the connection's menu.
 
-import type { Thing } from '../model/thing';
-import { html } from './nodes';
-import { meaningOf } from './things';
+import type { Entity } from '../model/entity';
+import { findInteraction } from './interaction';
+import { createElement } from './nodes';
 
-type Connection = Thing & { kind: 'connection' };
+type Connection = Entity & { kind: 'connection' };
 
 interface Drag {
   link: Connection;
   x: number;
   y: number;
   /** Latency per message in ms; 0 below the drag threshold. */
-  by: number;
+  latency: number;
 }
 
-/** px. */
-const STILL = 12;
+/** A shorter movement, in px, is not a drag. */
+const DRAG_THRESHOLD = 12;
 
 export function onLinkDragged(
   root: HTMLElement,
   /** For a message or a parked request, the connection it is on. */
-  linkOf: (thing: Thing) => Thing,
-  said: (link: Connection, by: number) => string,
-  slow: (link: Connection, by: number) => void,
+  linkOf: (entity: Entity) => Entity,
+  describe: (link: Connection, latency: number) => string,
+  slow: (link: Connection, latency: number) => void,
 ): void {
-  const note = html('div', 'hw-drag');
+  const note = createElement('div', 'hw-drag');
   note.setAttribute('aria-hidden', 'true');
   note.hidden = true;
   root.append(note);
@@ -36,24 +36,24 @@ export function onLinkDragged(
   };
   root.addEventListener('pointerdown', (event) => {
     dragged = false;
-    const found = event.button === 0 ? meaningOf(event.composedPath())?.meaning.thing : undefined;
-    const thing = found && linkOf(found);
-    const isLink = thing?.kind === 'connection' && thing.to !== null;
-    drag = isLink ? { link: thing, x: event.clientX, y: event.clientY, by: 0 } : null;
+    const hit = event.button === 0 ? findInteraction(event.composedPath())?.interaction.entity : undefined;
+    const entity = hit && linkOf(hit);
+    const isLink = entity?.kind === 'connection' && entity.to !== null;
+    drag = isLink ? { link: entity, x: event.clientX, y: event.clientY, latency: 0 } : null;
   });
   root.addEventListener('pointermove', ({ clientX, clientY, pointerId }) => {
     if (drag === null) return;
-    drag.by = latencyAt(Math.hypot(clientX - drag.x, clientY - drag.y));
-    if (drag.by > 0 && !root.hasPointerCapture(pointerId)) root.setPointerCapture(pointerId);
-    note.hidden = drag.by === 0;
+    drag.latency = latencyAt(Math.hypot(clientX - drag.x, clientY - drag.y));
+    if (drag.latency > 0 && !root.hasPointerCapture(pointerId)) root.setPointerCapture(pointerId);
+    note.hidden = drag.latency === 0;
     note.style.setProperty('--x', `${clientX}px`);
     note.style.setProperty('--y', `${clientY}px`);
-    note.textContent = said(drag.link, drag.by);
+    note.textContent = describe(drag.link, drag.latency);
   });
   root.addEventListener('pointerup', () => {
-    if (drag !== null && drag.by > 0) {
+    if (drag !== null && drag.latency > 0) {
       dragged = true;
-      slow(drag.link, drag.by);
+      slow(drag.link, drag.latency);
     }
     end();
   });
@@ -70,10 +70,10 @@ export function onLinkDragged(
   );
 }
 
-/** Latency in ms, to two digits. It grows with the square of the distance and reaches 1 s at 320 px. */
-export function latencyAt(way: number): number {
-  if (way < STILL) return 0;
-  const exact = Math.max(1, (way * way) / 100);
+/** The latency in ms for a drag of `distance` px, to two significant digits. It grows quadratically and reaches 1 s at 320 px. */
+export function latencyAt(distance: number): number {
+  if (distance < DRAG_THRESHOLD) return 0;
+  const exact = Math.max(1, (distance * distance) / 100);
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(exact)) - 1);
   return Math.round(exact / unit) * unit;
 }

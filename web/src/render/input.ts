@@ -1,37 +1,38 @@
-// Pointer and keys on a picture, the same for the stage and the overview: select, open a menu, show a tip, walk with the arrows.
+// Handles pointer and keyboard input for the stage and the overview: selection, menus, tooltips and arrow-key navigation.
 
-import type { Seen } from '../engine/engine';
 import type { Board } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
 import type { Download } from '../model/downloads';
-import type { Thing } from '../model/thing';
+import type { Entity } from '../model/entity';
 import type { Frame } from '../scene/frame';
-import { adopt } from './nodes';
-import { onMenuAsked } from './press';
-import type { Stops } from './stops';
-import { type Meaning, meaningOf } from './things';
-import { Tip, tipCss } from './tip';
-import { Walk } from './walk';
+import type { FocusTargets } from './focus_targets';
+import { findInteraction, type Interaction } from './interaction';
+import { KeyboardNavigation } from './keyboard';
+import { onMenuRequest } from './menu_request';
+import { adoptStyle } from './nodes';
+import { Tooltip, tooltipCss } from './tooltip';
 
+/** The callbacks through which a picture reports what the user wants. */
 export interface PictureIntents {
-  /** For the scripts that only some pictures need. */
+  /** Loads a script that only some pictures need. */
   download: Download;
   /** With `add`, extends the selection. */
-  select(thing: Thing, add: boolean): void;
+  select(entity: Entity, add: boolean): void;
   /** Brings a partition onto the stage. */
   open(partition: string): void;
-  /** Opens the menu of a thing beside a place. */
-  menu(thing: Thing, at: DOMRect): void;
-  /** The picture needs another part of the engine's board than before. */
-  see(sight: Seen): void;
+  /** Opens an item's menu next to a rectangle on screen. */
+  menu(entity: Entity, at: DOMRect): void;
+  /** Asks the engine for a different part of the board. */
+  setViewport(viewport: Viewport): void;
 }
 
-interface Found {
-  meaning: Meaning;
+interface Hit {
+  interaction: Interaction;
   at: DOMRect;
 }
 
-/** A click on these opens their menu. For everything else it takes the second button, the menu key or a long press. */
-const actors: readonly Thing['kind'][] = [
+/** A click on these kinds opens their menu. Others need a right click, the menu key or a long press. */
+const KINDS_WITH_MENU: readonly Entity['kind'][] = [
   'broker',
   'controller',
   'partition',
@@ -43,74 +44,74 @@ const actors: readonly Thing['kind'][] = [
 
 export class Input {
   readonly #root: HTMLElement;
-  readonly #stops: Stops;
+  readonly #targets: FocusTargets;
   readonly #intents: PictureIntents;
   readonly #board: () => Board | undefined;
-  readonly #tip = new Tip();
-  readonly #walk: Walk;
+  readonly #tip = new Tooltip();
+  readonly #keyboard: KeyboardNavigation;
 
-  constructor(root: HTMLElement, stops: Stops, intents: PictureIntents, board: () => Board | undefined) {
+  constructor(root: HTMLElement, targets: FocusTargets, intents: PictureIntents, board: () => Board | undefined) {
     this.#root = root;
-    this.#stops = stops;
+    this.#targets = targets;
     this.#intents = intents;
     this.#board = board;
-    this.#walk = new Walk(root, stops.byKey, (event) => this.#act(event));
-    adopt(root, tipCss);
+    this.#keyboard = new KeyboardNavigation(root, targets.byKey, (event) => this.#act(event));
+    adoptStyle(root, tooltipCss);
     root.append(this.#tip.element);
     root.addEventListener('click', (event) => this.#act(event));
-    // A shift click selects one more thing, and no text.
+    // Shift-click extends the selection, so the browser must not select text.
     root.addEventListener('mousedown', (event) => {
       if (!event.shiftKey) return;
       event.preventDefault();
       (event.target as Element).closest<HTMLElement>('[tabindex]')?.focus();
     });
-    onMenuAsked(root, (event) => this.#openMenu(event));
+    onMenuRequest(root, (event) => this.#openMenu(event));
     root.addEventListener('pointerover', (event) => this.#showTip(this.#find(event)));
     root.addEventListener('pointerleave', () => this.#tip.hide());
   }
 
-  /** Lets `draw` change the picture, and keeps the focus in it if what had the focus goes. */
+  /** Calls `draw`, and keeps the focus inside the picture if the focused element is removed. */
   redraw({ selected, also }: Frame, draw: () => void): void {
-    const { focused } = this.#walk;
-    this.#stops.selected = selected;
-    this.#stops.also = also;
+    const { focused } = this.#keyboard;
+    this.#targets.selected = selected;
+    this.#targets.also = also;
     draw();
-    this.#stops.forget();
-    this.#walk.keep(focused);
+    this.#targets.prune();
+    this.#keyboard.keep(focused);
     this.#tip.hide();
   }
 
   #act(event: Event): void {
-    const { thing, opens, acts } = this.#find(event)?.meaning ?? {};
-    if (acts !== undefined) acts();
-    else if (opens !== undefined) this.#intents.open(opens);
-    else if (thing && (event as MouseEvent | KeyboardEvent).shiftKey) this.#intents.select(thing, true);
-    else if (thing && actors.includes(thing.kind)) this.#openMenu(event);
-    else if (thing) this.#intents.select(thing, false);
+    const { entity, opensPartition, onActivate } = this.#find(event)?.interaction ?? {};
+    if (onActivate !== undefined) onActivate();
+    else if (opensPartition !== undefined) this.#intents.open(opensPartition);
+    else if (entity && (event as MouseEvent | KeyboardEvent).shiftKey) this.#intents.select(entity, true);
+    else if (entity && KINDS_WITH_MENU.includes(entity.kind)) this.#openMenu(event);
+    else if (entity) this.#intents.select(entity, false);
   }
 
   /** The thing that an event targets, and its position. */
-  #find(event: Event): Found | null {
-    // A click made by a key has no place, and a `detail` of 0.
-    const isAimed = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);
-    const found = meaningOf(event.composedPath());
-    if (!found) return null;
-    const { element, meaning } = found;
-    if (isAimed && meaning.thing?.kind === 'connection')
-      return { meaning, at: new DOMRect(event.clientX, event.clientY) };
-    return { meaning, at: element.getBoundingClientRect() };
+  #find(event: Event): Hit | null {
+    // A click from the keyboard has no coordinates, and its `detail` is 0.
+    const hasCoordinates = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);
+    const hit = findInteraction(event.composedPath());
+    if (!hit) return null;
+    const { element, interaction } = hit;
+    if (hasCoordinates && interaction.entity?.kind === 'connection')
+      return { interaction, at: new DOMRect(event.clientX, event.clientY) };
+    return { interaction, at: element.getBoundingClientRect() };
   }
 
   #openMenu(event: Event): void {
-    const found = this.#find(event);
-    if (!found?.meaning.thing) return;
+    const hit = this.#find(event);
+    if (!hit?.interaction.entity) return;
     this.#tip.hide();
-    this.#intents.menu(found.meaning.thing, found.at);
+    this.#intents.menu(hit.interaction.entity, hit.at);
   }
 
-  #showTip(found: Found | null): void {
+  #showTip(hit: Hit | null): void {
     const board = this.#board();
-    if (found && board) this.#tip.show(board, found.meaning, found.at, this.#root);
+    if (hit && board) this.#tip.show(board, hit.interaction, hit.at, this.#root);
     else this.#tip.hide();
   }
 }

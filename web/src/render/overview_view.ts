@@ -3,9 +3,9 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
-import type { Seen } from '../engine/engine';
 import type { Board, TopicView } from '../engine/view';
-import { MOST_BROKERS } from '../model/picture';
+import type { Viewport } from '../engine/viewport';
+import { MAX_BROKERS } from '../model/picture';
 import type { Frame } from '../scene/frame';
 import {
   type Health,
@@ -19,45 +19,45 @@ import {
 } from '../scene/overview';
 import { boardText } from '../text/board';
 import { overviewText as text } from '../text/overview';
+import { FocusTargets } from './focus_targets';
 import { Input, type PictureIntents } from './input';
-import { adopt, html as element, scaleOf } from './nodes';
+import { adoptStyle, createElement, scaleOf } from './nodes';
 import style from './overview.css?inline';
-import { means } from './stage/parts';
+import { interactive } from './stage/parts';
 import { tile } from './stage/tile';
-import { Stops } from './stops';
 import { styled } from './styled';
 
 /** What the overview adds to the stage's request for a board. */
-export type OverviewSight = Pick<Seen, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
+export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
 
-/** In em: the narrowest and the widest column, and the brokers' names on a narrow and a wide screen. */
-const [LEAST_COLUMN, MOST_COLUMN, NARROW_NAMES, WIDE_NAMES] = [2.1, 12, 6.3, 14];
-/** px of a cell of a topic's map, for a mouse and for a finger. */
+/** Widths in em: the minimum and maximum of a column, and the column of broker names on a narrow and a wide screen. */
+const [MIN_COLUMN, MAX_COLUMN, NARROW_NAMES, WIDE_NAMES] = [2.1, 12, 6.3, 14];
+/** The size in px of a cell in a topic's health map, for a mouse and for touch. */
 const [MAP_CELL, TOUCH_MAP_CELL] = [10, 24];
 
 export class OverviewView {
-  readonly #content = element('div', '');
-  readonly #root = element('div', 'ov', this.#content);
-  readonly #stops = new Stops();
+  readonly #content = createElement('div', '');
+  readonly #root = createElement('div', 'ov', this.#content);
+  readonly #targets = new FocusTargets();
   readonly #input: Input;
   readonly #pick: (partition: string) => void;
-  readonly #see: (sight: OverviewSight) => void;
+  readonly #setViewport: (viewport: OverviewViewport) => void;
   // Drawing changes the height, which an observer must not do in its own callback.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
-  /** The width in px, and the size of text. */
+  /** The width and the font size, in px. */
   #size = { width: 0, em: 14 };
   #page: Page = { first: 0, count: 1, topic: null, find: '', troubled: false };
   #frame: Frame | null = null;
   #onStage: readonly string[] = [];
-  /** The partition whose page was last turned to. */
+  /** The partition on the stage that the overview last paged to. */
   #followed: string | undefined;
 
-  constructor(host: HTMLElement, intents: PictureIntents, see: (sight: OverviewSight) => void) {
+  constructor(host: HTMLElement, intents: PictureIntents, setViewport: (viewport: OverviewViewport) => void) {
     this.#pick = intents.open;
-    this.#see = see;
+    this.#setViewport = setViewport;
     host.append(this.#root);
-    adopt(host, style);
-    this.#input = new Input(this.#root, this.#stops, intents, () => this.#frame?.board);
+    adoptStyle(host, style);
+    this.#input = new Input(this.#root, this.#targets, intents, () => this.#frame?.board);
     this.#resized.observe(this.#root);
   }
 
@@ -90,26 +90,26 @@ export class OverviewView {
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;
-    const count = Math.max(1, Math.floor((size.width / size.em - this.#names) / LEAST_COLUMN));
+    const count = Math.max(1, Math.floor((size.width / size.em - this.#names) / MIN_COLUMN));
     this.#page = { ...this.#page, count };
     this.#follow(this.#frame.board);
   }
 
-  /** Turns to the page of the partition that is on the stage. A search stays where it is. */
+  /** Goes to the page of the partition that is on the stage, unless a search is active. */
   #follow({ partitions, topics }: Board): void {
     const shown = partitions.find(({ name }) => name === this.#onStage[0]);
     const { count } = this.#page;
     this.#followed = this.#onStage[0];
     const index = (topics.length === 0 ? shown?.row : shown?.partition) ?? 0;
-    this.#turn(
+    this.#setPage(
       shown === undefined || isSearch(this.#page) ? {} : { topic: shown.topic, first: index - (index % count) },
     );
   }
 
-  #turn(change: Partial<Page>): void {
+  #setPage(change: Partial<Page>): void {
     this.#page = { ...this.#page, ...change };
     const { topic, ...rest } = this.#page;
-    this.#see({ ...rest, unfolded: topic === null ? [] : [topic] });
+    this.#setViewport({ ...rest, unfolded: topic === null ? [] : [topic] });
     this.#draw();
   }
 
@@ -120,7 +120,7 @@ export class OverviewView {
     const { first, count } = this.#page;
     // The list has become shorter, as when partitions recover or time runs backwards.
     if (first > 0 && first >= scene.total) {
-      this.#turn({ first: Math.max(0, Math.ceil(scene.total / count) - 1) * count });
+      this.#setPage({ first: Math.max(0, Math.ceil(scene.total / count) - 1) * count });
       return;
     }
     const content = html`${board.topics.length === 0 ? nothing : this.#topics(board, scene)}${this.#grid(scene)}
@@ -134,12 +134,12 @@ export class OverviewView {
     const field = (event: Event) => event.target as HTMLInputElement;
     const topic = (one: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${one.name === this.#page.topic}
-        ${means({ acts: () => this.#turn({ topic: one.name, first: 0 }) }, this.#stops, `topic|${one.name}`)}><b>${one.name}</b> ${text.topic(one)}</span>
+        ${interactive({ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }, this.#targets, `topic|${one.name}`)}><b>${one.name}</b> ${text.topic(one)}</span>
       ${guard([one.name, one.health, this.#size], () => this.#map(one))}
     </li>`;
     return html`<div class="ov-finder">
-        <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#turn({ find: field(event).value.trim(), first: 0 })} />
-        <label><input type="checkbox" @change=${(event: Event) => this.#turn({ troubled: field(event).checked, first: 0 })} /> ${text.onlyTroubled}</label>
+        <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ find: field(event).value.trim(), first: 0 })} />
+        <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ troubled: field(event).checked, first: 0 })} /> ${text.onlyTroubled}</label>
         <span class="ov-counts" role="status">${text.counts(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
       <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topic)}</ul>`;
@@ -167,20 +167,20 @@ export class OverviewView {
     const { first, count } = this.#page;
     const button = (label: string, sign: string, to: number) => {
       const isThere = to > -count && to < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!isThere} @click=${() => isThere && this.#turn({ first: Math.max(0, to) })}>${sign}</button>`;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!isThere} @click=${() => isThere && this.#setPage({ first: Math.max(0, to) })}>${sign}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', first - count)}
       ${text.page(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {
-    const ems = Math.min(MOST_COLUMN, (this.#size.width / this.#size.em - this.#names) / Math.max(1, columns.length));
+    const ems = Math.min(MAX_COLUMN, (this.#size.width / this.#size.em - this.#names) / Math.max(1, columns.length));
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
-      const said = warning === '' ? name : `${name}: ${warning}`;
-      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${said} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
-        ${means({ thing: { kind: 'partition', name }, opens: name, said }, this.#stops, `partition|${name}`)}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
+      const description = warning === '' ? name : `${name}: ${warning}`;
+      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
+        ${interactive({ entity: { kind: 'partition', name }, opensPartition: name, description }, this.#targets, `partition|${name}`)}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
     };
-    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MOST_BROKERS} ?data-narrow=${this.#names === NARROW_NAMES}
+    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#names === NARROW_NAMES}
       ${styled(`--columns:${this.#names}em repeat(${Math.max(1, columns.length)},${ems.toFixed(3)}em)`)}>
       <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + 2}/span ${span}`)}>${name}</b>`)}</div>
       <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
@@ -190,13 +190,13 @@ export class OverviewView {
 
   #row({ broker, state, tiles }: OverviewRow, ems: number): TemplateResult {
     const { id, rack, leads } = broker;
-    const thing = { kind: 'broker', id } as const;
+    const entity = { kind: 'broker', id } as const;
     const facts = [rack !== null && boardText.rack(rack), state || text.leads(leads)].filter(Boolean).join(' · ');
-    const said = `${boardText.broker(id)}: ${facts}`;
+    const description = `${boardText.broker(id)}: ${facts}`;
     return html`<div class="ov-row" role="row" data-ov-broker=${id}>
-      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${said} aria-selected=${this.#stops.isSelected(thing) || nothing} ?data-warns=${state !== ''}
-        ${means({ thing, said }, this.#stops, `broker|${id}`)}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((one) => tile(one.tile, '', `grid-column:${one.column + 2}`, tileWords(one.tile, ems), this.#stops))}
+      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${this.#targets.isSelected(entity) || nothing} ?data-warns=${state !== ''}
+        ${interactive({ entity, description }, this.#targets, `broker|${id}`)}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
+      ${tiles.map((one) => tile(one.tile, '', `grid-column:${one.column + 2}`, tileWords(one.tile, ems), this.#targets))}
     </div>`;
   }
 }

@@ -1,7 +1,7 @@
 // Style sheets shared by all elements of a page. They are constructed, so a strict content security policy allows them.
 
 const sheets = new Map<string, CSSStyleSheet>();
-/** What our `rem` lengths are multiplied by. The first element of the page decides. */
+/** The factor applied to all `rem` lengths. The first playground element on the page sets it. */
 let remScale: number | undefined;
 
 export function sheet(css: string): CSSStyleSheet {
@@ -34,7 +34,7 @@ export function fitRemTo(root: ShadowRoot): void {
   probe.remove();
 }
 
-/** In a media query a `rem` does not depend on the page, so it stays. */
+/** Applies `remScale` to a style sheet. Media queries are skipped, because their `rem` does not depend on the page. */
 function scaled(css: string): string {
   const scale = remScale ?? 1;
   if (scale === 1) return css;

@@ -1,45 +1,46 @@
-// The input of rendering: a board, a time, and the user's selection and options.
+// A frame is the input of rendering: the engine's snapshot of the cluster (the board), a time, and the user's selection and
+// options.
 
-import type { Seen } from '../engine/engine';
-import type { Board, Happened } from '../engine/view';
+import type { Board, TimedEvent } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
+import type { Entity } from '../model/entity';
 import type { Acks } from '../model/intent';
 import type { Shown, State } from '../model/state';
-import type { Thing } from '../model/thing';
 
 export interface Frame {
   /** Compared by identity: it stays the same object until the position or branch changes. */
   board: Board;
-  /** µs; moves on between two positions, so that messages travel. */
+  /** Simulated time in µs. It also advances between two positions, so that messages move smoothly. */
   time: number;
-  /** Partitions and processes the caption speaks of. */
+  /** The partitions, processes and records (`orders-0@42`) that the caption mentions. */
   focus: string[];
-  selected: Thing | null;
+  selected: Entity | null;
   /** The rest of a multiple selection. */
-  also: readonly Thing[];
-  /** The partition that the person has picked for the stage. */
+  also: readonly Entity[];
+  /** The partition that the user has picked for the stage. */
   openPartition: string | null;
   /** Draw messages at rest, halfway along their route. */
   reducedMotion: boolean;
-  /** The layer of internals is shown. */
+  /** Whether the Internals layer is shown. */
   internals: boolean;
-  /** Idle fetches and heartbeats are drawn too. */
+  /** Whether idle fetches and heartbeats are drawn. */
   idleMessages: boolean;
-  /** How far each log is flushed to disk is shown. */
+  /** Whether each log's flushed offset is shown. */
   diskLayer: boolean;
-  /** Of the whole run. */
+  /** The partitions, captions and acts of the whole run, not only of this position. */
   timeline: Pick<Shown['timeline'], 'partitions' | 'captions' | 'acts'>;
   caption: Shown['caption'];
   /** The latest events, up to this position. */
-  happened: readonly Happened[];
-  /** Free play. */
+  happened: readonly TimedEvent[];
+  /** True in free play, false in a story. */
   live: boolean;
   /** False with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
-  /** Signs glide to their new places: only while playing, never while scrubbing. */
-  glides: boolean;
-  /** A wait is being passed over. */
-  rushes: boolean;
+  /** Whether CSS transitions are on: only while playing, never while scrubbing. */
+  animates: boolean;
+  /** Whether playback is fast-forwarding through a long wait. */
+  skipsWait: boolean;
 }
 
 export function frameOf(state: State, shown: Shown, canAct = true): Frame {
@@ -61,27 +62,27 @@ export function frameOf(state: State, shown: Shown, canAct = true): Frame {
     live: shown.live,
     canAct,
     acks: state.draft.acks,
-    glides: playing !== null && !reducedMotion,
-    rushes: state.passing?.fold != null,
+    animates: playing !== null && !reducedMotion,
+    skipsWait: state.passing?.fold != null,
   };
 }
 
-const calmBoards = new WeakMap<Board, Board>();
+const filteredBoards = new WeakMap<Board, Board>();
 
 /**
- * Where a set-up ends, its last handshakes and empty fetches are still under way. The picture on which an embed waits leaves
- * them out, as they are not what the story is about. They appear once the reader moves.
+ * At the end of a story's set-up, handshakes and empty fetches are still in flight. An embed's opening picture hides them,
+ * because they are not what the story is about. They appear once the reader moves in time.
  */
 function withoutSetUpTraffic(board: Board): Board {
-  const calm = calmBoards.get(board) ?? {
+  const filtered = filteredBoards.get(board) ?? {
     ...board,
     messages: board.messages.filter(({ parts }) => parts.some(({ records }) => records > 0)),
   };
-  calmBoards.set(board, calm);
-  return calm;
+  filteredBoards.set(board, filtered);
+  return filtered;
 }
 
-/** Everything else that a picture shows follows from these. */
+/** The fields that determine a picture, apart from the time and `focus`. */
 const inputs = [
   'board',
   'selected',
@@ -94,10 +95,10 @@ const inputs = [
   'caption',
   'canAct',
   'acks',
-  'glides',
+  'animates',
 ] as const;
 
-/** Whether only time has passed from one frame to the other. */
+/** Whether two frames differ only in their time. */
 export function isSamePicture(a: Frame, b: Frame): boolean {
   return inputs.every((name) => a[name] === b[name]) && a.focus.join() === b.focus.join();
 }
@@ -105,8 +106,11 @@ export function isSamePicture(a: Frame, b: Frame): boolean {
 /** Up to this many partitions, the whole board is requested. */
 const WHOLE_BOARD = 40;
 
-/** What the stage asks of the engine: the logs that it draws, and whatever is selected. */
-export function sightOf({ selected }: Frame, drawn: readonly string[]): Pick<Seen, 'whole' | 'open' | 'message'> {
+/** The part of the board that the stage needs: the logs that it draws, and the selected item. */
+export function viewportOf(
+  { selected }: Frame,
+  drawn: readonly string[],
+): Pick<Viewport, 'whole' | 'open' | 'message'> {
   const named = partitionOf(selected);
   return {
     whole: WHOLE_BOARD,
@@ -115,7 +119,7 @@ export function sightOf({ selected }: Frame, drawn: readonly string[]): Pick<See
   };
 }
 
-const partitionOf = (thing: Thing | null): string | null => {
-  if (thing?.kind === 'record' || thing?.kind === 'replica') return thing.partition;
-  return thing?.kind === 'partition' ? thing.name : null;
+const partitionOf = (entity: Entity | null): string | null => {
+  if (entity?.kind === 'record' || entity?.kind === 'replica') return entity.partition;
+  return entity?.kind === 'partition' ? entity.name : null;
 };

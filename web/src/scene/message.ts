@@ -1,47 +1,47 @@
-// A message: its sign, its words, and how far it has come. Pure in the time, so that seeking is exact.
+// A message's symbol, label and position. The position is a pure function of the time, so seeking is exact.
 
 import type { Board, LinkState, MessageKind, MessagePartView, MessageView } from '../engine/view';
 import { boardText as text } from '../text/board';
 import { nodeName } from '../text/quantity';
-import { along, type Route, round } from './route';
+import { pointAlong, type Route, round } from './route';
 
 export interface Flight {
-  /** From the one who asks to the one who answers. */
-  way: Route;
-  /** It is an answer, and travels the way backwards. */
-  back: boolean;
+  /** Runs from the requester to the responder. */
+  route: Route;
+  /** A response travels the route backwards. */
+  isReversed: boolean;
   held: boolean;
   sentAt: number;
   deliverAt: number | null;
 }
 
-export const isAnswer = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
+export const isResponse = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
 
-export const endsOf = (message: MessageView): Omit<Ends, 'partition'> =>
-  isAnswer(message) ? { asker: message.to, hub: message.from } : { asker: message.from, hub: message.to };
+export const endpointsOf = (message: MessageView): Omit<Endpoints, 'partition'> =>
+  isResponse(message)
+    ? { requester: message.to, responder: message.from }
+    : { requester: message.from, responder: message.to };
 
 export type Glyph = 'request' | 'records' | 'news' | 'done' | 'error' | 'proposal' | 'pulse' | 'question' | 'answer';
 
-export const drawnRecords = 5;
-
-/** A token's progress from 0 (sender) to 1; one half if it is drawn at rest. */
-export function progress(token: Flight, time: number, reducedMotion: boolean): number {
-  if (reducedMotion || token.held || token.deliverAt === null) return 0.5;
-  const whole = token.deliverAt - token.sentAt;
-  return whole <= 0 ? 1 : Math.min(1, Math.max(0, (time - token.sentAt) / whole));
+/** A message's progress from 0 (sender) to 1 (receiver). A message that is not moving is drawn halfway. */
+export function progress(flight: Flight, time: number, reducedMotion: boolean): number {
+  if (reducedMotion || flight.held || flight.deliverAt === null) return 0.5;
+  const whole = flight.deliverAt - flight.sentAt;
+  return whole <= 0 ? 1 : Math.min(1, Math.max(0, (time - flight.sentAt) / whole));
 }
 
-export interface Spot {
+export interface Pose {
   x: number;
   y: number;
-  /** Degrees; 0 looks right. */
-  turn: number;
+  /** In degrees; 0 points right. */
+  angle: number;
 }
 
-export function spot(token: Flight, time: number, reducedMotion: boolean): Spot {
-  const done = progress(token, time, reducedMotion);
-  const at = along(token.way, token.back ? 1 - done : done);
-  return { x: round(at.x), y: round(at.y), turn: token.back ? at.turn + 180 : at.turn };
+export function positionAt(flight: Flight, time: number, reducedMotion: boolean): Pose {
+  const done = progress(flight, time, reducedMotion);
+  const at = pointAlong(flight.route, flight.isReversed ? 1 - done : done);
+  return { x: round(at.x), y: round(at.y), angle: flight.isReversed ? at.angle + 180 : at.angle };
 }
 
 export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph {
@@ -77,7 +77,7 @@ export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph 
   }
 }
 
-/** What a message says about one partition, or else its API. */
+/** A short label for what a message says about one partition. Messages without a partition show their API name. */
 export function messageLabel(message: MessageView, part: MessagePartView | null): string {
   if (part?.error) return part.error;
   switch (message.kind) {
@@ -97,24 +97,23 @@ export function messageLabel(message: MessageView, part: MessagePartView | null)
   }
 }
 
-export function messageSaid(message: MessageView, part: MessagePartView | null): string {
+export function describeMessage(message: MessageView, part: MessagePartView | null): string {
   return text.messageSaid(message.api, nodeName(message.from), nodeName(message.to), messageLabel(message, part));
 }
 
-/** A connection as the person sees it: between two processes, in one partition's row or above all rows. */
-export interface Ends {
+/** The two ends of a drawn connection. `partition` is set if the line belongs to one partition's column. */
+export interface Endpoints {
   /** The responding end: the leader for a Fetch, the broker for a client. */
-  hub: string;
-  /** Who asked. */
-  asker: string;
+  responder: string;
+  requester: string;
   partition: string | null;
 }
 
 /** The worst state of the connections that this line represents, in either direction. */
-export function linkState(board: Board, { hub, asker, partition }: Ends): LinkState | null {
-  const brokers = [hub, asker].every((end) => board.brokers.some(({ node }) => node === end));
+export function linkState(board: Board, { responder, requester, partition }: Endpoints): LinkState | null {
+  const brokers = [responder, requester].every((end) => board.brokers.some(({ node }) => node === end));
   const states = board.links
-    .filter(({ from, to }) => (from === hub && to === asker) || (from === asker && to === hub))
+    .filter(({ from, to }) => (from === responder && to === requester) || (from === requester && to === responder))
     .filter(({ purpose }) => purpose === null || !brokers || partition === null || purpose === 'fetch')
     .map(({ state }) => state);
   return (['cut', 'held', 'slow'] as const).find((state) => states.includes(state)) ?? null;

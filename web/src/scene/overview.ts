@@ -1,4 +1,4 @@
-// The overview of many partitions, with the axes of the stage: brokers are rows, partitions are columns, and a replica is a tile.
+// Lays out the overview of many partitions. As on the stage, brokers are rows and partitions are columns; each replica is a tile.
 // It shows as many columns as fit, one page at a time.
 
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
@@ -8,11 +8,11 @@ import { brokerState } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** Which partitions are wanted. `first` and `count` number them as the engine's `row` does. */
+/** The partitions to show. `first` and `count` refer to the `row` numbers that the engine gives partitions. */
 export interface Page {
   first: number;
   count: number;
-  /** Of a cluster that is too large to be given whole: the topic whose partitions are listed, unless there is a search. */
+  /** In a paginated cluster, the topic whose partitions are listed. A search overrides it. */
   topic: string | null;
   find: string;
   troubled: boolean;
@@ -20,17 +20,17 @@ export interface Page {
 
 export interface OverviewRow {
   broker: BrokerView;
-  /** What is wrong with it, in words. */
+  /** The broker's abnormal conditions; empty if it is healthy. */
   state: string;
   tiles: { column: number; tile: TileScene }[];
 }
 
 export interface OverviewScene {
   columns: { partition: PartitionView; warning: string }[];
-  /** Runs of columns of one topic. */
+  /** Topic headings, each spanning the columns of its partitions. */
   topics: { name: string; column: number; span: number }[];
   rows: OverviewRow[];
-  /** Of all pages. */
+  /** The number of partitions on all pages. */
   total: number;
 }
 
@@ -68,7 +68,7 @@ function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: Part
   return underReplicated ? text.inSync(isr.length, assigned.length) : '';
 }
 
-/** A tile's text, for a column so many em wide. */
+/** The longest text for a tile that fits a column `ems` wide. */
 export function tileWords({ sign, end, behind }: TileScene, ems: number): string {
   const lag = behind > 0 ? text.behind(behind) : '';
   const wordings = [[sign, end, lag && `(${lag})`], [sign, lag || end], [sign || lag]];
@@ -78,7 +78,10 @@ export function tileWords({ sign, end, behind }: TileScene, ems: number): string
 
 export type Health = keyof typeof text.health;
 
-/** How a cell of a topic's map is drawn. Well: pale. Under-replicated: half full. Under min ISR: full. No leader: a cross. */
+/**
+ * The SVG path of a cell in a topic's health map: `w` healthy (pale), `u` under-replicated (half filled), `m` under min ISR
+ * (filled), `n` no leader (a cross).
+ */
 const cellPaths: Record<Health, (size: number) => string> = {
   w: (size) => `h${size}v${size}h${-size}z`,
   u: (size) => `h${size}v${size}h${-size}zl${size} ${size}v${-size}z`,

@@ -1,4 +1,4 @@
-// A replica and its broker: role, marks and state in words, and all of it as one text for a screen reader.
+// Text for a replica and its broker: role, state, and a full description for screen readers.
 
 import type { Board, BrokerView, PartitionView, RecordView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -8,31 +8,33 @@ import type { Frame } from './frame';
 export type RecordState = 'below' | 'above' | 'unknown';
 
 /** The replica's own view of its role, compared with the controller's metadata. */
-export function roleOf({ standing, leaderEpoch }: ReplicaView, broker: BrokerView): string {
+export function roleOf(replica: ReplicaView, broker: BrokerView): string {
+  const { standing, leaderEpoch, logStartOffset, logEndOffset } = replica;
   return {
     leads: text.leader,
     'believes-to-lead': text.believesToLead(leaderEpoch),
     unaware: text.notYetLeader,
     follows: text.follower,
     'follows-in-other-epoch': text.followerInEpoch(leaderEpoch),
-    offline: broker.state === 'down' ? text.logOnDisk : text.offline,
+    offline: broker.state === 'down' && logEndOffset > logStartOffset ? text.logOnDisk : text.offline,
   }[standing];
 }
 
-function knownBy(partition: PartitionView): { broker: number; offset: number }[] {
+/** Each follower's log end offset as the leader knows it. */
+function followerOffsets(partition: PartitionView): { broker: number; offset: number }[] {
   return partition.replicas.flatMap(({ broker, leaderKnows }) =>
     leaderKnows === null ? [] : [{ broker, offset: leaderKnows }],
   );
 }
 
-export interface Reader {
+export interface ConsumerOffsets {
   node: string;
   position: number | null;
   saved: number | null;
 }
 
 /** Consumers that read from this replica. */
-export function readersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView): Reader[] {
+export function consumersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView): ConsumerOffsets[] {
   return board.consumers.flatMap(({ node, partitions }) =>
     partitions
       .filter(({ partition, readsFrom }) => partition === name && readsFrom === broker)
@@ -45,20 +47,21 @@ export function recordState({ committed }: Pick<RecordView, 'committed'>): Recor
   return committed ? 'below' : 'above';
 }
 
-/** Empty while it runs as usual. */
+/** The broker's abnormal conditions as a comma-separated list. Empty for a healthy broker. */
 export function brokerState({ state, fenced, slowDisk }: BrokerView): string {
   return [text.state[state], fenced && state !== 'fenced' && text.fencedByController, slowDisk > 0 && text.slowDisk]
     .filter(Boolean)
     .join(', ');
 }
 
+/** The labels for a replica that is being reassigned, is preferred or is in the ELR. */
 export function marksOf(replica: ReplicaView): string[] {
   return (['adding', 'removing', 'preferred', 'inElr'] as const)
     .filter((mark) => replica[mark])
     .map((mark) => text[mark]);
 }
 
-export function replicaSaid(
+export function describeReplica(
   { board, diskLayer }: Frame,
   partition: PartitionView,
   replica: ReplicaView,
@@ -73,8 +76,8 @@ export function replicaSaid(
     logStart: replica.logStartOffset,
     highWatermark: replica.highWatermark,
     logEnd: replica.logEndOffset,
-    leaderKnows: replica.role === 'leader' ? knownBy(partition) : [],
-    consumers: readersOf(board, partition, replica).map(({ node, position }) => ({ node, position })),
+    leaderKnows: replica.role === 'leader' ? followerOffsets(partition) : [],
+    consumers: consumersOf(board, partition, replica).map(({ node, position }) => ({ node, position })),
     divergesAt: replica.divergesAt,
     flushed: diskLayer ? replica.flushed : null,
   });

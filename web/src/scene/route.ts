@@ -1,17 +1,17 @@
-// A message's route: a polyline with rounded corners.
+// The route of a message or an arrow: a polyline with rounded corners.
 
 import type { Point } from './geometry';
 
 export interface Route {
   corners: readonly Point[];
-  /** The corners rounded: short straight pieces. */
+  /** The route as short straight segments, with the corners rounded. */
   points: Point[];
-  /** Length up to each point. */
+  /** The distance along the route to each of `points`. */
   lengths: number[];
 }
 
-/** Straight pieces through the corners, each corner rounded. */
-export function route(corners: readonly Point[], radius: number): Route {
+/** A route through `corners`, each rounded with at most `radius` px. */
+export function roundedRoute(corners: readonly Point[], radius: number): Route {
   const points: Point[] = [];
   const push = (point: Point): void => {
     const last = points.at(-1);
@@ -37,7 +37,7 @@ export function route(corners: readonly Point[], radius: number): Route {
 }
 
 /** The point and heading at a fraction (0 to 1) of the route. The heading is in degrees, with 0 pointing right. */
-export function along({ points, lengths }: Route, fraction: number): Point & { turn: number } {
+export function pointAlong({ points, lengths }: Route, fraction: number): Point & { angle: number } {
   const total = lengths.at(-1) ?? 0;
   const target = Math.min(1, Math.max(0, fraction)) * total;
   let index = lengths.findIndex((length) => length >= target);
@@ -50,11 +50,11 @@ export function along({ points, lengths }: Route, fraction: number): Point & { t
   return {
     x: from.x + (to.x - from.x) * share,
     y: from.y + (to.y - from.y) * share,
-    turn: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
+    angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
   };
 }
 
-export function path({ points }: Route): string {
+export function svgPath({ points }: Route): string {
   return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${round(x)} ${round(y)}`).join('');
 }
 
@@ -69,6 +69,7 @@ function towards(from: Point, to: Point, length: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
+/** A point of the quadratic Bézier curve from `a` to `b` whose control point is `corner`. */
 function bend(a: Point, corner: Point, b: Point, t: number): Point {
   const u = 1 - t;
   return {
@@ -77,10 +78,12 @@ function bend(a: Point, corner: Point, b: Point, t: number): Point {
   };
 }
 
-/** The same way without its first and last so many px, or as much of that as leaves its middle. */
-export function trimmed(way: Route, start: number, end: number): Route {
-  const total = way.lengths.at(-1) || 1;
+/** Removes `start` px from the route's beginning and `end` px from its end. The middle tenth always remains. */
+export function trimRoute(route: Route, start: number, end: number): Route {
+  const total = route.lengths.at(-1) || 1;
   const [from, to] = [Math.min(start, total * 0.45), Math.max(total - end, total * 0.55)];
-  const between = way.points.filter((_, index) => (way.lengths[index] ?? 0) > from && (way.lengths[index] ?? 0) < to);
-  return route([along(way, from / total), ...between, along(way, to / total)], 0);
+  const between = route.points.filter(
+    (_, index) => (route.lengths[index] ?? 0) > from && (route.lengths[index] ?? 0) < to,
+  );
+  return roundedRoute([pointAlong(route, from / total), ...between, pointAlong(route, to / total)], 0);
 }

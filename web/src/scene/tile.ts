@@ -1,7 +1,7 @@
-// A replica in brief: its role, where its log ends, and what is wrong with it. The overview is made of these tiles, and the stage
-// uses them for partitions that have no room for a log.
+// A tile summarises a replica: its role, its log end offset and its problems. The overview consists of tiles, and the stage uses
+// them for partitions whose logs do not fit.
 
-import type { PartitionView, ReplicaView, Standing } from '../engine/view';
+import type { PartitionView, ReplicaView, RoleStatus } from '../engine/view';
 import { boardText as text } from '../text/board';
 import { epochTones } from '../tokens/tokens';
 
@@ -16,14 +16,14 @@ export interface TileScene {
   /** Outside the ISR, or about to be. */
   out: boolean;
   diverges: boolean;
-  /** One character for its role, or for what is about to become of it. */
+  /** One character for the replica's role or status, such as a star for the leader. */
   sign: string;
   end: number;
   behind: number;
-  said: string;
+  description: string;
 }
 
-const roles: Record<Standing, TileScene['role']> = {
+const roles: Record<RoleStatus, TileScene['role']> = {
   leads: 'leader',
   'believes-to-lead': 'believes',
   unaware: 'follower',
@@ -32,7 +32,7 @@ const roles: Record<Standing, TileScene['role']> = {
   offline: 'offline',
 };
 
-/** In steps that are fine near zero and coarse above. */
+/** The filled share of a tile for a lag in records. The steps are finer near zero. */
 const fillOf = (behind: number): number =>
   behind <= 0 ? 1 : behind <= 2 ? 0.84 : behind <= 10 ? 0.66 : behind <= 100 ? 0.46 : 0.26;
 
@@ -62,6 +62,6 @@ export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene
     sign: signOf(replica, role),
     end,
     behind,
-    said: text.tileSaid(name, broker, marks, end, behind),
+    description: text.tileSaid(name, broker, marks, end, behind),
   };
 }

@@ -1,12 +1,12 @@
 // Where links lead, and how an address names a moment.
 
-import { beside } from '../engine/beside';
+import { packageUrl } from '../engine/package_url';
 import type { Shown } from '../model/state';
 import { language } from '../text/language';
 
 /** The page that opens a link: this one if it is the playground's own, else the one beside the script. */
 export function pageAddress(host: HTMLElement): string {
-  if (!host.hasAttribute('fragment')) return beside(language ? `./?lang=${language.code}` : './');
+  if (!host.hasAttribute('fragment')) return packageUrl(language ? `./?lang=${language.code}` : './');
   const address = new URL(location.href);
   address.hash = '';
   // The link replaces these parameters.

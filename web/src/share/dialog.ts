@@ -1,7 +1,7 @@
-// The dialog that shares. It comes on demand and keeps what only it needs: which tab is open, and what was chosen there.
+// The Share dialog, which is loaded on demand. Its own state is the open tab and the options chosen there.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { showsPastedNames } from '../model/imported';
+import { showsPastedNames } from '../model/pasted_names';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
 import { TabbedDialog } from '../panel/tabbed_dialog';
@@ -14,20 +14,20 @@ import { type EmbedChoices, embedForm, rememberedChoices } from './embed_form';
 import { intervalFields } from './interval_fields';
 import { pastedNamesPanel } from './pasted_names';
 import { PictureTab } from './picture_tab';
-import { Subject } from './subject';
+import { SharedRun } from './shared_run';
 
 const tabs = ['link', 'embed', 'story', 'picture', 'text', 'diagram'] as const;
 type Tab = (typeof tabs)[number];
 
-interface Chosen {
+interface ShareOptions {
   tab: Tab;
   embed: EmbedChoices;
   idle: boolean;
   /** µs of the run. */
   from: number;
   to: number;
-  /** What came of copying. */
-  said: string;
+  /** The status message, such as the result of copying. */
+  status: string;
 }
 
 export class ShareDialog {
@@ -35,14 +35,14 @@ export class ShareDialog {
   readonly #root: ShadowRoot;
   readonly #copied: (link: string) => void;
   readonly #dialog: TabbedDialog<Tab>;
-  readonly #picture = new PictureTab((said) => this.#choose({ said }));
+  readonly #picture = new PictureTab((status) => this.#choose({ status }));
   #store: Store | null = null;
-  #subject: Subject | null = null;
-  /** The run has pasted names, and the person has not said yet what to do with them. */
+  #shared: SharedRun | null = null;
+  /** The run has pasted names, and the user has not decided yet what to do with them. */
   #asksAboutNames = false;
   #link: string | null = null;
-  #chosen: Chosen = { tab: 'link', embed: rememberedChoices(), idle: false, from: 0, to: 0, said: '' };
-  /** The markup and what it was made of: an interval is told once. */
+  #options: ShareOptions = { tab: 'link', embed: rememberedChoices(), idle: false, from: 0, to: 0, status: '' };
+  /** The text of the open tab, cached by the options that it was made from. */
   #content = { of: '', text: '' };
 
   constructor(host: HTMLElement, root: ShadowRoot, copied: (link: string) => void) {
@@ -58,19 +58,19 @@ export class ShareDialog {
   }
 
   open(store: Store): void {
-    const subject = Subject.of(store);
-    if (subject === null) return;
+    const shared = SharedRun.of(store);
+    if (shared === null) return;
     this.#release();
     this.#store = store;
-    this.#subject = subject;
+    this.#shared = shared;
     this.#asksAboutNames = showsPastedNames(store);
     this.#link = null;
     this.#content = { of: '', text: '' };
     const isDarkPage = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
-    this.#picture.open(subject, isDarkPage ? 'dark' : 'light');
-    this.#choose({ from: subject.caption, to: subject.now, said: '' });
-    void subject.link.then((link) => {
-      if (this.#subject !== subject) return;
+    this.#picture.open(shared, isDarkPage ? 'dark' : 'light');
+    this.#choose({ from: shared.caption, to: shared.now, status: '' });
+    void shared.link.then((link) => {
+      if (this.#shared !== shared) return;
       this.#link = link ?? '';
       this.#content.of = '';
       this.#draw();
@@ -89,36 +89,36 @@ export class ShareDialog {
 
   #release(): void {
     this.#picture.close();
-    this.#subject?.free();
-    this.#subject = null;
+    this.#shared?.free();
+    this.#shared = null;
   }
 
-  #choose(change: Partial<Chosen>): void {
-    this.#chosen = { ...this.#chosen, said: '', ...change };
+  #choose(change: Partial<ShareOptions>): void {
+    this.#options = { ...this.#options, status: '', ...change };
     this.#draw();
   }
 
   #draw(): void {
-    this.#dialog.draw(this.#subject === null ? null : this.#chosen.tab);
+    this.#dialog.draw(this.#shared === null ? null : this.#options.tab);
   }
 
   // ── one tab ──
 
   #panel(): TemplateResult {
-    const { tab, said } = this.#chosen;
+    const { tab, status } = this.#options;
     const store = this.#store;
     if (this.#asksAboutNames && store !== null) {
-      return pastedNamesPanel(store, said, {
+      return pastedNamesPanel(store, status, {
         kept: () => {
           this.#asksAboutNames = false;
           this.#draw();
         },
         replaced: () => this.open(store),
-        failed: (message) => this.#choose({ said: message }),
+        failed: (message) => this.#choose({ status: message }),
       });
     }
     const text = this.#text();
-    const missing = this.#missing(text);
+    const missing = this.#whyUnavailable(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
       ${this.#choices()}
       ${tab === 'picture' ? this.#picture.preview() : nothing}
@@ -132,13 +132,13 @@ export class ShareDialog {
       <div class="share-ways">
         <button type="button" class="primary" ?disabled=${missing !== null || text === ''} @click=${() => this.#copy(text)}>${words.copy[tab]}</button>
         ${tab === 'picture' ? this.#picture.buttons() : nothing}
-        <span class="share-said" role="status">${said}</span>
+        <span class="share-said" role="status">${status}</span>
         ${tab === 'link' && this.#link ? html`<span class="quiet share-length">${words.length(text.length)}</span>` : nothing}
       </div>`;
   }
 
-  #missing(text: string): string | null {
-    const { tab, embed } = this.#chosen;
+  #whyUnavailable(text: string): string | null {
+    const { tab, embed } = this.#options;
     const needsLink = tab === 'link' || (tab === 'embed' && embed.format !== 'markdown');
     if (needsLink && this.#link === '') return words.tooLong;
     if (tab === 'picture') return this.#picture.refusal;
@@ -146,17 +146,17 @@ export class ShareDialog {
   }
 
   #text(): string {
-    const { tab, embed, idle, from, to } = this.#chosen;
+    const { tab, embed, idle, from, to } = this.#options;
     if (tab === 'picture') return this.#picture.svg;
     const of = JSON.stringify([tab, embed, idle, from, to, this.#link]);
-    if (this.#content.of !== of) this.#content = { of, text: this.#made(tab) };
+    if (this.#content.of !== of) this.#content = { of, text: this.#makeText(tab) };
     return this.#content.text;
   }
 
-  #made(tab: Exclude<Tab, 'picture'>): string {
-    const { embed, idle, from, to } = this.#chosen;
-    const subject = this.#subject;
-    if (subject === null) return '';
+  #makeText(tab: Exclude<Tab, 'picture'>): string {
+    const { embed, idle, from, to } = this.#options;
+    const shared = this.#shared;
+    if (shared === null) return '';
     const page = pageAddress(this.#host);
     const comparison = this.#store?.comparison;
     switch (tab) {
@@ -168,24 +168,24 @@ export class ShareDialog {
           ...embed,
           folder: folderOf(embed.folder),
           link: this.#link,
-          story: subject.story,
+          story: shared.story,
           // A comparison can last longer than its story, and opens at its own end by default.
-          at: !comparison ? subject.at : comparison.time < comparison.end ? `${comparison.time}us` : null,
+          at: !comparison ? shared.at : comparison.time < comparison.end ? `${comparison.time}us` : null,
           whatIf: comparison && this.#store?.state.whatIf?.change,
-          picture: subject.embedPicture,
-          words: subject.words,
+          picture: shared.embedPicture,
+          words: shared.words,
         });
       case 'story':
-        return subject.story;
+        return shared.story;
       case 'text':
-        return subject.text(from, to);
+        return shared.text(from, to);
       case 'diagram':
-        return subject.diagram(from, to, idle);
+        return shared.diagram(from, to, idle);
     }
   }
 
   #embedPreview(): TemplateResult | typeof nothing {
-    const { embed } = this.#chosen;
+    const { embed } = this.#options;
     if (!this.#link) return nothing;
     return html`<div class="share-preview embed" role="group" aria-label=${words.preview}>
       <highwater-playground link=${this.#link} controls=${embed.bare ? 'minimal' : nothing}></highwater-playground>
@@ -193,7 +193,7 @@ export class ShareDialog {
   }
 
   #choices(): TemplateResult | typeof nothing {
-    const { tab, embed, idle } = this.#chosen;
+    const { tab, embed, idle } = this.#options;
     switch (tab) {
       case 'link':
         return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
@@ -211,26 +211,26 @@ export class ShareDialog {
   }
 
   #interval(): TemplateResult | typeof nothing {
-    return this.#subject === null
+    return this.#shared === null
       ? nothing
-      : intervalFields(this.#chosen, this.#subject, (times) => this.#choose(times));
+      : intervalFields(this.#options, this.#shared, (times) => this.#choose(times));
   }
 
-  // ── what is done with it ──
+  // ── copying ──
 
   async #copy(text: string): Promise<void> {
-    const { tab } = this.#chosen;
-    let said: string = words.copied;
+    const { tab } = this.#options;
+    let status: string = words.copied;
     try {
       await navigator.clipboard.writeText(text);
     } catch {
       const area = this.#root.querySelector<HTMLTextAreaElement>('.share textarea');
       area?.focus();
       area?.select();
-      said = words.notCopied;
+      status = words.notCopied;
     }
     if (tab === 'link' && this.#link) this.#copied(this.#link);
-    this.#choose({ said });
+    this.#choose({ status });
   }
 }
 
@@ -238,7 +238,7 @@ function selectAll(event: Event): void {
   (event.target as HTMLTextAreaElement).select();
 }
 
-/** Which of the two the page shows: the paper says it. */
+/** With `color-scheme: light dark`, only the background colour shows which theme is in effect. */
 function isDark(host: HTMLElement): boolean {
   const [, red = '255'] = getComputedStyle(host).backgroundColor.match(/(\d+)/) ?? [];
   return Number(red) < 128;

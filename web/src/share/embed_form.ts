@@ -1,7 +1,7 @@
 // The choices of Share → Embed. The browser remembers them, because a writer embeds into the same site again and again.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { beside, hasPageBeside, isLocal } from '../engine/beside';
+import { isLocal, isServedFromPackage, packageUrl } from '../engine/package_url';
 import { embedFormWords as words } from '../text/share';
 import { checkbox } from './checkbox';
 import { type EmbedFormat, embedFormats, folderOf } from './embed';
@@ -21,7 +21,7 @@ export function rememberedChoices(): EmbedChoices {
   const { format, folder, withScript, bare } = stored();
   return {
     format: embedFormats.find((known) => known === format) ?? 'html',
-    folder: typeof folder === 'string' ? folder : siteFolder(hasPageBeside ? beside('./') : null),
+    folder: typeof folder === 'string' ? folder : siteFolder(isServedFromPackage ? packageUrl('./') : null),
     withScript: withScript !== false,
     bare: bare !== false,
   };

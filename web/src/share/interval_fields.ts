@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { shareWords as words } from '../text/share';
-import type { Subject } from './subject';
+import type { SharedRun } from './shared_run';
 
 /** µs of the run. */
 export interface Times {
@@ -12,7 +12,7 @@ export interface Times {
 
 export function intervalFields(
   { from, to }: Times,
-  { begin, end, caption, now }: Pick<Subject, 'begin' | 'end' | 'caption' | 'now'>,
+  { begin, end, caption, now }: Pick<SharedRun, 'begin' | 'end' | 'caption' | 'now'>,
   choose: (times: Times) => void,
 ): TemplateResult {
   const time = (label: string, value: number, set: (micros: number) => void) => {

@@ -1,6 +1,6 @@
 // Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; readers of old versions stay.
 
-import type { Linked } from '../model/linked';
+import type { LinkContent } from '../model/link_content';
 import * as v1 from './link_v1';
 import { pack, type Unpacked, unpack } from './packed';
 
@@ -11,11 +11,11 @@ export type LinkWrong =
   | { kind: 'damaged' }
   | { kind: 'unreadable'; field: string };
 
-export type LinkRead = { linked: Linked } | { wrong: LinkWrong };
+export type LinkRead = { linked: LinkContent } | { wrong: LinkWrong };
 
 const newest = 1;
 
-export async function writeLink(linked: Linked): Promise<string> {
+export async function writeLink(linked: LinkContent): Promise<string> {
   return `#v${newest}.${await pack(v1.write(linked))}`;
 }
 

@@ -1,25 +1,25 @@
 // Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything runs.
 // A wrong type, an oversized value or an unknown key is refused by name.
 
-import type { Linked, LinkedPlace, LinkedStory } from '../model/linked';
+import type { Entity } from '../model/entity';
+import type { LinkContent, LinkedPlace, LinkedStory } from '../model/link_content';
 import { eventSpeeds, type Pace, steadyRates } from '../model/pacing';
-import type { Thing } from '../model/thing';
 import { UNPACKED } from './packed';
 
 /** Bytes of a story, and of what was done in it: `TEXT_BYTES` of the story language. */
-export const STORY = 1024 * 1024;
-/** Room for a topic name of 249 characters and what is put around it. */
-const NAME = 400;
+export const MAX_STORY_BYTES = 1024 * 1024;
+/** Enough for a topic name of 249 characters with a prefix and a suffix. */
+const MAX_NAME_LENGTH = 400;
 /** An hour and what comes before `begin`, in µs. */
 export const TIME = 3_600_000_000;
-const STEPS = 1_000_000;
+const MAX_STEPS = 1_000_000;
 
-export type Read = { linked: Linked } | { wrong: string };
+export type Read = { linked: LinkContent } | { wrong: string };
 
 /** A validation error. Its message is the offending key. */
-class Wrong extends Error {}
+class InvalidField extends Error {}
 
-export function write({ engine, outcome, story, byHand, at, ...view }: Linked): string {
+export function write({ engine, outcome, story, byHand, at, ...view }: LinkContent): string {
   const { selected, openPartition, pace, idleMessages, diskLayer, whatIf } = view;
   return JSON.stringify({
     engine,
@@ -48,26 +48,26 @@ export function read(json: string): Read {
   try {
     return { linked: linked(parsed) };
   } catch (error) {
-    if (error instanceof Wrong) return { wrong: error.message };
+    if (error instanceof InvalidField) return { wrong: error.message };
     throw error;
   }
 }
 
-const known = 'engine outcome story hash text done at caption selected open pace idle disk whatIf'.split(' ');
+const knownKeys = 'engine outcome story hash text done at caption selected open pace idle disk whatIf'.split(' ');
 
-function linked(parsed: unknown): Linked {
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new Wrong('JSON');
+function linked(parsed: unknown): LinkContent {
+  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new InvalidField('JSON');
   const fields = new Map<string, unknown>(Object.entries(parsed));
-  const unknown = [...fields.keys()].find((key) => !known.includes(key));
-  if (unknown !== undefined) throw new Wrong(unknown.slice(0, NAME));
+  const unknown = [...fields.keys()].find((key) => !knownKeys.includes(key));
+  if (unknown !== undefined) throw new InvalidField(unknown.slice(0, MAX_NAME_LENGTH));
   return {
     engine: text(fields, 'engine', 40, /^[\w.+-]+$/),
     outcome: text(fields, 'outcome', 16, /^[0-9a-f]{16}$/),
     story: story(fields),
-    byHand: fields.has('done') ? text(fields, 'done', STORY) : '',
+    byHand: fields.has('done') ? text(fields, 'done', MAX_STORY_BYTES) : '',
     at: place(fields),
-    selected: fields.has('selected') ? thing(fields.get('selected')) : null,
-    openPartition: fields.has('open') ? text(fields, 'open', NAME) : null,
+    selected: fields.has('selected') ? entity(fields.get('selected')) : null,
+    openPartition: fields.has('open') ? text(fields, 'open', MAX_NAME_LENGTH) : null,
     pace: fields.has('pace') ? pace(fields.get('pace')) : null,
     idleMessages: flag(fields, 'idle'),
     diskLayer: flag(fields, 'disk'),
@@ -76,21 +76,21 @@ function linked(parsed: unknown): Linked {
 }
 
 function story(fields: Map<string, unknown>): LinkedStory {
-  if (fields.has('text') === fields.has('story')) throw new Wrong('story');
-  if (fields.has('text')) return { text: text(fields, 'text', STORY) };
-  return { name: text(fields, 'story', NAME, /^\w+$/), hash: text(fields, 'hash', 16, /^[0-9a-f]{16}$/) };
+  if (fields.has('text') === fields.has('story')) throw new InvalidField('story');
+  if (fields.has('text')) return { text: text(fields, 'text', MAX_STORY_BYTES) };
+  return { name: text(fields, 'story', MAX_NAME_LENGTH, /^\w+$/), hash: text(fields, 'hash', 16, /^[0-9a-f]{16}$/) };
 }
 
 function place(fields: Map<string, unknown>): LinkedPlace {
   const at = fields.get('at');
-  if (!Array.isArray(at) || at.length < 1 || at.length > 2) throw new Wrong('at');
+  if (!Array.isArray(at) || at.length < 1 || at.length > 2) throw new InvalidField('at');
   const [time, back = 0] = at;
-  if (!isWhole(time, -TIME, TIME) || !isWhole(back, 0, STEPS)) throw new Wrong('at');
-  return { time, back, caption: fields.has('caption') ? text(fields, 'caption', NAME) : null };
+  if (!isIntegerIn(time, -TIME, TIME) || !isIntegerIn(back, 0, MAX_STEPS)) throw new InvalidField('at');
+  return { time, back, caption: fields.has('caption') ? text(fields, 'caption', MAX_NAME_LENGTH) : null };
 }
 
-/** The fields of each kind of thing, and whether they are numbers, texts or may be missing (as null). */
-const things: { [Kind in Thing['kind']]: Record<string, 'number' | 'text' | 'text?'> } = {
+/** The fields of each kind of entity, and whether they are numbers, texts or may be missing (as null). */
+const entityFields: { [Kind in Entity['kind']]: Record<string, 'number' | 'text' | 'text?'> } = {
   broker: { id: 'number' },
   controller: { node: 'text' },
   replica: { partition: 'text', broker: 'number' },
@@ -104,47 +104,49 @@ const things: { [Kind in Thing['kind']]: Record<string, 'number' | 'text' | 'tex
   connection: { from: 'text', to: 'text?' },
 };
 
-function thing(value: unknown): Thing {
-  if (typeof value !== 'object' || value === null) throw new Wrong('selected');
+function entity(value: unknown): Entity {
+  if (typeof value !== 'object' || value === null) throw new InvalidField('selected');
   const { kind, ...rest } = value as Record<string, unknown>;
-  const shape = typeof kind === 'string' && Object.hasOwn(things, kind) ? things[kind as Thing['kind']] : undefined;
+  const shape =
+    typeof kind === 'string' && Object.hasOwn(entityFields, kind) ? entityFields[kind as Entity['kind']] : undefined;
   const names = Object.keys(rest);
-  if (shape === undefined || names.length !== Object.keys(shape).length) throw new Wrong('selected');
+  if (shape === undefined || names.length !== Object.keys(shape).length) throw new InvalidField('selected');
   for (const [name, type] of Object.entries(shape)) {
     const field = rest[name];
-    const isText = typeof field === 'string' && field.length <= NAME;
-    const fits = type === 'number' ? isWhole(field, 0, Number.MAX_SAFE_INTEGER) : isText;
-    if (!fits && !(type === 'text?' && field === null)) throw new Wrong('selected');
+    const isText = typeof field === 'string' && field.length <= MAX_NAME_LENGTH;
+    const fits = type === 'number' ? isIntegerIn(field, 0, Number.MAX_SAFE_INTEGER) : isText;
+    if (!fits && !(type === 'text?' && field === null)) throw new InvalidField('selected');
   }
-  return { kind, ...rest } as Thing;
+  return { kind, ...rest } as Entity;
 }
 
 /** A pace that this page does not offer is left out. */
 function pace(value: unknown): Pace | null {
   const [kind, number] = Array.isArray(value) && value.length === 2 ? value : [];
-  if ((kind !== 'event' && kind !== 'steady') || typeof number !== 'number') throw new Wrong('pace');
+  if ((kind !== 'event' && kind !== 'steady') || typeof number !== 'number') throw new InvalidField('pace');
   if (kind === 'event') return eventSpeeds.includes(number) ? { kind, speed: number } : null;
   return steadyRates.includes(number) ? { kind, rate: number } : null;
 }
 
 /** The engine reads the change, and says so if it knows no such one. */
-function whatIf(value: unknown): NonNullable<Linked['whatIf']> {
+function whatIf(value: unknown): NonNullable<LinkContent['whatIf']> {
   const [change, time] = Array.isArray(value) && value.length === 2 ? value : [];
-  if (typeof change !== 'string' || change.length > NAME || !isWhole(time, 0, TIME)) throw new Wrong('whatIf');
+  if (typeof change !== 'string' || change.length > MAX_NAME_LENGTH || !isIntegerIn(time, 0, TIME))
+    throw new InvalidField('whatIf');
   return { change, time };
 }
 
 function flag(fields: Map<string, unknown>, name: string): boolean {
-  if (fields.has(name) && fields.get(name) !== true) throw new Wrong(name);
+  if (fields.has(name) && fields.get(name) !== true) throw new InvalidField(name);
   return fields.has(name);
 }
 
-function text(fields: Map<string, unknown>, name: string, most: number, shape = /(?:)/): string {
+function text(fields: Map<string, unknown>, name: string, max: number, shape = /(?:)/): string {
   const value = fields.get(name);
-  if (typeof value !== 'string' || value.length > most || !shape.test(value)) throw new Wrong(name);
+  if (typeof value !== 'string' || value.length > max || !shape.test(value)) throw new InvalidField(name);
   return value;
 }
 
-function isWhole(value: unknown, least: number, most: number): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= least && value <= most;
+function isIntegerIn(value: unknown, min: number, max: number): value is number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
 }

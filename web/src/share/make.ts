@@ -2,7 +2,7 @@
 
 import type { Engine } from '../engine/engine';
 import { captionMarking } from '../engine/timeline';
-import type { Linked, LinkedStory } from '../model/linked';
+import type { LinkContent, LinkedStory } from '../model/link_content';
 import type { Run } from '../model/run';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
@@ -14,7 +14,7 @@ import { storyHash } from './story_hash';
 /** Null if there is no run, or if the link would exceed the size that can be read back. */
 export async function makeLink(store: Store): Promise<string | null> {
   const linked = store.read((run, state) => linkedOf(run, state, store.engine));
-  return linked === null ? null : written(linked);
+  return linked === null ? null : encodeIfShort(linked);
 }
 
 /** A link that reproduces a panic of the engine: the run so far, plus the call that failed. */
@@ -30,15 +30,15 @@ export async function makeFaultLink(store: Store): Promise<string | null> {
       at: { ...at, time: Math.min(TIME, Math.floor(tried.until) - run.timeline.begin.time), back: 0 },
     };
   });
-  return linked === null ? null : written(linked);
+  return linked === null ? null : encodeIfShort(linked);
 }
 
-async function written(linked: Linked): Promise<string | null> {
+async function encodeIfShort(linked: LinkContent): Promise<string | null> {
   const link = await writeLink(linked);
   return link.length <= PACKED ? link : null;
 }
 
-export function linkedOf(run: Run, state: State, engine: Engine): Linked | null {
+export function linkedOf(run: Run, state: State, engine: Engine): LinkContent | null {
   const { shown, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (shown === null) return null;
   const { position, timeline } = shown;

@@ -2,7 +2,7 @@
 
 import type { Engine } from '../engine/engine';
 import { FREE_PLAY } from '../model/free_play';
-import type { Linked, OpenedLink } from '../model/linked';
+import type { LinkContent, OpenedLink } from '../model/link_content';
 import { frameWords } from '../text/frame';
 import { linkNews, linkTrouble } from '../text/share';
 import type { TroubleText } from '../text/trouble';
@@ -12,7 +12,7 @@ import { storyHash } from './story_hash';
 export async function openLink(fragment: string, engine: Engine): Promise<OpenedLink | { trouble: TroubleText }> {
   if (typeof DecompressionStream === 'undefined') return { trouble: linkTrouble.noUnpacking };
   const read = await readLink(fragment);
-  return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : found(read.linked, engine);
+  return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : resolveStory(read.linked, engine);
 }
 
 /** The shipped story that a link names, if any. Without acts of the user, its reel may be enough. */
@@ -24,20 +24,20 @@ export async function linkedStory(fragment: string): Promise<{ name: string; has
   return 'name' in story ? { name: story.name, hasActs: byHand !== '' } : null;
 }
 
-function found(linked: Linked, engine: Engine): OpenedLink | { trouble: TroubleText } {
+function resolveStory(linked: LinkContent, engine: Engine): OpenedLink | { trouble: TroubleText } {
   const { story } = linked;
   if ('text' in story) {
     const title = story.text === FREE_PLAY ? frameWords.freePlay : '';
-    return opened(linked, { text: story.text, head: { name: null, title, summary: '' } }, true, engine);
+    return withNotices(linked, { text: story.text, head: { name: null, title, summary: '' } }, true, engine);
   }
   const listing = engine.stories().find(({ name }) => name === story.name);
   if (listing === undefined) return { trouble: linkTrouble.storyUnknown(story.name) };
   const text = engine.storyText(listing.name);
-  return opened(linked, { text, head: listing }, storyHash(text) === story.hash, engine);
+  return withNotices(linked, { text, head: listing }, storyHash(text) === story.hash, engine);
 }
 
-function opened(
-  linked: Linked,
+function withNotices(
+  linked: LinkContent,
   story: Pick<OpenedLink, 'text' | 'head'>,
   isSameStory: boolean,
   engine: Engine,

@@ -11,7 +11,7 @@ interface Outcomes {
   failed(message: string): void;
 }
 
-export function pastedNamesPanel(store: Store, said: string, then: Outcomes): TemplateResult {
+export function pastedNamesPanel(store: Store, status: string, then: Outcomes): TemplateResult {
   const replace = async () => {
     const [text, byHand = ''] = store.read((run) => store.engine.withReplacedNames(run.story, run.byHand())) ?? [];
     if (text === undefined) return;
@@ -23,6 +23,6 @@ export function pastedNamesPanel(store: Store, said: string, then: Outcomes): Te
     <div class="share-ways">
       <button type="button" class="primary" @click=${replace}>${words.replace}</button>
       <button type="button" class="quiet-button" @click=${then.kept}>${words.keep}</button>
-      <span class="share-said" role="status">${said}</span>
+      <span class="share-said" role="status">${status}</span>
     </div>`;
 }

@@ -10,16 +10,16 @@ import type { Picture } from './picture/picture';
 
 type Encoders = typeof import('./canvas');
 
-/** The page gets a turn at least this often (ms), to paint the progress and to hear *Stop*. */
+/** The page gets a turn at least this often (ms), to paint the progress and to handle *Stop*. */
 const SLICE_MS = 40;
 
 export class PictureFiles {
-  readonly #changed: (said: string) => void;
+  readonly #changed: (status: string) => void;
   /** The file being made, and its progress from 0 to 1. */
   #job: { done: number } | null = null;
 
   /** `changed` redraws the dialog with this status. */
-  constructor(changed: (said: string) => void) {
+  constructor(changed: (status: string) => void) {
     this.#changed = changed;
   }
 
@@ -46,7 +46,7 @@ export class PictureFiles {
   progressBar(): TemplateResult | typeof nothing {
     if (this.#job === null) return nothing;
     const stop = ({ target }: Event) => {
-      // This button is about to go.
+      // This button is about to be removed.
       (target as HTMLElement).parentElement?.querySelector<HTMLElement>('button:enabled')?.focus();
       this.stop();
       this.#changed(words.stopped);
@@ -70,20 +70,20 @@ export class PictureFiles {
       }
       if (this.#job !== job) throw new DOMException('stopped', 'AbortError');
     };
-    let said: string = words.notLoaded;
+    let status: string = words.notLoaded;
     try {
       const encoders = await inTime('share', import('./canvas'));
-      said = words.failed;
+      status = words.failed;
       if (this.#job !== job) return;
       this.#changed('');
       const file = await make(encoders, progress);
-      if (this.#job === job) said = saved(name, file);
+      if (this.#job === job) status = saved(name, file);
     } catch (error) {
-      if (error instanceof RangeError) said = error.message;
+      if (error instanceof RangeError) status = error.message;
     }
     if (this.#job !== job) return;
     this.#job = null;
-    this.#changed(said);
+    this.#changed(status);
   }
 }
 

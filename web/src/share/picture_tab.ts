@@ -6,11 +6,11 @@ import { pictureTabWords as words } from '../text/picture';
 import { checkbox } from './checkbox';
 import { intervalFields, type Times } from './interval_fields';
 import type { Camera } from './picture/camera';
-import { type Film, film, MOST_SECONDS, storyboard } from './picture/interval';
+import { type Film, film, MAX_SECONDS, storyboard } from './picture/interval';
 import type { Theme } from './picture/palette';
 import { type Picture, picture } from './picture/picture';
 import { PictureFiles } from './picture_files';
-import type { Subject } from './subject';
+import type { SharedRun } from './shared_run';
 
 const SPEEDS = [1, 2, 4];
 
@@ -20,54 +20,54 @@ interface Choices extends Times {
   speed: number;
 }
 
-/** A string says why there is none. */
-interface Made {
+/** A string in place of a picture is the reason why it cannot be made. */
+interface Output {
   still: Picture | string;
   film: Film | string | null;
 }
 
 export class PictureTab {
-  readonly #changed: (said: string) => void;
+  readonly #changed: (status: string) => void;
   readonly #files: PictureFiles;
-  #subject: Subject | null = null;
+  #shared: SharedRun | null = null;
   #choices: Choices = { isInterval: false, theme: 'light', speed: 1, from: 0, to: 0 };
-  #cached: Made | null = null;
+  #cached: Output | null = null;
 
   /** `changed` redraws the dialog with this status. */
-  constructor(changed: (said: string) => void) {
+  constructor(changed: (status: string) => void) {
     this.#changed = changed;
     this.#files = new PictureFiles(changed);
   }
 
-  open(subject: Subject, theme: Theme): void {
-    const { caption, now, end } = subject.pictured;
-    this.#subject = subject;
+  open(shared: SharedRun, theme: Theme): void {
+    const { caption, now, end } = shared.pictured;
+    this.#shared = shared;
     this.#choices = { ...this.#choices, theme, from: caption, to: caption < now ? now : end };
   }
 
   close(): void {
     this.#files.stop();
-    this.#subject = null;
+    this.#shared = null;
     this.#cached = null;
   }
 
   get svg(): string {
-    const { still } = this.#made;
+    const { still } = this.#output;
     return typeof still === 'string' ? '' : still.svg;
   }
 
   get refusal(): string | null {
-    const { still } = this.#made;
+    const { still } = this.#output;
     return typeof still === 'string' ? still : null;
   }
 
-  get #made(): Made {
+  get #output(): Output {
     const { isInterval, theme, speed, from, to } = this.#choices;
-    const subject = this.#subject;
-    if (subject === null || (isInterval && from > to)) return { still: words.backwards, film: null };
+    const shared = this.#shared;
+    if (shared === null || (isInterval && from > to)) return { still: words.backwards, film: null };
     const attempt = <T>(work: (camera: Camera) => T): T | string =>
-      subject.withCamera((camera) => withinLimits(() => work(camera))) ?? words.failed;
-    const { now, place } = subject.pictured;
+      shared.withCamera((camera) => withinLimits(() => work(camera))) ?? words.failed;
+    const { now, place } = shared.pictured;
     const interval = (camera: Camera) => {
       const marks = camera.interval(from, to);
       // Other steps may follow the one on screen at the same time.
@@ -89,8 +89,8 @@ export class PictureTab {
 
   choices(): TemplateResult {
     const { isInterval, theme, speed } = this.#choices;
-    const { film } = this.#made;
-    const { pictured } = this.#subject as Subject;
+    const { film } = this.#output;
+    const { pictured } = this.#shared as SharedRun;
     const radio = (name: string, label: string, isChecked: boolean, change: Partial<Choices>) =>
       html`<label class="share-check"><input type="radio" name=${name} .checked=${isChecked} @change=${() => this.#choose(change)} /> ${label}</label>`;
     const ofInterval = () => html`<div class="share-choices">
@@ -99,7 +99,7 @@ export class PictureTab {
       <div class="share-choices" role="radiogroup" aria-label=${words.speed}><span class="quiet">${words.speed}</span>
         ${SPEEDS.map((one) => radio('speed', `${one}×`, one === speed, { speed: one }))}
       </div>
-      <p class="share-about" aria-live="polite">${typeof film === 'string' ? film : film && words.length(film.seconds, MOST_SECONDS)}</p>`;
+      <p class="share-about" aria-live="polite">${typeof film === 'string' ? film : film && words.length(film.seconds, MAX_SECONDS)}</p>`;
     return html`<div class="share-choices">
         <div class="share-choices" role="radiogroup" aria-label=${words.extent}>
           ${radio('extent', words.moment, !isInterval, { isInterval: false })}
@@ -117,9 +117,9 @@ export class PictureTab {
 
   /** An animation needs an interval, so its button first asks for one. */
   buttons(): TemplateResult {
-    const { still, film } = this.#made;
+    const { still, film } = this.#output;
     const { isInterval, theme } = this.#choices;
-    const [files, name] = [this.#files, fileName(this.#subject?.title ?? '')];
+    const [files, name] = [this.#files, fileName(this.#shared?.title ?? '')];
     const button = (label: string, act: (() => unknown) | false) =>
       html`<button type="button" class="quiet-button" ?disabled=${act === false} aria-disabled=${files.isBusy} @click=${() => act && !files.isBusy && act()}>${label}</button>`;
     const saveGif = typeof film === 'object' && film !== null && (() => files.saveGif(name, film, theme));
@@ -139,7 +139,7 @@ function withinLimits<T>(work: () => T): T | string {
   }
 }
 
-/** Parsed as the file will be: what is not well formed would show here. */
+/** Parsed as XML, like the saved file, so that the preview shows malformed markup. */
 function parsed(svg: string): Element {
   return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 }

@@ -1,6 +1,6 @@
 // The folder that embed code loads the playground's files from. web/gallery/gallery.js follows the same rules.
 
-import { isLocal } from '../engine/beside';
+import { isLocal } from '../engine/package_url';
 
 /** Where the recipes in docs/embedding.md put the files. */
 const USUAL_FOLDER = '/highwater/';

@@ -1,4 +1,4 @@
-// The line one types into: its text, its keys, history and suggestions.
+// The console's input line: its text, its keys, history and suggestions.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

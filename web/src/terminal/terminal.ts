@@ -1,8 +1,8 @@
 // A console session without its DOM. The engine's shell runs the commands; this keeps the transcript and the history, and
 // repeats the shell's changes to the run through the store, like any other action.
 
+import type { Shell, ShellPlace } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
-import type { Shell, ShellPlace } from '../engine/shell';
 import type {
   ActMark,
   Completion,
@@ -13,7 +13,7 @@ import type {
   ConsoleText,
   StoryError,
 } from '../engine/view';
-import { waitBeforeAct } from '../model/acting';
+import { waitBeforeAct } from '../model/actions';
 import { lastAct } from '../model/branch';
 import type { Store } from '../model/store';
 import { storedLines } from '../model/tab_storage';

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ConsoleEditor } from '../engine/view';
-import { closedBefore } from '../model/console';
+import { initialConsole } from '../model/console';
 import type { Store } from '../model/store';
 import { button } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
@@ -40,7 +40,7 @@ export class TerminalView {
     if (isNew) this.#place = this.#root.querySelector('.terminal');
     this.#draw();
     if (!isNew) return;
-    if (console === closedBefore && this.#terminal.entries.length > 0) this.#showTranscript();
+    if (console === initialConsole && this.#terminal.entries.length > 0) this.#showTranscript();
     this.#prompt.read();
     // On a touch screen the keyboard would cover the output.
     if (matchMedia('(pointer: fine)').matches) this.#focus();
@@ -72,7 +72,7 @@ export class TerminalView {
   }
 
   #showTranscript(): void {
-    this.#store.send({ want: 'console', of: { ...closedBefore, tool: 'typed' } });
+    this.#store.send({ want: 'console', of: { ...initialConsole, tool: 'typed' } });
   }
 
   #focus(): void {

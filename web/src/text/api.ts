@@ -1,7 +1,8 @@
-// What a request and its answer say on their way across the stage, in everyday words. The inspector has Kafka's names.
+// Labels for requests and responses on the stage, in everyday words. The inspector shows Kafka's names.
 
 import type { MessageView } from '../engine/view';
 
+/** By API: the labels of the request and of its response. */
 const known: Readonly<Record<string, readonly [string, string]>> = {
   AlterPartition: ['change the ISR', 'ISR changed'],
   AlterPartitionReassignments: ['move the partition', 'accepted'],

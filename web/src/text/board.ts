@@ -1,4 +1,5 @@
-// Kafka's terms for what is on the engine's board, visible and for screen readers.
+// Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for screen readers (the keys that end in
+// `Said`).
 
 import type { ParkedKind } from '../engine/view';
 import { duration } from './quantity';
@@ -39,7 +40,7 @@ export const boardText = {
   notYetLeader: 'named leader, unaware',
   follower: 'follower',
   followerInEpoch: (epoch: number) => `follower, epoch ${epoch}`,
-  logOnDisk: 'log on disk',
+  logOnDisk: 'offline, log kept',
   offline: 'offline',
   noReplica: 'no replica',
   membership: { in: 'in ISR', out: 'out of ISR', joining: 'joining ISR', leaving: 'leaving ISR' },
@@ -59,7 +60,7 @@ export const boardText = {
   tileSigns: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
   tileSaid: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
     `${partition} on broker ${broker}: ${list(marks)}, log end offset ${end}${behind > 0 ? `, ${behind} behind` : ''}`,
-  /** Three or four characters. Without a topic, it is a partition of the one beside it. */
+  /** The label of a folded column, in three or four characters. `topic` is null if it is the topic of the log beside it. */
   foldedName: (topic: string | null, partition: number) =>
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',

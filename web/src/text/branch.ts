@@ -6,9 +6,9 @@ export const branchWords = {
   runs: (count: number) => `${plural(count, 'run')}. Showing:`,
   changed: (title: string) => `${title === '' ? 'A story' : title}, changed`,
   asTold: 'original',
-  /** The original run has no such action. */
+  /** Describes the original run, which no action started. */
   first: 'the story without your actions',
-  /** Where a run parts from another. */
+  /** Where a run branches from another. */
   parts: (from: string, time: number) => `branches from “${from}” at ${clock(time)} s`,
   more: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
   ofStory: (title: string) => `from another story: ${title}`,

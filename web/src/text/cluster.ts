@@ -1,4 +1,4 @@
-// The words of Your cluster. Notes and answers come from the planner, which the command line shares.
+// The texts of the Your cluster page. Notes and answers come from the planner, which the command line shares.
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
 import { frameWords } from './frame';

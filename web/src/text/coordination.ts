@@ -1,4 +1,4 @@
-// What a message of the quorum or of a coordinator says on its way, in everyday words. The inspector has Kafka's fields.
+// Labels for the messages of the quorum and of coordinators, in everyday words. The inspector shows Kafka's fields.
 
 import type { MessageView } from '../engine/view';
 import { apiWords } from './api';
@@ -22,6 +22,7 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
 
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
+/** A message's label, and whether it is an error or a rejected vote. */
 export function gistOf({ api, kind, fields, idle }: MessageView): { words: string; refuses: boolean } {
   const field = (name: string) => fields.find((one) => one.name === name)?.value;
   const says = (words: string, refuses = false) => ({ words: idle ? '' : words, refuses });

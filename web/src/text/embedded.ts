@@ -1,4 +1,4 @@
-// What the element says about being embedded in somebody else's page.
+// Texts that appear only when the element is embedded in another page.
 
 export const embeddedWords = {
   openInFull: 'Open in full',

@@ -1,7 +1,7 @@
-// Words of the frame around the stage.
+// Texts of the header, the time bar and the buttons around the stage.
 
 export const frameWords = {
-  ways: 'Ways in',
+  ways: 'Main navigation',
   freePlay: 'Free play',
   learn: 'Learn',
   nextLevel: 'Next level',
@@ -29,6 +29,6 @@ export const frameWords = {
   letItPass: 'Let it copy',
   changes: (count: number) => `What changed (${count})`,
   changesTitle: 'What changed since your action, the most important first',
-  settled: 'The cluster has come to rest. Play shows its routine going on.',
-  nextTimer: 'Next in its routine:',
+  settled: 'The cluster has come to rest. Play shows its heartbeats and idle fetches.',
+  nextTimer: 'Next timer:',
 } as const;

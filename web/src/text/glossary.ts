@@ -106,7 +106,7 @@ export const glossary: readonly Entry[] = [
   {
     term: 'min.insync.replicas',
     definition:
-      'With fewer ISR members than this, acks=all is refused and the high watermark stands. It says nothing about how many are waited for.',
+      'With fewer ISR members than this, acks=all is refused and the high watermark stops advancing. acks=all still waits for the whole ISR.',
   },
   {
     term: 'replica.lag.time.max.ms',
@@ -143,28 +143,29 @@ export const glossary: readonly Entry[] = [
     term: 'last known ELR',
     forms: ['lastKnownElr', 'last known leader'],
     definition:
-      'Who led last when ISR and ELR became empty. It leads again once it is back, although it may lack records.',
+      'The broker that was leader when the ISR and the ELR became empty. It leads again once it is back, although it may lack records.',
   },
   {
     term: 'unclean election',
     forms: ['unclean'],
     definition:
-      'Chooses a leader that may lack committed records, because nobody else is there. What it lacks is lost. Off by default.',
+      'Chooses a leader that may lack committed records, because no other replica is available. The records that it lacks are lost. Off by default.',
   },
   {
     term: 'partition epoch',
     forms: ['partitionEpoch'],
     definition:
-      "Counts the changes of a partition's record at the controller. A proposal of a leader that knows an older one is refused.",
+      "Rises with every change of a partition's metadata. The controller refuses an ISR change that carries an older one.",
   },
   {
     term: 'broker epoch',
     forms: ['brokerEpoch'],
-    definition: 'Tells one life of a broker from the next: the controller gives a higher one at each registration.',
+    definition:
+      'Identifies one registration of a broker. The controller assigns a higher one each time the broker registers.',
   },
   {
     term: 'assignment',
-    definition: 'The brokers that are to hold a partition, in order. The first is the preferred leader.',
+    definition: 'The brokers assigned to a partition, in order. The first is the preferred leader.',
   },
   {
     term: 'session',
@@ -176,7 +177,7 @@ export const glossary: readonly Entry[] = [
     term: 'heartbeat',
     forms: ['heartbeats'],
     definition:
-      'What a broker sends to the controller every 2 s, to say that it lives and how much metadata it has read.',
+      'What a broker sends to the controller every 2 s, to report that it is alive and how much metadata it has read.',
   },
   {
     term: 'controlled shutdown',
@@ -195,7 +196,7 @@ export const glossary: readonly Entry[] = [
   },
   {
     term: 'linger.ms',
-    definition: 'How long a producer holds a batch back for more records to go along: 5 ms by default.',
+    definition: 'How long a producer waits for more records before it sends a batch: 5 ms by default.',
   },
   {
     term: 'accumulator',
@@ -204,24 +205,24 @@ export const glossary: readonly Entry[] = [
   {
     term: 'idempotent',
     definition:
-      'An idempotent producer numbers its batches, so that a leader recognises a copy and refuses a gap. It is the default.',
+      'An idempotent producer numbers its batches, so that a leader recognises a duplicate and refuses a gap. It is the default.',
   },
   {
     term: 'producer id',
     forms: ['producer ids', 'producerId'],
-    definition: 'What brokers know an idempotent producer by. A broker hands it out when the producer starts.',
+    definition: 'Identifies an idempotent producer. A broker assigns it when the producer starts.',
   },
   {
     term: 'producer epoch',
     forms: ['producerEpoch'],
     definition:
-      'Counts the beginnings of a producer id. In a new epoch the numbers of its batches begin at 0; batches of an older one are refused.',
+      'Rises each time a producer id is initialised again. Sequence numbers then restart at 0, and batches of an older epoch are refused.',
   },
   {
     term: 'sequence number',
     forms: ['sequence numbers', 'baseSequence'],
     definition:
-      'Numbers the records of one producer in one partition. A leader takes the next one only; one that it has is a copy, any other a gap.',
+      'Numbers the records of one producer in one partition. A leader accepts only the next number: a repeated one is a duplicate, and any other is a gap.',
   },
   {
     term: 'transaction',
@@ -252,7 +253,7 @@ export const glossary: readonly Entry[] = [
   },
   {
     term: 'rebalance',
-    definition: "Sharing out a group's partitions anew, as when a member comes or goes.",
+    definition: "Reassigning a group's partitions among its members, as when one joins or leaves.",
   },
   {
     term: 'quorum',
@@ -329,7 +330,7 @@ function entryOf(form: string, text: string): Entry | undefined {
 
 export const termOf = (entry: Entry): string => (language && entry.translatedTerm) || entry.term;
 
-/** None if the field's own description suffices. */
+/** The glossary entry for a field name, if there is one. */
 export function definitionOf(name: string): Entry | undefined {
   return byForm.get(name.toLowerCase());
 }

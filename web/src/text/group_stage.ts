@@ -13,7 +13,7 @@ export const groupText = {
   whyLag: (name: string) => `Why? The lag of group ${name}`,
   coordinator: ({ coordinator, loading }: GroupView) =>
     coordinator === null ? 'no coordinator' : `broker ${coordinator} ${loading ? 'loads it' : 'coordinates'}`,
-  /** Empty while there is nothing to remark. */
+  /** Empty for a stable group. */
   state: ({ state }: GroupView) =>
     state === null || state === 'Stable' ? '' : state === 'Empty' ? 'no members' : 'rebalancing',
   inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
@@ -34,7 +34,7 @@ export function memberLines({ state, partitions }: ConsumerView, { listed, owns,
   return [`reads ${some(partitions.map(({ partition }) => partition))}`];
 }
 
-/** orders-0, 1, 2 */
+/** Abbreviates up to three partitions of one topic as "orders-0, 1, 2", and counts them otherwise. */
 function partitionList(names: readonly string[]): string {
   const prefix = names[0]?.replace(/\d+$/, '') ?? '';
   const numbers = names.map((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
@@ -50,7 +50,7 @@ export const transactionText = {
     committing: 'committing',
     aborting: 'aborting',
     'abortable-error': 'must abort',
-    'fatal-error': 'failed for good',
+    'fatal-error': 'fatal error',
   } satisfies Record<NonNullable<TransactionView['state']>, string>,
   verbs: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
   verbOn: (verb: string, node: string) => `${verb}: transaction of ${node}`,

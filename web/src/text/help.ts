@@ -38,7 +38,7 @@ export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly H
       keys: ['Shift Enter'],
       does: 'add a broker to the selection, like Shift and a click',
     },
-    { keys: ['Drag'], does: 'a connection aside: the further, the longer its messages take' },
+    { keys: ['Drag'], does: 'a connection sideways to add latency: the further, the more' },
     {
       keys: ['Shift F10'],
       does: 'open the menu of any item, like a right click or a long press',

@@ -6,7 +6,7 @@ const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'br
 
 export const internalsText = {
   internals: 'Internals',
-  onTheWay: 'On their way, and waiting',
+  onTheWay: 'In flight or parked',
   nothingOnTheWay: 'nothing',
   more: (count: number) => `and ${count} more`,
 

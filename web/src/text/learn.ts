@@ -36,7 +36,7 @@ export const courseWords = {
       'The progress in this browser was stored by a newer Highwater. It is left as it is, and new progress is not saved.',
     refused: 'This browser refuses to store your progress. It lasts until you leave this page.',
   },
-  setAside: 'Keep a copy of it and save anew',
+  setAside: 'Back it up and start saving again',
 } as const;
 
 export const questionWords = {
@@ -64,7 +64,7 @@ export const challengeWords = {
   failed: 'This try can no longer reach the goal. Undo a move, or start over.',
   time: 'Time',
   standsStill: 'Time stands still until you let it run.',
-  nothingHappens: 'Nothing but routine happens in the next minute. Make a move, or wait.',
+  nothingHappens: 'Only heartbeats and idle fetches happen in the next minute. Make a move, or wait.',
   atRest: 'The cluster has come to rest, and the goal is not reached. Make a move, or undo one.',
   notNow: 'That move is used up, or not possible now. A broker takes some seconds to shut down or to start.',
   oneStep: 'One step',

@@ -75,7 +75,7 @@ export function recordName({ key, name }: LedgerRow): string {
   return key || name;
 }
 
-/** orders.placed-0 @ 4, 5 */
+/** A record's partition and offsets: "orders.placed-0 @ 4, 5". */
 export function placeOf({ partition, places, fate }: LedgerRow): string {
   const here = places.filter(({ holds }) => holds);
   const offsets = (here.length > 0 ? here : places.slice(-1)).map(({ offset }) => offset);
@@ -84,7 +84,7 @@ export function placeOf({ partition, places, fate }: LedgerRow): string {
   return fate === 'lost' ? `${partition}, was @ ${offsets[0]}` : `${partition} @ ${offsets.join(', ')}`;
 }
 
-/** In a cell of the table. */
+/** The result that the producer received, for a table cell. */
 export function toldWord({ told }: LedgerRow): string {
   switch (told.kind) {
     case 'nothing':
@@ -102,7 +102,7 @@ export function toldWord({ told }: LedgerRow): string {
   }
 }
 
-/** What the signs of a cell say. */
+/** The tooltip of one copy of a record. */
 export function copyTitle({ broker, process, offset, flushed }: LedgerCopy): string {
   const where = offset === null ? ledgerWords.onNone : flushed ? ledgerWords.onDisk : ledgerWords.inPageCache;
   return `broker ${broker}: ${where}${processNote(process)}`;

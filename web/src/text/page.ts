@@ -24,7 +24,7 @@ export const page = {
   tabs: { happened: 'Events', why: 'Why', inspector: 'Inspector', produce: 'Produce' },
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,
-  orNow: (what: string) => `Or at once: ${what}`,
+  orNow: (what: string) => `Skip to: ${what}`,
   more: 'More',
   nextStory: 'Next story',
   playOn: 'Play on',

@@ -1,4 +1,4 @@
-// Numbers as people read them: times with the unit that keeps two or three digits, offsets as ranges, brokers by name.
+// Formats values for people: durations with two or three digits, offset ranges, lists, and process names.
 
 /** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
 export function duration(micros: number): string {
@@ -25,7 +25,7 @@ function threeDigits(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** A moment of the run, in seconds since its begin: 0.006 · 12.500 */
+/** A time in seconds since the run's `begin`, such as 0.006 or 12.500. */
 export function clock(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }

@@ -4,7 +4,10 @@ import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberVie
 import { boardText } from './board';
 import { nodeName, offsets, plural } from './quantity';
 
-/** The two lines on a batch's cell, in everyday words, and what the batch does, in Kafka's. `%` is its subject. */
+/**
+ * For each kind of metadata change: the two lines on its cell, and a description in Kafka's terms. `%` is replaced by its
+ * subject.
+ */
 const changes: Record<MetadataChange, [string, string, string]> = {
   elected: ['new', 'leader', '% leads the quorum'],
   voters: ['voters', '%', 'the voters are %'],

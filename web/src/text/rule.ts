@@ -1,7 +1,7 @@
 // Labels around a rule of Kafka. The rule's text comes from the engine.
 
 export const ruleWords = {
-  /** The sign after a sentence. */
+  /** The label of the "§" button after an event. */
   open: 'The rule behind this',
   title: 'The rule',
   source: 'In Kafka’s source:',

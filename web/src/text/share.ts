@@ -41,13 +41,13 @@ export const linkTrouble = {
     way: 'first-story',
   }),
   long: (message: string) => ({
-    title: 'This link takes long to play.',
-    text: `Its run is large or long, and the page stands still while it is played for the first time: seconds, or minutes. ${sentenceCase(message)}.`,
+    title: 'This link takes a long time to play.',
+    text: `Its run is large or long. The page may not respond for seconds or minutes while it is computed. ${sentenceCase(message)}.`,
     way: 'play-anyway',
   }),
 } as const satisfies Record<string, TroubleText | ((...of: never[]) => TroubleText)>;
 
-/** A notice about a link's replay, if one is needed. */
+/** The notice for a link whose engine version (`made`, against `here`), story or result differs from this page's. */
 export function linkNews(of: {
   made: string;
   here: string;
@@ -60,16 +60,14 @@ export function linkNews(of: {
   if (made !== here) facts.push(`It was made with engine ${made}; this is ${here}.`);
   if (!isSameStory) facts.push('The story has been changed since; it is played as it is now.');
   const outcome = isSameOutcome
-    ? 'What came of it by this moment is what the link says.'
-    : 'What came of it by this moment is not what the link says: whoever made it saw something else.';
-  const title = isSameOutcome ? 'This link is from another version, and comes out the same.' : otherwise(made === here);
+    ? 'The result at this moment matches the one stored in the link.'
+    : 'The result at this moment differs from the one stored in the link, so its author saw something else.';
+  const title = isSameOutcome
+    ? 'This link is from another version, and gives the same result.'
+    : made === here
+      ? 'This link gives a different result than when it was made.'
+      : 'This link is from another version, and gives a different result.';
   return { title, text: [...facts, outcome].join(' '), way: null, calm: isSameOutcome };
-}
-
-function otherwise(isSameEngine: boolean): string {
-  return isSameEngine
-    ? 'This link does not come out as it says.'
-    : 'This link is from another version, and comes out otherwise.';
 }
 
 export const shareWords = {

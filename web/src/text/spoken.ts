@@ -1,4 +1,4 @@
-// What a screen reader hears on step, pause and stop: the moment, not a running commentary.
+// The text announced to screen readers after a step or a pause. Nothing is announced while playing.
 
 import type { LogLine } from '../engine/explain';
 import type { Caption } from '../engine/view';

@@ -1,4 +1,4 @@
-// Words on the stage: plain ones first, Kafka's term beside them.
+// Texts on the stage. They use everyday words first, with Kafka's term beside them.
 
 import { nodeName, plural } from './quantity';
 

@@ -1,4 +1,4 @@
-// The words of the story finder, and those its search knows.
+// Texts of the story finder, and the word lists of its search.
 
 import { plural } from './quantity';
 

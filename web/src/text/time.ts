@@ -7,7 +7,7 @@ export function folded(micros: number, backwards: boolean): string {
   return `wait shortened: ${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
 }
 
-/** 24 × connection lost, within 12.6 s */
+/** Summarises a burst of similar events: "24 × connection lost, within 12.6 s". */
 export function crowd({ kind, count, lasts }: { kind: string; count: number; lasts: number }): string {
   const often = `${count} × ${momentLabels[kind] ?? kind}`;
   return lasts === 0 ? often : `${often}, within ${duration(lasts)}`;

@@ -1,4 +1,4 @@
-// Words of the time line: what its rows are, what each band and mark says, the legend.
+// Texts of the time line: lane names, descriptions of bands and marks for screen readers, and the legend.
 
 import { brokers, clock, plural } from './quantity';
 
@@ -102,7 +102,7 @@ export function readout(
   return parts.join(' · ');
 }
 
-/** Each with the kind of sign that stands beside it. */
+/** The legend's entries. `sign` selects the symbol beside each. */
 export const legend: readonly { sign: string; says: string }[] = [
   { sign: 'leader', says: 'who leads, in the color of its leader epoch' },
   { sign: 'nobody', says: 'no leader' },

@@ -1,11 +1,9 @@
-// Translates what is English when it reaches the page: reels, story cards, the captions of shipped stories and the engine's
-// lists. Only translated builds contain this file.
-//
-// Stories run in English, so that links and the stage's highlights are the same in every language. A caption is translated only
-// if its id, headline and text are those of a shipped one, which leaves users' own text alone.
+// Translates the texts that reach the page in English: reels, story cards, the captions of shipped stories and the engine's
+// lists. Only translated builds contain this file. Stories run in English, so that links and highlights are the same in every
+// language. A caption is translated only if its id, headline and text match a shipped one, so users' own text is left alone.
 
 import type { Engine, Session } from '../engine/engine';
-import type { Stored } from '../engine/stored';
+import type { ReelFiles } from '../engine/reel_files';
 import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
 
 /** Translations by `keyOf` their English. */
@@ -41,17 +39,17 @@ export function translatedCaption(caption: Caption, dictionary: Dictionary): Cap
   return { ...caption, headline, text, english: inEnglish(caption) };
 }
 
-/** What a caption says in the story's text. Record names and the reading time are taken from that. */
+/** A caption's original English text. Record names and the reading time are taken from it. */
 export function inEnglish(caption: Words | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
 /** `started` is a reel that the element has requested already. A file without its dictionary counts as missing. */
 export function withTranslatedFiles(
-  stored: Stored,
+  stored: ReelFiles,
   code: string,
   started: { story: string; reel: Promise<string | null> } | null,
-): Stored {
+): ReelFiles {
   const requests = new Map(started === null ? [] : [[`${started.story}.reel`, started.reel]]);
   return {
     ...stored,

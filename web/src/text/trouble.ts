@@ -1,4 +1,4 @@
-// What went wrong and what to do, in one tone whoever is at fault.
+// Error messages and notices: what went wrong, and what the user can do.
 
 export type Trouble =
   | { kind: 'no-webassembly' }
@@ -14,9 +14,9 @@ export type Trouble =
 export interface TroubleText {
   title: string;
   text: string;
-  /** Label of the way on. */
+  /** The recovery action that is offered as a button. */
   way: 'try-again' | 'first-story' | 'start-again' | 'play-anyway' | null;
-  /** Worth knowing, and nothing went wrong. */
+  /** Set for a notice that is not an error. */
   calm?: boolean;
 }
 
@@ -44,19 +44,19 @@ export type Part = keyof typeof partNames;
 
 export const partLoading = (part: Part): string => `Loading ${partNames[part]} …`;
 
-/** Its kind is `link`, by which the element's event has always reported it. */
+/** A script failed to load. The kind is `link`, because the element's released event reports it under that name. */
 export const partMissing = (part: Part): Trouble => ({
   kind: 'link',
   words: {
     title: 'A part of this page could not be loaded.',
-    text: `Missing: ${partNames[part]}. Nothing that was done is lost, and the connection may be back by now.`,
+    text: `Missing: ${partNames[part]}. Your work is kept. Check the connection and try again.`,
     way: 'try-again',
   },
 });
 
 /** Shown in place of a panel that failed to load. */
 export const panelMissing =
-  'This part of the page could not be loaded. Nothing that was done is lost; it is tried again every few seconds.';
+  'This part of the page could not be loaded. Your work is kept, and the page retries every few seconds.';
 
 export function troubleText(trouble: Trouble): TroubleText {
   switch (trouble.kind) {
@@ -71,7 +71,7 @@ export function troubleText(trouble: Trouble): TroubleText {
     case 'engine-did-not-load':
       return {
         title: 'The engine could not be loaded.',
-        text: `Found: ${trouble.detail}. The connection may be back by now. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
+        text: `Cause: ${trouble.detail}. Check the connection and try again. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
         way: 'try-again',
       };
     case 'story-unknown':
@@ -95,13 +95,13 @@ export function troubleText(trouble: Trouble): TroubleText {
       };
     case 'engine-stopped':
       return {
-        title: `The engine stopped on a mistake of ours at step ${thousands(trouble.position)}.`,
+        title: `The engine stopped on an internal error at step ${thousands(trouble.position)}.`,
         text: `Your run was rebuilt up to step ${thousands(trouble.rebuilt)}, with what you did before.`,
         way: null,
       };
     case 'engine-stopped-for-good':
       return {
-        title: 'The engine stopped on a mistake of ours, and your run could not be rebuilt.',
+        title: 'The engine stopped on an internal error, and your run could not be rebuilt.',
         text: 'The story itself can be played from its start.',
         way: 'start-again',
       };

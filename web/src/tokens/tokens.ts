@@ -1,6 +1,6 @@
 // Colours and fonts of the whole page, in one place.
 
-/** How many epochs have a colour of their own before the sequence begins again. */
+/** The number of colours for leader epochs. They repeat after that. */
 export const epochTones = 6;
 
 /** Custom properties for the style sheet of any root of the page. */
@@ -34,7 +34,7 @@ export const tokens = `
 }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
-/* The colours of the system, for who has chosen them: what differs by colour differs by shape as well. */
+/* High-contrast mode uses the system colours. Everything that differs by colour also differs by shape. */
 @media (forced-colors: active) {
   :host {
     --hw-paper: Canvas;

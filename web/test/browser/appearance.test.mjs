@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { faultsOfStep, find, goToStep, illegibleTexts, openStory, provideChecks } from './legibility.mjs';
-import { engineThere, openPage, openSite } from './site.mjs';
+import { openPage, openSite, waitForEngine } from './site.mjs';
 
 /** @type {Awaited<ReturnType<typeof openSite>>} */
 let site;
@@ -16,7 +16,7 @@ before(async () => {
   site = await openSite();
   opened = await openPage(site, { viewport: { width: 1280, height: 800 }, driven: true });
   await opened.page.goto(site.firstStory);
-  await engineThere(opened.page);
+  await waitForEngine(opened.page);
   await provideChecks(opened.page);
 });
 after(async () => {

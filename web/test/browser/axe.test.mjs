@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { engineThere, openSite, withPage } from './site.mjs';
+import { openSite, waitForEngine, withPage } from './site.mjs';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
@@ -117,7 +117,7 @@ for (const colorScheme of ['light', 'dark']) {
         site,
         { viewport: { width, height }, colorScheme, reducedMotion: 'reduce', driven: true },
         async (page) => {
-          await engineThere(page);
+          await waitForEngine(page);
           await page.getByLabel('Place in the run').press('Shift+ArrowRight');
           await page.addScriptTag({ path: axe });
           assert.deepEqual(await faults(page), []);

@@ -26,7 +26,7 @@ before(async () => {
 after(() => site.close());
 
 /** @param {Page} page */
-const answered = (page) => page.locator('.room[aria-busy=false] .headline').waitFor();
+const answered = (page) => page.locator('.cluster[aria-busy=false] .headline').waitFor();
 /** @param {Page} page @param {string} name */
 const button = (page, name) => page.getByRole('button', { name, exact: true }).first();
 
@@ -93,7 +93,7 @@ test('operators get their answers from a paste and at most two clicks', async (t
           await (await inSight(button(page, name))).click();
           await answered(page);
         }
-        await inSight(page.locator('.room').getByText(answer).first());
+        await inSight(page.locator('.cluster').getByText(answer).first());
       });
     }
   });
@@ -141,7 +141,7 @@ test('a text that cannot be read stays in the field, and a second paste can be a
       data.items.add(new File(['<img src=x> hello'], 'notes.txt'));
       return data;
     });
-    await page.locator('.room').dispatchEvent('drop', { dataTransfer });
+    await page.locator('.cluster').dispatchEvent('drop', { dataTransfer });
     await page.getByRole('alert').getByText('line 1: <img src=x> hello').waitFor();
     assert.equal(await page.locator('#paste').inputValue(), '<img src=x> hello');
   }));
@@ -197,7 +197,7 @@ test('5,000 partitions are answered in a worker, accessibly and within a phoneâ€
     assert.equal(page.workers().length, 1);
     await inSight(page.getByText('No: 1 partition refuses writes.'));
     assert.match((await page.locator('.grid .number').first().textContent()) ?? '', /^499/);
-    assert.ok(await page.locator('.room').evaluate((room) => room.scrollWidth <= room.clientWidth));
+    assert.ok(await page.locator('.cluster').evaluate((view) => view.scrollWidth <= view.clientWidth));
     await inSight(page.getByRole('heading', { name: 'What to do' }));
     await page.getByLabel('Find a topic').pressSequentially('t-499');
     await page.getByText('11 of 11 partitions').waitFor();

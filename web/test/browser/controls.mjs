@@ -2,7 +2,7 @@
 // The controls of the page, used as a person uses them.
 
 import { playFor, playUntil } from './clock.mjs';
-import { engineThere, of, withPage } from './site.mjs';
+import { of, waitForEngine, withPage } from './site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 
@@ -90,7 +90,7 @@ export const unfold = (within, name = 'More actions') => menu(within).locator('s
 export function withDetails(site, options, work) {
   return withPage(site, options, async (page) => {
     await openDetails(page);
-    await engineThere(page);
+    await waitForEngine(page);
     await work(page);
   });
 }
@@ -134,7 +134,7 @@ export async function runText(page, text) {
  * @param {string | RegExp} words
  */
 export async function playUntilLogged(page, words) {
-  await engineThere(page);
+  await waitForEngine(page);
   await playUntil(page, page.locator('.log').getByText(words).filter({ visible: true }));
 }
 

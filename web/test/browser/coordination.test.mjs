@@ -6,8 +6,8 @@ import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playFor, playUntil } from './clock.mjs';
 import { control, desktop, entry, headline, openTool, phone } from './controls.mjs';
-import { collisions, isInSight, recordOn } from './sight.mjs';
-import { engineThere, openPage, openSite, shown } from './site.mjs';
+import { openPage, openSite, shown, waitForEngine } from './site.mjs';
+import { collisions, isInViewport, recordOn } from './visibility.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -36,7 +36,7 @@ async function visit(query, work, options = desktop) {
 
 /** @param {Page} page @param {string | RegExp} name */
 async function fromClusterMenu(page, name) {
-  await engineThere(page);
+  await waitForEngine(page);
   await openTool(page, 'Cluster');
   await entry(page, name).click();
 }
@@ -53,9 +53,9 @@ const mark = (page, words) => page.locator('.st-mark').getByText(words);
 
 test('free play gets three controllers, which vote, go on without one and stop without two', () =>
   visit('', async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-    assert.doesNotMatch(scripts.join(), /staging/);
+    assert.doesNotMatch(scripts.join(), /extension/);
     await fromClusterMenu(page, /^3$/);
     await control(page, 'Crash: controller 1').click();
     await playUntil(page, page.locator('.st-label').getByText('vote for me', { exact: true }));
@@ -91,7 +91,7 @@ test('a member waits for a transaction, and 100 internal partitions leave the st
 
 test('the keyboard reaches a group, whose member can crash and return', () =>
   visit('?story=a_commit_marker_leaves_a_lag_of_1&at=stuck', async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     const member = page.locator('[data-look~="member"] > div');
     await member.press('ArrowUp');
     await page.keyboard.press('Enter');
@@ -122,7 +122,7 @@ test('at their key moments, stories show every log and nothing covers anything',
       const check = async (/** @type {Page} */ page) => {
         await page.locator(sign).first().waitFor();
         await playFor(page, 100);
-        assert.ok(await isInSight(page.locator(`.st-panel, ${sign}`)), story);
+        assert.ok(await isInViewport(page.locator(`.st-panel, ${sign}`)), story);
         assert.deepEqual(await collisions(page), [], story);
         assert.equal(await seriousViolations(page), '', story);
       };

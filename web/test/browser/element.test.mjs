@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { downloads } from '../../../tools/budget/bytes.mjs';
 import { playUntil } from './clock.mjs';
 import { chooseStory, control, desktop, openDetails, playUntilLogged, sendFromForm, slider } from './controls.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 const { onDemand } = downloads();
 const element = '<highwater-playground></highwater-playground>';
@@ -29,7 +29,7 @@ test('two elements on one page share one module', async () => {
   const { page, problems, asked } = await openEmbed(site, element.repeat(2));
   await page.locator('highwater-playground').nth(1).scrollIntoViewIfNeeded();
   await shown(page, 1);
-  await Promise.all([engineThere(page, 0), engineThere(page, 1)]);
+  await Promise.all([waitForEngine(page, 0), waitForEngine(page, 1)]);
   assert.equal(asked.filter((file) => file.includes('playground.wasm')).length, 1);
   assert.deepEqual(problems, []);
   await page.close();
@@ -314,7 +314,7 @@ test('when the engine takes over, the picture stays as it is', async () => {
   const side = () => page.locator('.happened, .why').allTextContents();
   const before = [await board(), await side(), await of(page, 'position')];
   arrive();
-  await engineThere(page);
+  await waitForEngine(page);
   assert.deepEqual([await board(), await side(), await of(page, 'position')], before);
   assert.deepEqual(problems, []);
   await page.close();
@@ -342,7 +342,7 @@ test('an element with the least controls needs no engine to play its story', asy
 
 for (const [what, files] of [
   ['an engine', '**/*.wasm*'],
-  ['the words that come with it', '**/*.beyond.js'],
+  ['the words that come with it', '**/*.messages.js'],
 ]) {
   test(`without ${what} the story plays; what needs it says so, and can be tried again`, async () => {
     const { page } = await openPage(site);
@@ -357,7 +357,7 @@ for (const [what, files] of [
     assert.equal(await of(page, 'position'), place);
     await page.unroute(files);
     await page.getByRole('button', { name: 'Try again' }).click();
-    await engineThere(page);
+    await waitForEngine(page);
     assert.match(await of(page, 'text'), /key=ord-1045/);
     assert.equal(await page.getByRole('alert').count(), 0);
     await page.close();
@@ -414,7 +414,7 @@ test('an element that is taken out and put in again shows its story again', asyn
   await page.close();
 });
 
-test('when the engine stops on a mistake of ours, every element of the page is built again in a fresh one', async () => {
+test('when the engine stops on an internal error, every element of the page is built again in a fresh one', async () => {
   const { page, problems } = await openPage(site, desktop);
   // The first instance traps as a panic does when it is asked to play on; the next one is sound.
   await page.addInitScript(() => {
@@ -441,12 +441,12 @@ test('when the engine stops on a mistake of ours, every element of the page is b
   const [first, second] = [0, 1].map((nth) => page.locator('highwater-playground').nth(nth));
   await second.scrollIntoViewIfNeeded();
   await shown(page, 1);
-  await engineThere(page, 1);
+  await waitForEngine(page, 1);
   await second.evaluate((element) => element.seek(element.position + 5));
   const before = await second.evaluate(({ position, digest }) => [position, digest]);
   await openDetails(first);
   await sendFromForm(first, 'ord-7');
-  await playUntil(page, first.getByText('The engine stopped on a mistake of ours'));
+  await playUntil(page, first.getByText('The engine stopped on an internal error'));
   assert.match(await first.evaluate((element) => element.text), /key=ord-7/);
   assert.deepEqual(await second.evaluate(({ position, digest }) => [position, digest]), before);
   await control(first, 'Play').click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
-import { engineThere, openSite, withPage } from './site.mjs';
+import { openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
 
@@ -27,7 +27,7 @@ async function tabTo(page, name) {
 
 test('the first story is done by keyboard alone, to its end, and a replica is opened', async () => {
   await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
 
     await tabTo(page, 'Next step');
     let presses = 0;
@@ -130,7 +130,7 @@ test('the first story is followed from the accessibility tree alone', async () =
     }
     assert.match((await tree.names('button', /^order-service/)).join(), /ord-1044 ✓ written/);
 
-    await tree.press('button', /^Or at once: crash broker 1$/);
+    await tree.press('button', /^Skip to: crash broker 1$/);
     await tree.until(/Nobody knows yet that broker 1 is gone/);
     assert.match((await tree.names('rowheader', /^broker 1/)).join(), /down/);
     await tree.press('button', /^Next step$/);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { control, headline, openTool } from './controls.mjs';
-import { engineThere, of, openEmbed, openPage, openSite } from './site.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine } from './site.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -24,7 +24,7 @@ const says = (page, words) => page.locator('.loss-result').getByText(words).wait
 test('the search says what it tried, stops, reads a paste, and plays the loss that it finds', async () => {
   const { page, problems } = await openPage(site, still);
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   await openTool(page, TOOL);
   await choose(page, 'Faults at most', '1');
   await control(page, 'Search').click();
@@ -76,7 +76,7 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
   });
   await control(page, 'Your cluster').click();
   await control(page, 'Try an example').click();
-  await control(page.locator('.room'), TOOL).click();
+  await control(page.locator('.cluster'), TOOL).click();
   await control(page, 'Search').click();
   await says(page, 'payments: 2 copies, acks=all, min.insync.replicas=1');
   await control(page, 'Play it').click();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
 import { openTab } from './controls.mjs';
-import { engineThere, of, openPage, openSite, withPage } from './site.mjs';
+import { of, openPage, openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
 
@@ -49,7 +49,7 @@ for (const [name, options] of Object.entries(sizes)) {
       const reading = async () => (await headline(page).textContent()).split(' ').length / 4;
       const seen = [];
       let seconds = await reading();
-      const suggestion = page.getByRole('button', { name: 'Or at once: crash broker 1' });
+      const suggestion = page.getByRole('button', { name: 'Skip to: crash broker 1' });
       for (let clicks = 0; !(await suggestion.isVisible()); clicks++) {
         assert.ok(clicks < 8, `after ${clicks} clicks: ${seen.join(' ')}`);
         const before = await headline(page).textContent();
@@ -99,7 +99,7 @@ test('on a phone the button is whole, however long the name of what comes next',
   const { x, width } = await button.boundingBox();
   assert.ok(x >= 0 && x + width <= sizes.phone.viewport.width, `from ${x}, ${width} wide`);
   assert.ok(await button.evaluate((button) => button.scrollWidth <= button.clientWidth), 'nothing is cut off');
-  await engineThere(page);
+  await waitForEngine(page);
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -8,7 +8,7 @@ import { testLaunchOptions } from '../../../tools/browser.mjs';
 import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
 import { playUntil } from './clock.mjs';
 import { chooseStory, control, desktop, headline, openTool, playToRest } from './controls.mjs';
-import { engineThere, of, openPage, shown } from './site.mjs';
+import { of, openPage, shown, waitForEngine } from './site.mjs';
 
 /** @type {Awaited<ReturnType<typeof writeOneFileForms>>} */
 let files;
@@ -42,7 +42,7 @@ async function offline(allowed, work) {
 
 test('highwater.html: free play, the console, and a link that opens the same run', () =>
   offline([files.page], async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     await control(page, 'Send a record').click();
     await playUntil(page, headline(page, 'Record G is safe.'));
 
@@ -58,7 +58,7 @@ test('highwater.html: free play, the console, and a link that opens the same run
     const digest = await of(page, 'digest');
     await page.goto('about:blank');
     await page.goto(link);
-    await engineThere(page);
+    await waitForEngine(page);
     assert.equal(await of(page, 'digest'), digest);
   }));
 

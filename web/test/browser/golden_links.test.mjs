@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { engineThere, of, openPage, openSite } from './site.mjs';
+import { of, openPage, openSite, waitForEngine } from './site.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 const minutesAfterTheEnd = {
@@ -26,7 +26,7 @@ for (const hasReels of [true, false]) {
     for (const [i, { about, link, position, corrected, otherwise }] of [...golden, minutesAfterTheEnd].entries()) {
       // A new query loads the page afresh. With only a new fragment the engine would be there already.
       await page.goto(`${site.address}?${i}${link}`);
-      await engineThere(page);
+      await waitForEngine(page);
       if (otherwise === undefined) assert.equal(await of(page, 'position'), corrected?.position ?? position, about);
       assert.equal(await page.locator('.trouble').count(), otherwise === undefined ? 0 : 1, about);
     }

@@ -18,7 +18,7 @@ import {
   slider,
   unfold,
 } from './controls.mjs';
-import { engineThere, openEmbed, openPage, openSite, shown } from './site.mjs';
+import { openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 let site;
 
@@ -32,7 +32,7 @@ const help = (page) => page.getByRole('dialog', { name: 'Help' });
 
 test('keys that the element uses do not reach the page, and all others do', async () => {
   const { page } = await openEmbed(site, element, desktop);
-  await engineThere(page);
+  await waitForEngine(page);
   await page.evaluate(() => {
     globalThis.heard = [];
     for (const type of /** @type {const} */ (['keydown', 'keypress', 'keyup']))

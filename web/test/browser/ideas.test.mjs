@@ -1,12 +1,12 @@
 // @ts-check
-// Follows each row of the table "Where to see each idea" in docs/playground.md.
+// Checks that the page shows each of 24 ideas of replication, as listed in web/test/fixtures/ideas.md.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { control, desktop, headline, openTool } from './controls.mjs';
-import { engineThere, openPage, openSite } from './site.mjs';
+import { openPage, openSite, waitForEngine } from './site.mjs';
 
 let site;
 
@@ -16,7 +16,7 @@ before(async () => {
 after(() => site.close());
 
 const catalogue = JSON.parse(readFileSync('crates/scenario/stories.json', 'utf8')).flatMap(({ stories }) => stories);
-const rows = readFileSync('docs/playground.md', 'utf8')
+const rows = readFileSync('web/test/fixtures/ideas.md', 'utf8')
   .split('\n')
   .filter((line) => /^\| \d+ \|/.test(line))
   .map((line) => line.split('|').map((cell) => cell.trim().replaceAll('`', '')))
@@ -77,7 +77,7 @@ test('the metrics of an outage rise in the order of its severity, and a peak lea
 
 test('the first story explains its refused fetches, and ends without any', () =>
   withStoryAt('the_life_of_a_batch', 'fenced', async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     const marks = page.locator('.board').getByText('FENCED_LEADER_EPOCH').filter({ visible: true });
     await marks.first().waitFor();
     await page.locator('.caption').getByText('FENCED_LEADER_EPOCH').waitFor();

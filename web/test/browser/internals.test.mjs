@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { control, desktop, menu, openTool, phone } from './controls.mjs';
-import { collisions, isInSight } from './sight.mjs';
-import { engineThere, openSite, withPage } from './site.mjs';
+import { openSite, waitForEngine, withPage } from './site.mjs';
+import { collisions, isInViewport } from './visibility.mjs';
 
 let site;
 
@@ -23,12 +23,12 @@ const focused = (page) =>
 
 test('one click shows what the leader knows, the metadata and each message, which opens in the inspector', () =>
   withPage(site, desktop, async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     await seek(page, 'one-of-two');
     await control(page, 'Internals').click();
     await page.locator('.st-band').getByText('leader knows 42').waitFor();
     await page.locator('.st-internals').getByText('every running broker has the newest').waitFor();
-    assert.ok(await isInSight(page.locator('.st-panel, .st-band, .st-internals')));
+    assert.ok(await isInViewport(page.locator('.st-panel, .st-band, .st-internals')));
     assert.deepEqual(await collisions(page), []);
     assert.equal(await seriousViolations(page), '');
 
@@ -62,7 +62,7 @@ test('one click shows what the leader knows, the metadata and each message, whic
 
 test('arrows walk the stage and its records, Enter selects, and the focus stays when what had it is gone', () =>
   withPage(site, desktop, async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     await seek(page, 'pulled');
     await replica(page, 2).press('Enter');
     await page.getByRole('region', { name: 'orders.placed-0 on broker 2' }).waitFor();
@@ -86,7 +86,7 @@ test('between two positions only messages and rings change', () =>
     await seek(page, 'sending');
     await control(page, 'Internals').click();
     await page.locator('.st-internals').waitFor();
-    await engineThere(page);
+    await waitForEngine(page);
     await control(page, 'Play').click();
     const touched = await page.locator('.st-stage').evaluate((stage) => {
       const playground = document.querySelector('highwater-playground');
@@ -108,7 +108,7 @@ test('between two positions only messages and rings change', () =>
 test('on a phone the other partition is a column beside the log, and the layer fits', () =>
   withPage(site, { ...phone, colorScheme: 'dark' }, async (page) => {
     const folded = page.locator('.st-folded[data-partition="orders.placed-1"]');
-    assert.ok(await isInSight(folded));
+    assert.ok(await isInViewport(folded));
     assert.match(await folded.nth(1).getAttribute('aria-label'), /on broker 2: leader/);
     await folded.first().tap();
     assert.equal(await page.locator('.st-panel[data-partition="orders.placed-1"]').count(), 3);

@@ -9,8 +9,8 @@ import { fluentEntries } from '../../../tools/translations/fluent.mjs';
 import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
 import { desktop } from './controls.mjs';
 import { find, illegibleTexts, openStory, provideChecks } from './legibility.mjs';
-import { collisionsOn } from './sight.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
+import { collisionsOn } from './visibility.mjs';
 
 let site;
 before(async () => {
@@ -132,7 +132,7 @@ const namesIn = (text) => `admin ${text.replace(/^(say|#|expect).*|^\S+|".*"/gm,
 async function stepsIn(code) {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(`${site.firstStory}&lang=${code}`);
-  await engineThere(page);
+  await waitForEngine(page);
   await provideChecks(page);
   await page.evaluate(`void (globalThis.lookAtStep = ${lookAtStep})`);
   const steps = new Map();

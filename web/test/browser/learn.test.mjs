@@ -8,7 +8,7 @@ import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
 import { control, desktop, openTool, phone, playToRest, runText } from './controls.mjs';
 import { tap, type } from './input_devices.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 /** @import { Level } from '../../src/engine/course' */
@@ -294,7 +294,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
     desktop,
   );
   const ofLearning = () => asked.filter((file) => /learn|course/.test(file));
-  await engineThere(page);
+  await waitForEngine(page);
   await page.evaluate(() => document.querySelector('highwater-playground')?.seek('1000s'));
   assert.deepEqual([ofLearning(), await page.locator('.lesson').count()], [[], 0]);
 

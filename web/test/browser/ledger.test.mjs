@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
 import { chooseStory, desktop, openTool, slider, withDetails } from './controls.mjs';
-import { engineThere, openSite } from './site.mjs';
+import { openSite, waitForEngine } from './site.mjs';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
@@ -18,7 +18,7 @@ const ledger = (page) => page.getByRole('region', { name: 'Durability ledger' })
 const row = (page, record) => ledger(page).getByRole('row').filter({ hasText: record }).first();
 
 async function openStory(page, name) {
-  await engineThere(page);
+  await waitForEngine(page);
   await chooseStory(page, name);
   await openTool(page, 'Ledger');
   await ledger(page).waitFor();
@@ -47,7 +47,7 @@ test('a lost record is found with its cause and the setting that would have kept
 
     await ledger(page).getByRole('button', { name: 'm1' }).click();
     await ledger(page)
-      .getByText(/Broker 1 crashed before broker 2 had copied it.*Its producer was told success/)
+      .getByText(/Broker 1 crashed before broker 2 had copied it.*Its producer reported success/)
       .waitFor();
     await ledger(page).getByText('This would have changed it:').waitFor();
     await ledger(page).locator('code', { hasText: 'acks=all' }).waitFor();

@@ -2,7 +2,7 @@
 // Whether a story's picture can be read, and has what its caption names. All but `provideChecks` runs in the page, where these
 // functions are globals. They know nothing of how the stage is laid out.
 
-import { collisionsOn } from './sight.mjs';
+import { collisionsOn } from './visibility.mjs';
 
 /**
  * Call it once the page has loaded. It also has the page fetch the script for quorums and groups.
@@ -240,13 +240,13 @@ export function missingSubjects(picture, caption, story) {
   const showsName = (/** @type {HTMLElement} */ { dataset: { name }, textContent }) =>
     name === undefined || (textContent ?? '').split(/\s+/).some((word) => isShortFor(word, name));
   const view = /** @type {Element} */ (picture.closest('.main')).getBoundingClientRect();
-  const isInSight = (/** @type {Element} */ element) => {
+  const isInViewport = (/** @type {Element} */ element) => {
     const { top, bottom } = element.getBoundingClientRect();
     return element.checkVisibility({ visibilityProperty: true }) && (top + bottom) / 2 < view.bottom;
   };
   const isDrawn = (selector = '') =>
     [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))].some(
-      (one) => isInSight(one) && showsName(one),
+      (one) => isInViewport(one) && showsName(one),
     );
   return [...new Set(wanted.filter(([, selector]) => !isDrawn(selector)).map(([name]) => `${name} is not drawn`))];
 }

@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { loadShare } from '../engine/share.mjs';
 import { playFor } from './clock.mjs';
 import { broker, control, crashBroker, desktop, headline, openDetails, slider, withDetails } from './controls.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 const byAbout = (words) => golden.find(({ about }) => about.includes(words));
@@ -42,7 +42,7 @@ const go = (page, fragment) => page.evaluate((fragment) => location.assign(fragm
 async function fresh() {
   const { page } = await openPage(site, desktop);
   await page.goto(site.firstStory);
-  await engineThere(page);
+  await waitForEngine(page);
   await page.locator('highwater-playground').evaluate((element) => element.setAttribute('at', 'appended'));
   await headline(page, /^The leader has the records/).waitFor();
   const position = await of(page, 'position');
@@ -115,7 +115,7 @@ test('a link to a moment of a shipped story is shown from its reel: without cont
 test('what came of a link that was shown from a reel is said once the engine is there', async () => {
   const { link } = await fresh();
   await at(await changed(link, { outcome: 'f'.repeat(16) }), async (page) => {
-    await trouble(page).getByText('This link does not come out as it says.').waitFor();
+    await trouble(page).getByText('This link gives a different result than when it was made.').waitFor();
     await page.locator('.time-bar').waitFor();
   });
 });
@@ -124,13 +124,13 @@ test('a link from another version says so, and whether it came out the same', as
   const { link } = byAbout('at a caption');
   await at(await changed(link, { engine: '0.0.1' }), async (page) => {
     await shown(page);
-    await trouble(page).getByText('This link is from another version, and comes out the same.').waitFor();
+    await trouble(page).getByText('This link is from another version, and gives the same result.').waitFor();
     await trouble(page).getByText('It was made with engine 0.0.1;').waitFor();
     await trouble(page).getByRole('button', { name: 'Close' }).click();
     await trouble(page).waitFor({ state: 'detached' });
   });
   await at(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
-    await trouble(page).getByText('comes out otherwise').waitFor();
+    await trouble(page).getByText('and gives a different result').waitFor();
     await page.locator('.time-bar').waitFor();
   });
 });
@@ -140,7 +140,7 @@ test('a link opens with what mail and chat programs do to it', async () => {
   const broken = `${link.slice(0, 60)} ${link.slice(60)}`;
   for (const pasted of [`${link}).`, `${broken}&utm_source=chat`, link.replace('#v', '#V')]) {
     await at(pasted, async (page) => {
-      await engineThere(page);
+      await waitForEngine(page);
       assert.deepEqual([await of(page, 'position'), await trouble(page).count()], [position, 0], pasted);
     });
   }
@@ -172,7 +172,7 @@ test('a run that takes long is played when one has agreed to it', async () => {
   const text = 'cluster brokers=32\ntopic t partitions=64 replication-factor=3\nbegin\nrun 120s\n';
   const link = await changed(byAbout('at its begin').link, { story: { text } });
   await at(link, async (page) => {
-    await trouble(page).getByText('This link takes long to play.').waitFor();
+    await trouble(page).getByText('This link takes a long time to play.').waitFor();
     await page.getByRole('button', { name: 'Play it anyway' }).click();
     await page.locator('.ov-grid').waitFor();
     assert.equal(new URL(page.url()).hash, link);
@@ -205,7 +205,7 @@ test('Try again opens the link that could not be opened, although the address ha
   const { page } = await openPage(site, desktop);
   await page.route('**/*.open.js', (route) => route.fulfill({ status: 503 }));
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   await control(page, 'Crash: broker 3').click();
   await control(page, 'Pause').click();
   const { link, position } = byAbout('a story of somebody, acted in');

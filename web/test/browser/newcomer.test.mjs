@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor } from './clock.mjs';
 import { click, tap, type } from './input_devices.mjs';
-import { headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
-import { engineThere, of, openPage, openSite } from './site.mjs';
+import { of, openPage, openSite, waitForEngine } from './site.mjs';
+import { headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
 
 let site;
 
@@ -32,15 +32,15 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     t.after(() => page.close());
     await page.goto(site.address);
     if (hasLargeText) await page.addStyleTag({ content: 'html { font-size: 200% }' });
-    await engineThere(page);
+    await waitForEngine(page);
 
     const press = async (name, role = 'button') => {
       const target = page.getByRole(role, { name, exact: true });
-      assert.ok(await isInSight(target), `${name} is in sight`);
+      assert.ok(await isInViewport(target), `${name} is in sight`);
       await use(target);
     };
     const within = async (seconds, locator) => {
-      for (let ms = 0; !(await isInSight(locator)); ms += 200) {
+      for (let ms = 0; !(await isInViewport(locator)); ms += 200) {
         assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
         await playFor(page, 200);
       }
@@ -49,7 +49,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('[data-state="below"]'));
 
     await t.test('the first screen has few words, all of them readable, and it moves', async () => {
-      const texts = await page.locator('.playground').evaluate(textsInSight);
+      const texts = await page.locator('.playground').evaluate(visibleTexts);
       // A record's letter is a sign, like its offset.
       const isWord = (word) => /\p{L}/u.test(word) && !/^[A-F]$/.test(word);
       const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter(isWord);
@@ -108,7 +108,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
         await within(8, headline(page, 'Broker 2 leads now. Record N is lost.'));
-        assert.ok(await isInSight(page.locator('.st-panel')), 'every log is in sight');
+        assert.ok(await isInViewport(page.locator('.st-panel')), 'every log is in sight');
       },
     );
 
@@ -145,7 +145,7 @@ test('free play moves before the engine is there; the first act plays at once, a
   await page.getByRole('button', { name: 'Crash: broker 1' }).click();
   await headline(page, 'You crashed the leader.').waitFor();
   await page.getByRole('button', { name: 'Crash: broker 3' }).click();
-  assert.ok(await isInSight(page.getByText('Loading the engine')));
+  assert.ok(await isInViewport(page.getByText('Loading the engine')));
   await (await held).continue();
   await page.getByRole('button', { name: 'Start it again: broker 3' }).waitFor();
   assert.deepEqual(problems, []);

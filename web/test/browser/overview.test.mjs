@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { control, desktop, menu, phone } from './controls.mjs';
-import { isInSight } from './sight.mjs';
 import { openEmbed, openSite } from './site.mjs';
+import { isInViewport } from './visibility.mjs';
 
 let site;
 
@@ -61,7 +61,7 @@ test('brokers are rows, partitions come in pages, and a pick puts one on the sta
   await tile.click();
   assert.equal(await logsOf(page, 'audit-50').count(), 3);
   assert.equal(await page.locator('.st-row').count(), 3);
-  assert.ok(await isInSight(logsOf(page, 'audit-50')));
+  assert.ok(await isInViewport(logsOf(page, 'audit-50')));
   assert.equal(await column(page, 'audit-50').getAttribute('aria-selected'), 'true');
 
   await page.keyboard.press('Home');

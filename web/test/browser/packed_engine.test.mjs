@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { engineThere, openEmbed, openPage, openSite } from './site.mjs';
+import { openEmbed, openPage, openSite, waitForEngine } from './site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -24,7 +24,7 @@ for (const { name, answer, fetched } of [
     page.on('request', (request) => endings.push(...(request.url().match(/(?<=\.)xz$|(?<=playground\.)wasm$/) ?? [])));
     if (answer !== null) await page.route('**/*.xz', (route) => route.fulfill(answer));
     await page.goto(site.firstStory);
-    await engineThere(page);
+    await waitForEngine(page);
     assert.deepEqual(endings, fetched);
     await page.close();
   });
@@ -38,7 +38,7 @@ test('an element with a story of its own requests the engine once, without waiti
   await page.route('**/*.mounted.js', (route) => packedRequested.then(() => route.continue()));
   const element = '<highwater-playground><script type="text/x-highwater">cluster brokers=1</script>';
   await page.evaluate((html) => (document.body.innerHTML = html), element);
-  await engineThere(page);
+  await waitForEngine(page);
   assert.equal(requests, 1);
   await page.close();
 });

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor } from './clock.mjs';
 import { control, desktop, openTool, playUntilLogged, runText } from './controls.mjs';
-import { engineThere, of, openSite, withPage } from './site.mjs';
+import { of, openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
 
@@ -21,7 +21,7 @@ const storyWith = (topics) => `cluster brokers=3\n${topics}\nproducer shop\nbegi
 
 function withForm(work) {
   return withPage(site, desktop, async (page) => {
-    await engineThere(page);
+    await waitForEngine(page);
     await openTool(page, 'Produce');
     await page.getByText('Many records, headers').click();
     await work(page);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playUntil } from './clock.mjs';
 import { broker, control, crashBroker, desktop, openDetails, openTool, sendFromForm, slider } from './controls.mjs';
-import { engineThere, of, openPage, openSite, shown } from './site.mjs';
+import { of, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 let site;
 
@@ -37,7 +37,7 @@ async function opened(link) {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(link);
   await openDetails(page);
-  await engineThere(page);
+  await waitForEngine(page);
   const text = await of(page, 'text');
   const seconds = Number.parseFloat(await page.locator('.clock').first().textContent());
   assert.deepEqual(problems, []);
@@ -59,7 +59,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
   for (const [nth, element] of all.entries()) {
     await element.scrollIntoViewIfNeeded();
     await openDetails(element);
-    await engineThere(page, nth);
+    await waitForEngine(page, nth);
   }
   const [broken, acted, sought] = all;
   await crashBroker(acted, 3);
@@ -72,7 +72,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
     globalThis.armed = true;
   });
   await sendFromForm(broken, 'ord-7');
-  await playUntil(page, broken.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/));
+  await playUntil(page, broken.getByText(/^The engine stopped on an internal error at step [\d,]+\.$/));
   await broken.getByText(/^Your run was rebuilt up to step [\d,]+, with what you did before\.$/).waitFor();
   assert.match(await broken.evaluate((element) => element.text), /key=ord-7/);
   // It stopped when it was to play on after that.
@@ -100,7 +100,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
   await trapWhenArmed(page, 'session_startAct');
   await page.goto(site.firstStory);
   await openDetails(page);
-  await engineThere(page);
+  await waitForEngine(page);
   await slider(page).press('Shift+ArrowRight');
   const before = await of(page, 'text');
   const seconds = Number.parseFloat(await page.locator('.clock').first().textContent());
@@ -108,7 +108,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
     globalThis.armed = true;
   });
   await sendFromForm(page, 'ord-8');
-  await page.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/).waitFor();
+  await page.getByText(/^The engine stopped on an internal error at step [\d,]+\.$/).waitFor();
   assert.equal(await of(page, 'text'), before);
   await page.getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Copied.').waitFor();
@@ -148,7 +148,7 @@ for (const [file, button, dialog] of [
     await page.route(`**/*.${file}.js`, (route) => route.abort());
     await page.goto(site.firstStory);
     await shown(page);
-    await engineThere(page);
+    await waitForEngine(page);
     const text = await of(page, 'text');
     const open = () => (file === 'edit' ? openTool(page, button) : control(page, button).click());
     await open();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { playFor } from './clock.mjs';
 import { control, desktop, editor, openDetails, openTool, runText } from './controls.mjs';
-import { engineThere, of, openEmbed, openPage, openSite } from './site.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine } from './site.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -17,7 +17,7 @@ function inFreePlay(name, work) {
   test(name, async () => {
     const { page, problems } = await openPage(site, desktop);
     await page.goto(site.address);
-    await engineThere(page);
+    await waitForEngine(page);
     await work(page);
     // A reload cuts off the downloads that are under way.
     assert.deepEqual(
@@ -31,7 +31,7 @@ function inFreePlay(name, work) {
 /** @param {Page} page */
 async function reload(page) {
   await page.reload();
-  await engineThere(page);
+  await waitForEngine(page);
 }
 
 /** @param {Page} page */
@@ -111,7 +111,7 @@ inFreePlay('a new visit to the plain address starts afresh', async (page) => {
   await crash(page, 1);
   await page.goto(`${site.address}gallery.css`);
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   assert.deepEqual(await actsOf(page), []);
 });
 

@@ -80,18 +80,18 @@ export async function withPage(site, options, work) {
   }
 }
 
-/** What a property of the page's element is. */
+/** Reads a property of the page's element. */
 export function of(page, what) {
   return page.evaluate((what) => document.querySelector('highwater-playground')[what], what);
 }
 
-/** Until the element shows a story that can be played. */
+/** Waits until the element shows a story that can be played. */
 export function shown(page, nth = 0) {
   return page.locator('highwater-playground .time-bar').nth(nth).waitFor();
 }
 
-/** Until the engine has taken over from the reel. */
-export function engineThere(page, nth = 0) {
+/** Waits until the engine has taken over from the reel. */
+export function waitForEngine(page, nth = 0) {
   return page.waitForFunction(
     (nth) => document.querySelectorAll('highwater-playground')[nth].digest !== undefined,
     nth,

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
-import { collisions, headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, waitForEngine, withPage } from './site.mjs';
+import { collisions, headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
 
 let site;
 
@@ -15,7 +15,7 @@ after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 }, driven: true };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const wordsOf = async (locator) => (await locator.evaluate(textsInSight)).map(({ words }) => words).join(' ');
+const wordsOf = async (locator) => (await locator.evaluate(visibleTexts)).map(({ words }) => words).join(' ');
 const THREE =
   'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';
 
@@ -51,7 +51,7 @@ test("a clicker's keys go on and back on the full page, whatever has the focus",
 test('following the suggestions of free play shows a failover, a loss and a refusal; Start over undoes it all', async () => {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   await button(page, 'Send a record').click();
   for (const [suggestion, told] of [
     ['crash the leader', 'Broker 2 leads now.'],
@@ -119,7 +119,7 @@ for (const [width, size] of [
       [2, 44],
       [3, 41],
     ])
-      assert.ok(await isInSight(recordOn(page, broker, offset)), `broker ${broker}`);
+      assert.ok(await isInViewport(recordOn(page, broker, offset)), `broker ${broker}`);
     assert.deepEqual(await collisions(page), []);
   });
 }
@@ -160,7 +160,7 @@ for (const partitions of [3, 6]) {
     await page.getByRole('dialog').getByRole('textbox').first().fill('payments');
     await page.keyboard.press('Enter');
     await playUntil(page, button(page, 'payments-0'));
-    assert.ok(await isInSight(button(page, 'payments-0')));
+    assert.ok(await isInViewport(button(page, 'payments-0')));
   });
 }
 
@@ -180,7 +180,7 @@ for (const brokers of [6, 8]) {
     const story = `cluster brokers=${brokers}\ntopic ${topic} partitions=2 replication-factor=${brokers}\nproduce ${topic} k{n} count=300\nsettle\ncrash b2\nrun 1s`;
     const page = await embed(t, { story });
     assert.equal(await page.locator('.st-row').count(), brokers);
-    assert.ok(await isInSight(page.locator('.st-panel')));
+    assert.ok(await isInViewport(page.locator('.st-panel')));
     assert.deepEqual(await collisions(page), []);
   });
 }
@@ -200,7 +200,7 @@ test('the details are closed at first, and stay open for who has opened them', a
   await withPage(site, desktop, async (page) => {
     assert.equal(await page.locator('.side, .lanes').count(), 0);
     await button(page, 'Details').click();
-    await engineThere(page);
+    await waitForEngine(page);
     await page.waitForLoadState('networkidle');
     await page.reload();
     await page.getByRole('tab', { name: 'Why' }).click();

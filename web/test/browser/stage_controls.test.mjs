@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
 import { click, tap, type } from './input_devices.mjs';
-import { collisions, headline, isInSight, recordOn, rowOf } from './sight.mjs';
-import { engineThere, of, openPage, openSite } from './site.mjs';
+import { of, openPage, openSite, waitForEngine } from './site.mjs';
+import { collisions, headline, isInViewport, recordOn, rowOf } from './visibility.mjs';
 
 let site;
 
@@ -26,18 +26,18 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     const { page, problems } = await openPage(site, { ...options, driven: true, reducedMotion: 'reduce' });
     t.after(() => page.close());
     await page.goto(site.address);
-    await engineThere(page);
+    await waitForEngine(page);
 
     let presses = 0;
     const press = async (name, role = 'button') => {
       const target = page.getByRole(role, { name, exact: true });
-      assert.ok(await isInSight(target), `${name} is in sight`);
+      assert.ok(await isInViewport(target), `${name} is in sight`);
       presses += 1;
       await use(target);
     };
     const see = async (locator) => {
       await playUntil(page, locator);
-      assert.ok(await isInSight(locator), `${locator} is in sight`);
+      assert.ok(await isInViewport(locator), `${locator} is in sight`);
     };
     const lesson = (name, work) =>
       t.test(name, async () => {
@@ -55,7 +55,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Send a record');
       await see(told(/G\s+✓ written/));
       await playFor(page, 20_000);
-      assert.ok(await isInSight(page.getByRole('button', { name: 'Let it copy' })));
+      assert.ok(await isInViewport(page.getByRole('button', { name: 'Let it copy' })));
       await press('Crash: broker 1');
       await see(told(/G\s+✓ written, but lost/));
       assert.equal(await recordOn(page, 1, 6).getAttribute('data-record-mark'), 'lost');
@@ -128,7 +128,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
 
       await lesson('the legend and the other ways to fail are one click away', async () => {
         await press('Legend');
-        assert.ok(await isInSight(page.getByText('Earlier records are out of sight.')));
+        assert.ok(await isInViewport(page.getByText('Earlier records are out of sight.')));
         await page.keyboard.press('Escape');
         await press('Stop, pause, power loss and more: broker 2');
         for (const name of [/^Stop/, /^Pause/, /power/i])

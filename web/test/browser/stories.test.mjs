@@ -16,7 +16,7 @@ import {
   openStory,
   provideChecks,
 } from './legibility.mjs';
-import { engineThere, openPage, openSite } from './site.mjs';
+import { openPage, openSite, waitForEngine } from './site.mjs';
 
 /** @type {Awaited<ReturnType<typeof openSite>>} */
 let site;
@@ -27,7 +27,7 @@ before(async () => {
   site = await openSite();
   opened = await openPage(site, { viewport: { width: 1280, height: 800 }, driven: true });
   await opened.page.goto(site.firstStory);
-  await engineThere(opened.page);
+  await waitForEngine(opened.page);
   await provideChecks(opened.page);
 });
 after(() => site.close());

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { chooseStory, control, desktop, headline, phone, slider } from './controls.mjs';
-import { engineThere, of, openEmbed, openPage, openSite, withPage } from './site.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
 
@@ -77,7 +77,7 @@ test('what was done in free play is there again after Reload, and after a story 
   const isCrashed = () =>
     page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('\ncrash b1'));
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   await page
     .getByRole('button', { name: /^Crash/ })
     .first()

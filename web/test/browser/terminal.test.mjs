@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
 import { control, openTool } from './controls.mjs';
-import { engineThere, of, openPage, openSite } from './site.mjs';
+import { of, openPage, openSite, waitForEngine } from './site.mjs';
 
 let site;
 
@@ -18,7 +18,7 @@ after(() => site.close());
 async function withConsole(options, work) {
   const { page, problems } = await openPage(site, { ...options, driven: true });
   await page.goto(site.address);
-  await engineThere(page);
+  await waitForEngine(page);
   const button = (name) => control(page, name);
   await openTool(page, 'Console');
   const prompt = page.getByLabel('Kafka command');

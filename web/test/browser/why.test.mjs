@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { desktop, openDetails, phone, slider, withDetails } from './controls.mjs';
-import { engineThere, of, openEmbed, openSite } from './site.mjs';
+import { of, openEmbed, openSite, waitForEngine } from './site.mjs';
 
 let site;
 
@@ -59,7 +59,7 @@ test('on a phone a tap opens the rule and a tap beside it closes it', async () =
 test('a refused produce is asked about where it is told', async () => {
   const story = '<highwater-playground story="min_isr_refuses_before_the_append"></highwater-playground>';
   const { page, problems } = await openEmbed(site, story, desktop);
-  await engineThere(page);
+  await waitForEngine(page);
   await goTo(page, /NOT_ENOUGH_REPLICAS/);
   await page.getByRole('button', { name: 'Why was this refused?' }).last().click();
   const why = page.locator('.why');
@@ -73,7 +73,7 @@ test('a refused produce is asked about where it is told', async () => {
 test('on a phone a long answer is part of the page: one thing scrolls, and every root can be seen', async () => {
   const story = '<highwater-playground story="every_replica_down_then_back"></highwater-playground>';
   const { page } = await openEmbed(site, story, phone);
-  await engineThere(page);
+  await waitForEngine(page);
   await goTo(page, /none in epoch/);
   await page.getByRole('tab', { name: 'Why' }).tap();
   const chain = page.locator('.why');
@@ -106,7 +106,7 @@ test('beside the stage a long answer is shown from its top, folded between where
   const story =
     '<body style="margin:0"><highwater-playground style="height:800px" at="real" story="isolated_leader_is_a_zombie_until_it_learns"></highwater-playground></body>';
   const { page, problems } = await openEmbed(site, story, desktop);
-  await engineThere(page);
+  await waitForEngine(page);
   await page
     .getByRole('button', { name: /^Offset 3, / })
     .first()

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { before, test } from 'node:test';
-import { nothingSeen, startEngine } from './shipped.mjs';
+import { emptyViewport, startEngine } from './shipped.mjs';
 
 const native = new Map();
 let engine;
@@ -29,7 +29,7 @@ test('every story ends in the same state natively and in WebAssembly', () => {
   assert.deepEqual(names.toSorted(), [...native.keys()].toSorted());
   for (const name of names) {
     const run = end(name);
-    run.session.board(run.end.position, nothingSeen);
+    run.session.board(run.end.position, emptyViewport);
     assert.equal(run.session.digest(), native.get(name), name);
     run.session.free();
   }
@@ -38,7 +38,7 @@ test('every story ends in the same state natively and in WebAssembly', () => {
 test('going back and forth changes no state', () => {
   const { session, begin, end: last } = end('the_life_of_a_batch');
   const digestAt = (position) => {
-    session.board(position, nothingSeen);
+    session.board(position, emptyViewport);
     return session.digest();
   };
   const first = digestAt(begin.position);

@@ -8,8 +8,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Mutations } from './mutations.mjs';
-import { loadShare, roomOf } from './share.mjs';
-import { nothingSeen, startEngine } from './shipped.mjs';
+import { hostWithoutRestart, loadShare } from './share.mjs';
+import { emptyViewport, startEngine } from './shipped.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 let engine;
@@ -35,8 +35,8 @@ test('there are golden links of every kind', async () => {
   has('a caption', ({ at }) => at.caption !== null);
   has('one of several positions of a microsecond', ({ at }) => at.back > 0);
   has('a selection', ({ selected }) => selected !== null);
-  has('what is seen', (linked) => linked.idleMessages && linked.diskLayer && linked.pace && linked.openPartition);
-  has('other writings', ({ story }) => /\p{Lo}/u.test(story.text ?? ''));
+  has('view options', (linked) => linked.idleMessages && linked.diskLayer && linked.pace && linked.openPartition);
+  has('a non-Latin script', ({ story }) => /\p{Lo}/u.test(story.text ?? ''));
   has('the longest story', ({ story }) => (story.text?.length ?? 0) > 65_000);
 });
 
@@ -44,8 +44,8 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
   test(`still opens: ${about}`, async () => {
     const opened = await share.openLink(link, engine);
     assert.equal(opened.trouble, undefined);
-    const store = new share.Store(roomOf(engine), () => {});
-    store.openLink(roomOf(engine), opened);
+    const store = new share.Store(hostWithoutRestart(engine), () => {});
+    store.openLink(hostWithoutRestart(engine), opened);
     // A long run opens in slices.
     while (store.state.opening !== null) await new Promise(setImmediate);
     const { shown, trouble, selected: seen } = store.state;
@@ -74,8 +74,8 @@ const processorMs = () => process.cpuUsage().user / 1000;
 /** Processor time (ms) for one link, on a slow machine. Most are refused in a tenth of a millisecond. */
 const LONGEST = 15_000;
 
-test(`${MUTATED_LINKS} links made to do harm do none`, async (t) => {
-  const chance = new Mutations(20_261_130);
+test(`${MUTATED_LINKS} mutated links neither panic the engine nor exceed the work limit`, async (t) => {
+  const mutations = new Mutations(20_261_130);
   const links = golden.map(({ link }) => link).filter((link) => link.length < 1000);
   const jsons = await Promise.all(links.map(async (link) => (await share.unpack(link.slice(4))).text));
   const stories = [...new Set(engine.stories().map(({ name }) => engine.storyText(name)))].filter(
@@ -83,15 +83,19 @@ test(`${MUTATED_LINKS} links made to do harm do none`, async (t) => {
   );
   const lines = [...new Set(stories.flatMap((text) => text.split('\n')))].filter((line) => !/^#|^$/.test(line));
   const packed = async (json) => `#v1.${await share.pack(json)}`;
-  const told = { refused: 0, unreadable: 0, broken: 0, opened: 0, steps: 0, longest: 0 };
+  const counts = { refused: 0, unreadable: 0, broken: 0, opened: 0, steps: 0, longest: 0 };
 
   /** A well-formed link with an invalid story. */
   const withStory = () => {
-    const of = { engine: '0.1.0', outcome: '0'.repeat(16), at: [chance.random(4) ? 0 : chance.random(3_600_000_000)] };
+    const of = {
+      engine: '0.1.0',
+      outcome: '0'.repeat(16),
+      at: [mutations.random(4) ? 0 : mutations.random(3_600_000_000)],
+    };
     // One line more than the engine's own, whose work is not counted.
-    const text = `${chance.story(chance.one(stories), lines)}\n`;
-    const done = `run to ${chance.random(3000)}ms steps=${chance.random(5)}\n${chance.one(lines)}\nrun 10ms\n${chance.one(lines)}`;
-    return JSON.stringify({ ...of, text, ...(chance.random(3) ? {} : { done: chance.story(done, lines) }) });
+    const text = `${mutations.story(mutations.one(stories), lines)}\n`;
+    const done = `run to ${mutations.random(3000)}ms steps=${mutations.random(5)}\n${mutations.one(lines)}\nrun 10ms\n${mutations.one(lines)}`;
+    return JSON.stringify({ ...of, text, ...(mutations.random(3) ? {} : { done: mutations.story(done, lines) }) });
   };
 
   let slowest = '';
@@ -100,40 +104,40 @@ test(`${MUTATED_LINKS} links made to do harm do none`, async (t) => {
     const kind = i % 50;
     const link =
       kind < 40
-        ? chance.letters(chance.one(links), chance.one(links))
+        ? mutations.letters(mutations.one(links), mutations.one(links))
         : kind < 47
-          ? await packed(chance.json(chance.one(jsons), chance.one(jsons)))
+          ? await packed(mutations.json(mutations.one(jsons), mutations.one(jsons)))
           : await packed(withStory());
     const from = processorMs();
     const opened = await share.openLink(link, engine);
-    if ('trouble' in opened) told[/read/.test(opened.trouble.title) ? 'unreadable' : 'refused'] += 1;
-    else play(opened, i % 500 === 49 ? share.LINK_WORK : 800, told, link);
+    if ('trouble' in opened) counts[/read/.test(opened.trouble.title) ? 'unreadable' : 'refused'] += 1;
+    else play(opened, i % 500 === 49 ? share.LINK_WORK : 800, counts, link);
     const took = Math.round(processorMs() - from);
-    if (took > told.longest) [told.longest, slowest] = [took, link];
+    if (took > counts.longest) [counts.longest, slowest] = [took, link];
   }
-  t.diagnostic(`${JSON.stringify(told)} in ${Math.round((processorMs() - begun) / 1000)} s`);
-  assert.ok(told.longest < LONGEST, `${told.longest} ms: ${slowest}`);
-  for (const outcome of ['refused', 'unreadable', 'broken', 'opened']) assert.ok(told[outcome] > 100, outcome);
+  t.diagnostic(`${JSON.stringify(counts)} in ${Math.round((processorMs() - begun) / 1000)} s`);
+  assert.ok(counts.longest < LONGEST, `${counts.longest} ms: ${slowest}`);
+  for (const outcome of ['refused', 'unreadable', 'broken', 'opened']) assert.ok(counts[outcome] > 100, outcome);
 });
 
-/** As the page does it, and then looks at everything that a page shows at once. */
-function play({ linked, text, broken }, work, told, link) {
+/** Opens the link as the page does, and reads everything that the first picture needs. */
+function play({ linked, text, broken }, work, counts, link) {
   try {
     const session = engine.open(text, linked.byHand, linked.at.time, work);
     const { end } = session.timeline(0);
     assert.ok(end.position <= 1_000_000);
-    session.board(end.position, { ...nothingSeen, records: 8, whole: 40, count: 40, fields: 8, idle: true });
+    session.board(end.position, { ...emptyViewport, records: 8, whole: 40, count: 40, fields: 8, idle: true });
     session.happened(end.position, 12);
     session.outcomeDigest();
     session.byHand();
     session.text();
     session.free();
-    told.opened += 1;
-    told.steps += end.position;
+    counts.opened += 1;
+    counts.steps += end.position;
   } catch (error) {
     assert.ok(!(error instanceof WebAssembly.RuntimeError), `the engine stopped at ${link}`);
     if (error.code === undefined) throw error;
     assert.notEqual(broken(error).text, '');
-    told.broken += 1;
+    counts.broken += 1;
   }
 }

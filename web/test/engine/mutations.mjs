@@ -1,6 +1,6 @@
 // Malformed links: seeded mutations of valid ones, at every layer of the format.
 
-import { seeded } from './chance.mjs';
+import { seeded } from './random.mjs';
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 

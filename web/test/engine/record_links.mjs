@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { writeReleasedLinks } from './released_links.mjs';
-import { loadShare, roomOf } from './share.mjs';
+import { hostWithoutRestart, loadShare } from './share.mjs';
 import { startEngine } from './shipped.mjs';
 
 /** Sessions of free play. Each action is a story line or a click on Send, and is followed by a wait in ms. */
@@ -31,7 +31,7 @@ assert.ok(release, 'usage: node web/test/engine/record_links.mjs RELEASE');
 const engine = /** @type {import('../../src/engine/engine').Engine} */ (/** @type {unknown} */ (startEngine()));
 const share = await loadShare();
 Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });
-const store = new share.Store(roomOf(engine), () => {});
+const store = new share.Store(hostWithoutRestart(engine), () => {});
 /** @type {import('./released_links.mjs').ReleasedLink[]} */
 const links = [];
 

@@ -9,7 +9,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { readReleasedLinks } from './released_links.mjs';
-import { loadShare, roomOf } from './share.mjs';
+import { hostWithoutRestart, loadShare } from './share.mjs';
 import { startEngine } from './shipped.mjs';
 
 /** @import { ReleasedLink } from './released_links.mjs' */
@@ -29,8 +29,8 @@ after(() => share.close());
 async function changesOf({ name, position, time, link }) {
   const opened = await share.openLink(link, engine);
   assert.ok(!('trouble' in opened), `${name} cannot be read`);
-  const store = new share.Store(roomOf(engine), () => {});
-  store.openLink(roomOf(engine), opened);
+  const store = new share.Store(hostWithoutRestart(engine), () => {});
+  store.openLink(hostWithoutRestart(engine), opened);
   while (store.state.opening !== null) await new Promise(setImmediate);
   const { shown, trouble } = store.state;
   store.close();

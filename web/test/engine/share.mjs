@@ -19,9 +19,14 @@ export async function loadShare() {
   });
   const load = (file) => server.ssrLoadModule(`/web/src/${file}`);
   const [link, open, packed, make, links, store] = await Promise.all(
-    ['share/link.ts', 'share/open.ts', 'share/packed.ts', 'share/make.ts', 'model/links.ts', 'model/store.ts'].map(
-      load,
-    ),
+    [
+      'share/link.ts',
+      'share/open.ts',
+      'share/packed.ts',
+      'share/make.ts',
+      'model/link_opener.ts',
+      'model/store.ts',
+    ].map(load),
   );
   // As in the page, where they are fetched along with the engine.
   const words = await load('text/messages.ts');
@@ -30,6 +35,6 @@ export async function loadShare() {
 }
 
 /** Wraps an engine without restarts, so that a test sees any panic. */
-export function roomOf(engine) {
+export function hostWithoutRestart(engine) {
   return { engine, restart() {}, onRestart: () => () => {}, isDead: () => false };
 }

@@ -3,7 +3,7 @@
 export { startEngine } from '../../../tools/engine_in_node.mjs';
 
 /** Reads as little of the board as possible, for callers that only need a position. */
-export const nothingSeen = {
+export const emptyViewport = {
   records: 0,
   whole: 0,
   first: 0,

@@ -54,11 +54,11 @@ test('free play: a record becomes safe, the leader is replaced and comes back', 
     [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('[aria-label^="Offset 6,"]')].map(
       (record) => {
         const { x, width, bottom } = record.getBoundingClientRect();
-        return { x, isInSight: width >= 40 && bottom < innerHeight };
+        return { x, isInViewport: width >= 40 && bottom < innerHeight };
       },
     ),
   );
-  assert.deepEqual(copies, Array(3).fill({ x: copies[0].x, isInSight: true }), 'three copies in one column');
+  assert.deepEqual(copies, Array(3).fill({ x: copies[0].x, isInViewport: true }), 'three copies in one column');
 });
 
 test('the main path of the page', async () => {
@@ -157,7 +157,7 @@ test('from the disk: highwater.html, and the one-file script in a plain script t
       document.head.append(script);
     });
     await firefox.click(button('Your cluster'));
-    const cluster = `(${within('.cluster-room')})().shadowRoot`;
+    const cluster = `(${within('.cluster-page')})().shadowRoot`;
     await until(() => firefox.run(`() => ${cluster}.querySelector('#paste') !== null`), 'the field for the paste');
     await firefox.press(`() => ${cluster}.querySelector('#paste')`, pasted.text);
     await firefox.click(`() => ${cluster}.querySelector('.entry .primary')`);

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { engineThere } from '../browser/site.mjs';
+import { waitForEngine } from '../browser/site.mjs';
 import { playsAStep, visit } from '../docs/reader.mjs';
 import { downloads, shell, story, version } from './downloads.mjs';
 
@@ -14,7 +14,7 @@ import { downloads, shell, story, version } from './downloads.mjs';
 async function playsAStory(page, address) {
   await page.goto(`${address}?story=the_life_of_a_batch`);
   await playsAStep(page.locator('highwater-playground'));
-  await engineThere(page);
+  await waitForEngine(page);
 }
 
 test('the site unzips and plays under a sub-path', () => {

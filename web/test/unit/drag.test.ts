@@ -9,6 +9,6 @@ it.each([
   [100, 100],
   [123, 150],
   [320, 1000],
-])('a line dragged %d px aside takes %d ms longer', (way, ms) => {
+])('a line dragged %d px sideways takes %d ms longer', (way, ms) => {
   expect(latencyAt(way)).toBe(ms);
 });

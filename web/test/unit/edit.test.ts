@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isSet, lineNow, matches, owners, starterOf, valuesOf } from '../../src/edit/changes';
+import { isSet, lineNow, matches, owners, setupLineOwner, valuesOf } from '../../src/edit/changes';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { boundsOf } from '../../src/text/edit';
 
@@ -56,14 +56,14 @@ describe('the value of a setting', () => {
     expect(valuesOf([view('broker', 'b1'), view('broker', 'b2')], rack, '')).toEqual(['']);
   });
 
-  it('belongs to somebody who is there', () => {
+  it('has only owners that exist', () => {
     expect(owners(views, 'broker')).toEqual(['', 'b1', 'b2']);
     expect(owners(views, 'topic')).toEqual(['', 'orders', 'payments']);
     expect(owners(views, 'producer')).toEqual([]);
   });
 });
 
-describe('another value', () => {
+describe('a new value', () => {
   it.each([
     [minIsr, 'orders', '2', 'config topic orders min.insync.replicas=2'],
     [minIsr, 'orders', '', 'config topic orders min.insync.replicas='],
@@ -73,13 +73,13 @@ describe('another value', () => {
     [rack, 'b2', 'x', null],
     [setting('producer', 'acks', 'all'), 'app', '1', 'config producer app acks=1'],
     [setting('consumer', 'client.rack', ''), 'r', 'a b', 'config consumer r client.rack="a b"'],
-  ])('is a line at this moment, where one can be: %#', (listing, of, value, line) => {
+  ])('becomes a story line, if it can change while running: %#', (listing, of, value, line) => {
     expect(lineNow(listing, of, value)).toBe(line);
   });
 
-  it('of the controller stands on the line of the cluster', () => {
-    expect(starterOf(setting('controller', 'num.partitions', '1'), 'c1')).toBe('');
-    expect(starterOf(lag, 'b2')).toBe('b2');
+  it('of the controller goes on the cluster line', () => {
+    expect(setupLineOwner(setting('controller', 'num.partitions', '1'), 'c1')).toBe('');
+    expect(setupLineOwner(lag, 'b2')).toBe('b2');
   });
 
   it('has bounds where Kafka has some', () => {
@@ -89,7 +89,7 @@ describe('another value', () => {
   });
 });
 
-it('words are looked for one by one, whatever their order', () => {
+it('the search matches each word, in any order', () => {
   expect(matches('LAG  time', 'replica.lag.time.max.ms', 'A follower')).toBe(true);
   expect(matches('lag producer', 'replica.lag.time.max.ms', 'A follower')).toBe(false);
   expect(matches('', 'anything')).toBe(true);

@@ -1,4 +1,4 @@
-// What the package says of the element is what the element is: its types, its manifest and its README agree with the code.
+// The package's types, manifest and README agree with the element's code.
 
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import readme from '../../../docs/embedding.md?raw';
@@ -54,7 +54,7 @@ describe('attributes', () => {
     expect(named(manifest.attributes)).toEqual([...new Set([...observed, ...styled, ...asked])].sort());
   });
 
-  it('stand in the README', () => {
+  it('are listed in the README', () => {
     expect(table('attribute').sort()).toEqual(named(manifest.attributes));
   });
 });
@@ -73,19 +73,19 @@ describe('properties and methods', () => {
     }
   });
 
-  it('stand in the README', () => {
+  it('are listed in the README', () => {
     const ofAttributes = manifest.attributes.flatMap((attribute) => ('fieldName' in attribute ? attribute.name : []));
-    const told = [...table('property'), ...table('method'), ...ofAttributes];
-    expect(told.sort()).toEqual(named(manifest.members));
+    const listed = [...table('property'), ...table('method'), ...ofAttributes];
+    expect(listed.sort()).toEqual(named(manifest.members));
   });
 });
 
-it('events are those that are dispatched, and stand in the README', () => {
-  expect(named(manifest.events)).toEqual(inSource(/(?:Event|tell)\('(highwater-\w+)'/g));
+it('events are those that are dispatched, and are listed in the README', () => {
+  expect(named(manifest.events)).toEqual(inSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
   expect(table('event').sort()).toEqual(named(manifest.events));
 });
 
-it('custom properties are those of the tokens, with their defaults, and stand in the README', () => {
+it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
   // What follows the first media query is for forced colours and paper.
   const [defaults = ''] = tokens.split('@media');
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
@@ -93,7 +93,7 @@ it('custom properties are those of the tokens, with their defaults, and stand in
   expect(table('custom property').sort()).toEqual(named(manifest.cssProperties));
 });
 
-it('parts are those of the templates, and stand in the README', () => {
+it('parts are those of the templates, and are listed in the README', () => {
   expect(named(manifest.cssParts)).toEqual(inSource(/\bpart="([\w-]+)"/g));
   expect(table('part').sort()).toEqual(named(manifest.cssParts));
 });

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Engine, EngineHost } from '../../src/engine/engine';
-import { roomOf } from '../../src/engine/recorded';
+import { hostForReel } from '../../src/engine/recorded';
 import { readFirstActs, readReel } from '../../src/engine/reel';
 import type { Mark } from '../../src/engine/view';
 import { FREE_PLAY } from '../../src/model/free_play';
@@ -43,11 +43,11 @@ function playFor(ms: number): void {
 
 function freePlayOnReel() {
   const reel = readReel(reelText);
-  const store = new Store(roomOf(reel, [], { engineWanted() {}, storyWanted() {} }), () => {});
+  const store = new Store(hostForReel(reel, [], { engineWanted() {}, storyWanted() {} }), () => {});
   store.open({ text: FREE_PLAY });
   const actsArrive = () => {
     reel.firstActs = readFirstActs(actsText, reel);
-    store.recordedActsAreThere();
+    store.recordedActsLoaded();
   };
   return { store, actsArrive };
 }
@@ -83,7 +83,7 @@ test.each([
     playFor(msAfterAct);
 
     const onReel = shownOf(store);
-    store.engineIsThere(host);
+    store.engineLoaded(host);
     const { board, caption, happened } = shownOf(store);
     expect(placeOf(store)).toEqual({ position: onReel.position, time: onReel.time });
     expect([board, caption, happened]).toEqual([onReel.board, onReel.caption, onReel.happened]);
@@ -120,10 +120,10 @@ test('later acts wait, also through a failed download, and each record keeps its
   actsArrive();
   for (const intent of [...sendWith('all'), ...sendWith('1'), ...sendWith('0'), ...crash(2)]) store.send(intent);
   expect(store.state).toMatchObject({ waiting: true, actsWaiting: 3 });
-  store.engineIsMissing({ kind: 'engine-did-not-load', detail: 'status 503' });
+  store.engineFailed({ kind: 'engine-did-not-load', detail: 'status 503' });
   expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
-  store.send({ want: 'way-on' });
-  store.engineIsThere(host);
+  store.send({ want: 'recover' });
+  store.engineLoaded(host);
   expect(actsOf(store).map(({ line }) => line.match(/acks=\w+|crash b2/g)?.join(' '))).toEqual([
     'acks=all',
     'acks=1',
@@ -140,7 +140,7 @@ test('a recording that ends before the engine is there waits for it, and then pl
   const { time, board } = shownOf(store);
   expect(store.state.waiting).toBe(true);
   expect(board.partitions[0]?.replicas.find(({ named }) => named)?.broker).toBe(2);
-  store.engineIsThere(host);
+  store.engineLoaded(host);
   playFor(2_000);
   expect(shownOf(store).time).toBeGreaterThan(time);
 });

@@ -1,7 +1,7 @@
-// The frame loop rests between frames where little moves.
+// The frame loop can delay frames while little moves.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Frames } from '../../src/model/playback';
+import { FrameScheduler } from '../../src/model/playback';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -16,31 +16,31 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A loop that has run for a second with this rest, on a display that draws 10 ms after it is asked. */
-function loop(rest: number) {
+/** A loop that has run for a second with this delay, on a display that draws 10 ms after it is asked. */
+function loop(delay: number) {
   const times: number[] = [];
-  const frames = new Frames((now) => {
+  const frames = new FrameScheduler((now) => {
     times.push(now);
-    frames.ask(rest);
+    frames.request(delay);
   });
-  frames.ask();
+  frames.request();
   vi.advanceTimersByTime(1000);
   return { frames, times };
 }
 
-test('a rest lengthens the time between frames', () => {
-  for (const rest of [0, 40]) {
-    const { frames, times } = loop(rest);
-    expect(Number(times.at(-1)) - Number(times.at(-2))).toBe(rest + 10);
+test('a delay lengthens the time between frames', () => {
+  for (const delay of [0, 40]) {
+    const { frames, times } = loop(delay);
+    expect(Number(times.at(-1)) - Number(times.at(-2))).toBe(delay + 10);
     frames.cancel();
   }
 });
 
-test('a request ends the rest, and cancelling ends the loop', () => {
+test('a request cancels the delay, and cancelling ends the loop', () => {
   const { frames, times } = loop(80);
   vi.advanceTimersToNextTimer();
   const before = times.length;
-  frames.ask();
+  frames.request();
   vi.advanceTimersByTime(10);
   expect(times).toHaveLength(before + 1);
   frames.cancel();

@@ -9,7 +9,7 @@ import type { Shown } from '../../src/model/state';
 import { Store } from '../../src/model/store';
 import { loadMessages } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
-import { seeded } from '../engine/chance.mjs';
+import { seeded } from '../engine/random.mjs';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 

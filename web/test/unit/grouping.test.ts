@@ -9,12 +9,12 @@ import { byHand, caption, moment, p0, p1, timeline } from '../fixtures/moments';
 const groups = (line: Timeline, open: string | null = null) =>
   groupsOf(line, line.end, open).map(({ place, count }) => [place.position, count]);
 
-describe('a crowd', () => {
-  it('is what one step did', () => {
+describe('a group', () => {
+  it('holds the moments of one step', () => {
     expect(groups(timeline([moment(3, 100, 'fetched'), moment(3, 100, 'high-watermark-moved')]))).toEqual([[3, 2]]);
   });
 
-  it('is what is of one kind within a millisecond of the first of them', () => {
+  it('holds moments of one kind within a millisecond of the first', () => {
     const line = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
     expect(groups(line)).toEqual([
       [4, 2],
@@ -22,7 +22,7 @@ describe('a crowd', () => {
     ]);
   });
 
-  it('may have something else in its midst', () => {
+  it('may be interleaved with another group', () => {
     const line = timeline([
       moment(3, 100, 'pulled'),
       moment(4, 200, 'fetched'),
@@ -35,7 +35,7 @@ describe('a crowd', () => {
     ]);
   });
 
-  it('says how much it is and how long it lasted, and is as heavy as its weightiest moment', () => {
+  it('has a count, a duration, and the weight of its most important moment', () => {
     const line = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
     expect(groupsOf(line, line.end)).toMatchObject([{ kind: 'pulled', weight: 5, count: 2, lasts: 600 }]);
     const step = timeline([moment(3, 100, 'fetched', 4), moment(3, 100, 'isr-changed', 8)]);
@@ -48,7 +48,7 @@ describe('a retry loop', () => {
   const refused = (position: number, time: number) => moment(position, time, 'produce-refused', 7);
   const second = 1_000_000;
 
-  it('is one from the first refusal on, whatever is tried in between', () => {
+  it('is one group from the first refusal on', () => {
     const tries = Array.from({ length: 30 }, (_, i) => [
       sent(4 + 2 * i, (i + 1) * second),
       refused(5 + 2 * i, (i + 1) * second + 3000),
@@ -61,7 +61,7 @@ describe('a retry loop', () => {
     expect(groupsOf(line, line.end)[1]?.lasts).toBe(30 * second);
   });
 
-  it('is over when it has worked', () => {
+  it('ends with an acknowledgement', () => {
     const told = moment(6, 2 * second + 9000, 'acknowledged', 6);
     const line = timeline([
       refused(2, 0),
@@ -79,14 +79,14 @@ describe('a retry loop', () => {
     ]);
   });
 
-  it('is over when nobody has tried for two seconds', () => {
+  it('ends after two seconds without an attempt', () => {
     expect(groups(timeline([refused(2, 0), refused(3, 2 * second), refused(4, 4 * second + 1)]))).toEqual([
       [2, 2],
       [4, 1],
     ]);
   });
 
-  it('is one of its partition, and lets another one have its own', () => {
+  it('is tracked per partition', () => {
     const line = timeline([
       refused(2, 0),
       moment(3, 5000, 'produce-refused', 7, p1),
@@ -99,7 +99,7 @@ describe('a retry loop', () => {
     ]);
   });
 
-  it('may be one of lost connections', () => {
+  it('may consist of lost connections', () => {
     const lost = (position: number, time: number) => moment(position, time, 'connection-lost', 3, null);
     const line = timeline([lost(3, 0), lost(4, 100_000), lost(5, 1_100_000), moment(6, 1_200_000), lost(7, 1_300_000)]);
     expect(groups(line)).toEqual([
@@ -109,16 +109,16 @@ describe('a retry loop', () => {
   });
 });
 
-describe('what passes unseen', () => {
-  it('are light moments', () => {
+describe('playback does not pause for', () => {
+  it('moments of low weight', () => {
     expect(groups(timeline([moment(3, 100, 'high-watermark-learnt', 2)]))).toEqual([]);
   });
 
-  it('is what came before the story began', () => {
+  it('moments before the story begins', () => {
     expect(groups(timeline([moment(3, -5), moment(9, 100)], { begin: { position: 5, time: 0 } }))).toEqual([[9, 1]]);
   });
 
-  it('is what happens in rows that the caption does not speak of, but for a change of leadership', () => {
+  it('partitions that the caption does not name, except for leader changes', () => {
     const line = timeline(
       [moment(3, 100, 'appended', 5, p1), moment(4, 5000, 'leader-changed', 9, p1), moment(5, 9000, 'appended', 5, p0)],
       { captions: [caption(0, 0, [p0, 'b1'])] },
@@ -130,7 +130,7 @@ describe('what passes unseen', () => {
     ]);
   });
 
-  it('is of many rows what happens beside the open one, where no caption says what to look at', () => {
+  it('any but the open partition, if there are many and the caption names none', () => {
     const partitions = Array.from({ length: 9 }, (_, i) => `t-${i}`);
     const moments = partitions.map((name, i) => moment(i + 1, i * 5000, 'appended', 6, name));
     expect(groups(timeline(moments, { partitions }), 't-4')).toEqual([[5, 1]]);
@@ -143,27 +143,27 @@ describe('what passes unseen', () => {
   });
 });
 
-describe('after an act of the person', () => {
+describe('after an act of the user', () => {
   const line = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
     captions: [caption(0, 0, [p0])],
   });
   const acted = { ...line, acts: [byHand(3, 100, 'produce t')] };
 
-  it('the caption no longer says what is seen', () => {
+  it('the caption no longer limits the focus', () => {
     expect(groups(line)).not.toContainEqual([5, 1]);
     expect(groups(acted)).toContainEqual([5, 1]);
   });
 
-  it('what to look at is what the act reached first', () => {
+  it('the focus is the first partition that the act affected', () => {
     expect([focusAt(acted, 2), focusAt(acted, 3)]).toEqual([[p0], [p1]]);
   });
 
-  it('until the next caption', () => {
+  it('the next caption takes the focus back', () => {
     const later = { ...acted, captions: [...acted.captions, caption(4, 500, [p0])] };
     expect(focusAt(later, 4)).toEqual([p0]);
   });
 
-  it('of many rows the one that it reached is seen beside the open one', () => {
+  it('with many partitions, the affected one is shown as well as the open one', () => {
     const partitions = Array.from({ length: 9 }, (_, i) => `t-${i}`);
     const moments = [
       moment(2, 100, 'acted', 10, null),
@@ -188,7 +188,7 @@ it('captions are among the groups, each with what happens at its place', () => {
   ]);
 });
 
-it('a hundred thousand moments are grouped while nobody has to wait', () => {
+it('a hundred thousand moments are grouped within two seconds', () => {
   const many = Array.from({ length: 100_000 }, (_, i) => moment(i + 1, i * 700, `kind-${i % 7}`, 6, i % 2 ? p0 : p1));
   const captions = Array.from({ length: 500 }, (_, i) => caption(i * 200, i * 140_000, [p0]));
   const acts = Array.from({ length: 500 }, (_, i) => byHand(i * 200 + 90, i * 140_000));

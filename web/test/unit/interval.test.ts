@@ -53,7 +53,7 @@ describe('an interval of the first story', () => {
     expect(fetches).toHaveLength(2);
   });
 
-  it('is told as the log tells it, with the captions', () => {
+  it('is exported as the lines of the log, with the captions', () => {
     const run = open('the_life_of_a_batch');
     const text = textOf(run, 'The life of a batch');
     const lines = text.split('\n');
@@ -96,7 +96,7 @@ function faultsOf(rows: Diagram['rows']): Diagram['rows'] {
 }
 
 describe('every story', () => {
-  it('can be drawn and told', async () => {
+  it('can be exported as a diagram and as text', async () => {
     for (const { name } of engine.stories()) {
       const run = open(name);
       for (const routine of [false, true]) {
@@ -123,7 +123,7 @@ const hostile = [
 ];
 
 describe('hostile words', () => {
-  it.each(hostile)('%j ends no line and begins nothing', async (words) => {
+  it.each(hostile)('%j cannot end a line or start a statement', async (words) => {
     const lines = [
       { statement: 'participant n0 as ', text: words, wraps: false },
       { statement: 'n0->>n0: ', text: words, wraps: false },

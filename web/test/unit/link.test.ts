@@ -1,16 +1,16 @@
 // Links round-trip any content, and invalid links are refused with the faulty part named.
 
 import { describe, expect, it } from 'vitest';
-import type { Linked } from '../../src/model/linked';
+import type { Entity } from '../../src/model/entity';
+import type { LinkContent } from '../../src/model/link_content';
 import { eventSpeeds, steadyRates } from '../../src/model/pacing';
-import type { Thing } from '../../src/model/thing';
 import { hash } from '../../src/share/hash';
 import { readLink, writeLink } from '../../src/share/link';
 import { PACKED, pack, UNPACKED, unpack } from '../../src/share/packed';
 // @ts-expect-error: a script without types.
-import { seeded } from '../engine/chance.mjs';
+import { seeded } from '../engine/random.mjs';
 
-const plain: Linked = {
+const plain: LinkContent = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
   story: { name: 'the_life_of_a_batch', hash: 'fedcba9876543210' },
@@ -44,12 +44,12 @@ const letters = [
   '-',
 ];
 
-/** A link that a page could make, or nearly. */
-function made(random: (below: number) => number): Linked {
+/** Random link content, with unusual characters in every text. */
+function randomContent(random: (below: number) => number): LinkContent {
   const one = <T>(of: readonly T[]): T => of[random(of.length)] as T;
   const text = (most: number) => Array.from({ length: random(most) }, () => one(letters)).join('');
   const number = () => one([0, 1, 42, 2 ** 31, Number.MAX_SAFE_INTEGER]);
-  const things: Thing[] = [
+  const entities: Entity[] = [
     { kind: 'broker', id: number() },
     { kind: 'controller', node: text(9) },
     { kind: 'replica', partition: text(9), broker: number() },
@@ -67,7 +67,7 @@ function made(random: (below: number) => number): Linked {
     story: one([{ name: 'another', hash: hash(text(9)) }, { text: text(400) }]),
     byHand: one(['', text(300)]),
     at: { time: one([-3_000_000, 0, 3_200_000]), back: random(40), caption: one([null, text(9)]) },
-    selected: one([null, ...things]),
+    selected: one([null, ...entities]),
     openPartition: one([null, text(20)]),
     pace: one([
       null,
@@ -80,7 +80,8 @@ function made(random: (below: number) => number): Linked {
 }
 
 /** Wraps arbitrary content in a v1 link. */
-const around = async (value: unknown) => `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
+const linkWith = async (value: unknown) =>
+  `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
 const fields = {
   engine: '0.1.0',
@@ -94,7 +95,7 @@ describe('a link', () => {
   it('is read as it was written', async () => {
     const random = seeded(7);
     for (let i = 0; i < 2000; i++) {
-      const linked = made(random);
+      const linked = randomContent(random);
       const link = await writeLink(linked);
       expect(link).toMatch(/^#v1\.[\w-]+$/);
       expect(await readLink(link)).toEqual({ linked });
@@ -122,21 +123,21 @@ describe('a link', () => {
     expect(await readLink((await writeLink(plain)).replace('#v', '#V'))).toEqual({ linked: plain });
   });
 
-  it('is short where there is little to say', async () => {
+  it('is short for an unchanged story', async () => {
     expect((await writeLink(plain)).length).toBeLessThan(220);
   });
 
   it('holds the longest story there may be', async () => {
     const random = seeded(3);
     const words = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
-    const linked: Linked = { ...plain, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
+    const linked: LinkContent = { ...plain, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
     const link = await writeLink(linked);
     expect(link.length).toBeLessThan(PACKED);
     expect(await readLink(link)).toEqual({ linked });
   });
 });
 
-describe('what is no link of ours', () => {
+describe('an invalid link', () => {
   it.each([
     ['', 'damaged'],
     ['#', 'damaged'],
@@ -230,11 +231,11 @@ describe('what is no link of ours', () => {
     [{ ...fields, idle: 1 }, 'idle'],
     [{ ...fields, disk: false }, 'disk'],
   ])('wrong link %# is refused, naming the field', async (value, field) => {
-    expect(await readLink(await around(value))).toEqual({ wrong: { kind: 'unreadable', field } });
+    expect(await readLink(await linkWith(value))).toEqual({ wrong: { kind: 'unreadable', field } });
   });
 
   it('leaves out a pace that the page does not offer', async () => {
-    const read = await readLink(await around({ ...fields, pace: ['event', 3] }));
+    const read = await readLink(await linkWith({ ...fields, pace: ['event', 3] }));
     expect(read).toMatchObject({ linked: { pace: null } });
   });
 });

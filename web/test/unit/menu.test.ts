@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ArgListing, Board, CommandListing, ProcessState } from '../../src/engine/view';
-import { enteredKey, isPlain, lineOf, menuOf, type Offer, own } from '../../src/model/menu';
+import { enteredKey, isPlain, lineOf, type MenuEntry, menuOf, own } from '../../src/model/menu';
 import { numbersOf, topicsOf } from '../../src/model/partition_name';
 import { type Target, targetOf } from '../../src/model/target';
 import { asSentence } from '../../src/text/menu';
@@ -73,11 +73,11 @@ const commands = [
 
 const partitions = start.partitions.map(({ name }) => name);
 
-function offers(target: Target, board: Board = start, entered = {}): Offer[] {
+function offers(target: Target, board: Board = start, entered = {}): MenuEntry[] {
   return menuOf({ board, partitions, acts: [] }, commands, target, entered).sections.flatMap(({ offers }) => offers);
 }
 
-function offer(name: string, target: Target, choice = ''): Offer {
+function offer(name: string, target: Target, choice = ''): MenuEntry {
   const found = offers(target).find((offer) => offer.command.name === name && offer.choice === choice);
   if (found === undefined) throw new Error(`${name} is not offered`);
   return found;
@@ -103,7 +103,7 @@ describe('a menu', () => {
     expect(names({ kind: 'controller', node: start.controllers[0]?.node ?? '' })).toEqual(['crash', 'config process']);
   });
 
-  it('has an entry of its own for each choice that is all there is to say', () => {
+  it("has one entry per choice if that is the command's only argument", () => {
     expect(lineOf(offer('elect', p0, 'unclean'), {})).toBe('elect unclean orders.placed-0');
     expect(isPlain(offer('elect', p0, 'preferred'))).toBe(true);
   });
@@ -113,7 +113,7 @@ describe('a menu', () => {
     expect(all).toEqual(['crash', 'slow-disk', 'config process', 'produce', 'elect', 'elect', 'config topic']);
   });
 
-  it('offers partitions and topics that are not in sight on the board as well', () => {
+  it('offers partitions and topics that are outside the viewport too', () => {
     const partitions = ['orders.placed-0', 'orders.placed-1', 'a-b-0', 'a-b-63'];
     const consumer: Target = { kind: 'consumer', node: start.consumers[0]?.node ?? '' };
     const offered = menuOf({ board: start, partitions, acts: [] }, commands, consumer, {}).sections[0]?.offers ?? [];
@@ -137,14 +137,14 @@ describe('of several processes', () => {
     return offer && { line: lineOf(offer, entered), only: offer.only };
   };
 
-  it('one line does it to all for which it makes sense', () => {
+  it('one line names all that the command applies to', () => {
     expect(line('crash')).toEqual({ line: 'crash b1 b2 c1', only: [] });
     expect(line('crash', inState('down'))).toEqual({ line: 'crash b2 c1', only: ['b2', 'c1'] });
     expect(line('start', inState('down'))).toEqual({ line: 'start b1', only: ['b1'] });
     expect(line('start')).toBeUndefined();
   });
 
-  it('only brokers are asked what only brokers can do, and what takes one process is not offered', () => {
+  it('broker commands skip controllers, and commands for one process are not offered', () => {
     const by = { [enteredKey('slow-disk several', 'by')]: '20ms' };
     expect(line('slow-disk', start, by)).toEqual({ line: 'slow-disk b1 b2 by=20ms', only: ['b1', 'b2'] });
     expect(line('config process')).toBeUndefined();
@@ -152,13 +152,13 @@ describe('of several processes', () => {
 });
 
 describe('a line', () => {
-  it('says the subject by itself', () => {
+  it("fills in the menu's subject", () => {
     expect(lineOf(offer('crash', b1), {})).toBe('crash b1');
     const producer: Target = { kind: 'producer', node: 'order-service' };
     expect(lineOf(offer('produce', producer), {})).toBe('produce orders.placed key="k{n}" from=order-service');
   });
 
-  it('holds what was entered, within quotes where it must be, and once', () => {
+  it('has each entered value once, quoted where needed', () => {
     const slow = offer('slow-disk', b1);
     expect(lineOf(slow, { [enteredKey(slow.key, 'by')]: ' 200ms ' })).toBe('slow-disk b1 by=200ms');
     const produce = offer('produce', { kind: 'producer', node: 'order-service' });
@@ -191,7 +191,7 @@ describe('a line', () => {
   });
 });
 
-it('what can be done to a message or a waiting request is done to its connection', () => {
+it('the menu of a message or a parked request is that of its connection', () => {
   const message = produced.messages[0];
   const parked = start.parked[0];
   expect(targetOf(produced, { kind: 'message', key: message?.key ?? '' })).toEqual({

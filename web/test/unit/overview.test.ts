@@ -54,7 +54,9 @@ describe('tiles', () => {
     expect(words(12)).toEqual(['★ 100', '100', '60 (−40)']);
     expect(words(2.5)).toEqual(['★', '100', '−40']);
     expect(words(1.5)).toEqual(['★', '', '']);
-    expect(tiles({}, 100, 100, 60)[2]?.said).toBe('a-0 on broker 3: follower, in ISR, log end offset 60, 40 behind');
+    expect(tiles({}, 100, 100, 60)[2]?.description).toBe(
+      'a-0 on broker 3: follower, in ISR, log end offset 60, 40 behind',
+    );
   });
 
   it('tell a leader that the controller has replaced from the one it has named', () => {

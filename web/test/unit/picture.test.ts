@@ -6,7 +6,7 @@ import type { Frame } from '../../src/scene/frame';
 import { escaped, plain } from '../../src/share/picture/markup';
 import { palette, type Theme } from '../../src/share/picture/palette';
 import { picture as draw, type Shot } from '../../src/share/picture/picture';
-import { cut, lines, widthOf } from '../../src/share/picture/words';
+import { truncate, widthOf, wrapLines } from '../../src/share/picture/text';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 import { many } from '../fixtures/many';
@@ -75,7 +75,7 @@ describe('a picture of a moment', () => {
   });
 
   it('says what the stage says', () => {
-    const said = textsOf(parse(picture(moment(boards.oneOfTwo), 'light')));
+    const description = textsOf(parse(picture(moment(boards.oneOfTwo), 'light')));
     for (const words of [
       'broker 1',
       'broker 2',
@@ -85,11 +85,11 @@ describe('a picture of a moment', () => {
       'order-service',
       'reporting',
     ]) {
-      expect(said.map((line) => line.split(' · ')[0])).toContain(words);
+      expect(description.map((line) => line.split(' · ')[0])).toContain(words);
     }
-    expect(said.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
-    expect(said).toContain('One follower is not enough.');
-    for (const offset of ['42', '43', '44']) expect(said).toContain(offset);
+    expect(description.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
+    expect(description).toContain('One follower is not enough.');
+    for (const offset of ['42', '43', '44']) expect(description).toContain(offset);
   });
 
   it('is told in words to who cannot see it', () => {
@@ -120,19 +120,27 @@ describe('a picture of a moment', () => {
   });
 
   it('has what is flushed where that is shown', () => {
-    const said = (diskLayer: boolean) => textsOf(parse(picture(moment(boards.oneOfTwo, { diskLayer }), 'light')));
-    expect([false, true].map((diskLayer) => said(diskLayer).join().includes('0 flushed'))).toEqual([false, true]);
+    const description = (diskLayer: boolean) =>
+      textsOf(parse(picture(moment(boards.oneOfTwo, { diskLayer }), 'light')));
+    expect([false, true].map((diskLayer) => description(diskLayer).join().includes('0 flushed'))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('shows many partitions as tiles in the rows of their brokers, and the picked one on the stage', () => {
     const svg = picture(moment(numbered(boards.large(32, 32, 8)), { openPartition: 'big-4' }), 'light', true);
-    const said = textsOf(parse(svg));
-    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(said).toContain(words);
+    const description = textsOf(parse(svg));
+    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(description).toContain(words);
     // Each partition has one leader; two followers, of which one is a record behind and one two.
-    expect(said.filter((words) => words === '★')).toHaveLength(32);
+    expect(description.filter((words) => words === '★')).toHaveLength(32);
     const bars = everything(parse(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
-    expect(said.filter((words) => words.startsWith('broker ')).slice(32)).toEqual(['broker 5', 'broker 6', 'broker 7']);
+    expect(description.filter((words) => words.startsWith('broker ')).slice(32)).toEqual([
+      'broker 5',
+      'broker 6',
+      'broker 7',
+    ]);
     expect(svg.length).toBeLessThan(100_000);
     expect(parse(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });
@@ -140,10 +148,10 @@ describe('a picture of a moment', () => {
   it('shows of more than a list can have the map of each topic', () => {
     const board = many(12, 1024);
     const root = parse(picture(moment(board), 'dark', true));
-    const said = textsOf(root);
-    for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(said).toContain(topic);
+    const description = textsOf(root);
+    for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(description).toContain(topic);
     // Every fiftieth lacks a member of its ISR, from the eighth on: 7, 57, 107, 157, 207.
-    expect(said).toContain('256 partitions · 5 under-replicated');
+    expect(description).toContain('256 partitions · 5 under-replicated');
     const cells = everything(root)
       .filter(({ attributes }) => attributes.get('fill-opacity') === '0.3')
       .map(({ attributes }) => attributes.get('d')?.split('z').length);
@@ -211,17 +219,17 @@ function renamed(board: Board, words: string): Board {
 
 describe('words', () => {
   it('are cut where there is no room', () => {
-    expect(cut('orders.placed', 1000, 13)).toBe('orders.placed');
-    const short = cut('orders.placed', 50, 13);
+    expect(truncate('orders.placed', 1000, 13)).toBe('orders.placed');
+    const short = truncate('orders.placed', 50, 13);
     expect(short).toMatch(/^orde?r?…$/);
     expect(widthOf(short, 13)).toBeLessThanOrEqual(50);
-    expect(lines('one two three', 60, 13)).toEqual(['one two', 'three']);
+    expect(wrapLines('one two three', 60, 13)).toEqual(['one two', 'three']);
   });
 
   it('wrap between Chinese characters, and never before a closing sign', () => {
     const text = '领导者崩溃了，控制器选出新的领导者（broker 2）。';
     for (let width = 100; width < 300; width += 7) {
-      const wrapped = lines(text, width, 16);
+      const wrapped = wrapLines(text, width, 16);
       expect(wrapped.join('').replaceAll(' ', '')).toBe(text.replaceAll(' ', ''));
       for (const line of wrapped) {
         expect(widthOf(line, 16)).toBeLessThanOrEqual(width);
@@ -231,8 +239,8 @@ describe('words', () => {
   });
 
   it('break a word that is longer than a line, and end after the most lines', () => {
-    expect(lines('mmmmmmm', 30, 10)).toEqual(['mmm', 'mmm', 'm']);
-    const long = lines('la réplica '.repeat(100_000), 200, 16);
+    expect(wrapLines('mmmmmmm', 30, 10)).toEqual(['mmm', 'mmm', 'm']);
+    const long = wrapLines('la réplica '.repeat(100_000), 200, 16);
     expect([long.length, long.at(-1)?.at(-1)]).toEqual([8, '…']);
   });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { joined, rowsOf } from '../../src/model/lanes';
+import { joinRecreatedTopic, rowsOf } from '../../src/model/lanes';
 
 test('a topic created again continues the lane of the deleted one', () => {
   const lane = (partition: number, ...leaders: (number | null)[]) => ({
@@ -9,6 +9,6 @@ test('a topic created again continues the lane of the deleted one', () => {
   });
   const rows = rowsOf(['t-0', 'u-0', 't-0'], 't-0', 0);
   expect(rows.others).toEqual([1]);
-  const { lanes } = joined({ lanes: [lane(0, 1, null), lane(2, 3), lane(1, 2)], clients: [] }, rows);
+  const { lanes } = joinRecreatedTopic({ lanes: [lane(0, 1, null), lane(2, 3), lane(1, 2)], clients: [] }, rows);
   expect(lanes).toEqual([lane(0, 1, null, 3), lane(1, 2)]);
 });

@@ -4,16 +4,16 @@ import { beforeAll, expect, it } from 'vitest';
 import type { Engine, Session } from '../../src/engine/engine';
 import { RecordedSession } from '../../src/engine/recorded';
 import { type Reel, readReel } from '../../src/engine/reel';
-import { stored } from '../../src/engine/stored';
+import { reelFiles } from '../../src/engine/reel_files';
 import type { StoryCard } from '../../src/engine/story_card';
-import { joined } from '../../src/engine/timeline';
+import { mergeTimeline } from '../../src/engine/timeline';
 import type { Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
 import { groupsOf } from '../../src/model/grouping';
-import { eventCourse } from '../../src/model/pacing';
+import { eventSchedule } from '../../src/model/pacing';
 import { format } from '../../src/text/catalog';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
-import { seen } from '../fixtures/seen';
+import { viewport } from '../fixtures/viewport';
 
 let engine: Engine;
 let files: Map<string, Uint8Array>;
@@ -27,7 +27,7 @@ beforeAll(async () => {
   ({ engine, files } = await engineAndReels());
 }, 120_000);
 
-it('there is a reel for every story, and the first of them is what an element shows by itself', async () => {
+it("there is a reel for every story, and the first one is the element's default", async () => {
   const stories = engine.stories();
   expect([...files.keys()].sort()).toEqual(
     ['all.stories', 'free_play.acts', 'free_play.reel', ...stories.map(({ name }) => `${name}.reel`)].sort(),
@@ -35,15 +35,15 @@ it('there is a reel for every story, and the first of them is what an element sh
   const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
   const summaries = (all: StoryListing[]) => all.map(({ name, summary }) => [name, summary]).sort();
   expect(summaries(cards)).toEqual(summaries(stories));
-  expect(stored.first).toBe(cards[0]?.name);
-  expect(stored.first).toBe(stories[0]?.name);
+  expect(reelFiles.first).toBe(cards[0]?.name);
+  expect(reelFiles.first).toBe(stories[0]?.name);
 });
 
 it('a reel has the exact text of its story, which the engine goes on with', async () => {
   for (const { name } of engine.stories()) expect((await reelOf(name)).text, name).toBe(engine.storyText(name));
 });
 
-it('no reel is larger than a picture in a document', () => {
+it('no reel is larger than 30 KiB', () => {
   const large = [...files].filter(([, file]) => file.length > 30 * 1024).map(([name]) => name);
   expect(large).toEqual([]);
 });
@@ -54,34 +54,34 @@ it('a reel shows what the engine shows, at every position that it has and at eve
   for (const [i, listing] of listings.entries()) {
     const { name } = listing;
     const reel = await reelOf(name);
-    const [shown, played] = [new RecordedSession(reel), engine.open(engine.storyText(name))];
+    const [recorded, played] = [new RecordedSession(reel), engine.open(engine.storyText(name))];
     check(reel.listing, listing, name);
     check(reel.next, listings[i + 1] ?? null, name);
     const timeline = played.timeline(0);
-    check(shown.timeline(), timeline, name);
-    check(allLanes(shown, timeline), allLanes(played, timeline), name);
-    check(shown.text(), played.text(), name);
+    check(recorded.timeline(), timeline, name);
+    check(allLanes(recorded, timeline), allLanes(played, timeline), name);
+    check(recorded.text(), played.text(), name);
     const open = timeline.partitions;
-    const asked = { ...seen, open, records: 24, idle: true };
+    const request = { ...viewport, open, records: 24, idle: true };
     for (const { position, time } of reel.frames) {
       const where = `${name} at ${position}`;
-      const board = played.board(position, asked);
-      check(shown.board(position, asked), board, where);
+      const board = played.board(position, request);
+      check(recorded.board(position, request), board, where);
       check(time, board.time, where);
       for (const { name: partition } of board.partitions) {
         const question = { kind: 'high-watermark', partition } as const;
-        check(shown.answer(question), inWords(played.answer(question)), where);
+        check(recorded.answer(question), inWords(played.answer(question)), where);
       }
-      check(shown.happened(position, 12), played.happened(position, 12), where);
-      check(shown.log(position, 12), inWords(played.log(position, 12)), where);
+      check(recorded.happened(position, 12), played.happened(position, 12), where);
+      check(recorded.log(position, 12), inWords(played.log(position, 12)), where);
     }
     const { position } = timeline.end;
     for (const records of [0, 3, 10_000]) {
-      const some = { ...seen, records, open: open.slice(0, 1) };
-      check(shown.board(position, some), played.board(position, some), name);
+      const some = { ...viewport, records, open: open.slice(0, 1) };
+      check(recorded.board(position, some), played.board(position, some), name);
     }
-    for (const time of timesSeen(timeline)) {
-      check(shown.positionAt(time), played.positionAt(time), `${name} at ${time} µs`);
+    for (const time of sampleTimes(timeline)) {
+      check(recorded.positionAt(time), played.positionAt(time), `${name} at ${time} µs`);
     }
     played.free();
   }
@@ -89,15 +89,15 @@ it('a reel shows what the engine shows, at every position that it has and at eve
 
 it('a position in a wait is shown for as long as nothing else happens', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
-  const [shown, played] = [new RecordedSession(reel), engine.open(reel.text)];
+  const [recorded, played] = [new RecordedSession(reel), engine.open(reel.text)];
   const gaps = reel.frames.filter(({ lasts }) => Number.isFinite(lasts));
   expect(gaps.length).toBeGreaterThan(3);
   for (const { position, lasts } of gaps) {
-    expect(shown.lasts(position)).toBe(lasts);
-    expect(played.board(position + 1, seen).time).toBe(lasts);
-    expect(shown.holds(position)).toBe(true);
-    expect(shown.holds(position + 1)).toBe(false);
-    expect(() => shown.board(position + 1, seen)).toThrow(/needs the engine/);
+    expect(recorded.lasts(position)).toBe(lasts);
+    expect(played.board(position + 1, viewport).time).toBe(lasts);
+    expect(recorded.holds(position)).toBe(true);
+    expect(recorded.holds(position + 1)).toBe(false);
+    expect(() => recorded.board(position + 1, viewport)).toThrow(/needs the engine/);
   }
   played.free();
 });
@@ -112,15 +112,15 @@ function allLanes(session: Pick<Session, 'lanes'>, { partitions }: TimelinePart)
 }
 
 /** Plain data, compared tens of thousands of times: quickly while it is equal. */
-function check(found: unknown, right: unknown, where: string): void {
-  if (JSON.stringify(found) !== JSON.stringify(right)) expect(found, where).toEqual(right);
+function check(found: unknown, expected: unknown, where: string): void {
+  if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, where).toEqual(expected);
 }
 
 /** A few times of every part of a story that is played slowly enough to be seen. */
-function timesSeen(part: TimelinePart): number[] {
-  const timeline = joined(null, part, 0, engine.momentKinds());
-  const { legs } = eventCourse(timeline, timeline.end, groupsOf(timeline, timeline.end));
-  return legs
-    .filter(({ gait }) => gait !== 'fold')
+function sampleTimes(part: TimelinePart): number[] {
+  const timeline = mergeTimeline(null, part, 0, engine.momentKinds());
+  const { segments } = eventSchedule(timeline, timeline.end, groupsOf(timeline, timeline.end));
+  return segments
+    .filter(({ mode }) => mode !== 'fold')
     .flatMap(({ from, to }) => [0, 0.5].map((share) => Math.floor(from.time + share * (to.time - from.time))));
 }

@@ -4,14 +4,14 @@ import { describe, expect, it } from 'vitest';
 import type { Board, ReplicaView } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
 import { right } from '../../src/scene/geometry';
-import { progress, spot } from '../../src/scene/message';
+import { positionAt, progress } from '../../src/scene/message';
 import { nearest } from '../../src/scene/navigate';
-import { along, route } from '../../src/scene/route';
+import { pointAlong, roundedRoute } from '../../src/scene/route';
 import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
 import { recordLines } from '../../src/scene/stage/record_list';
 import { stageScene } from '../../src/scene/stage/scene';
-import { partitionsOnStage, standsAbove } from '../../src/scene/stage/selection';
-import { remaining } from '../../src/scene/timer';
+import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
+import { remainingShare } from '../../src/scene/timer';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 
@@ -65,33 +65,33 @@ describe('logs', () => {
       brokers: ['a', 'b', 'a'].map((rack, index) => boards.broker(index + 1, { rack })),
     };
     expect(scene(board).rows.map(({ broker }) => broker.id)).toEqual([1, 3, 2]);
-    expect([standsAbove(board, 3, 2), standsAbove(board, 2, 3)]).toEqual([true, false]);
+    expect([isRowAbove(board, 3, 2), isRowAbove(board, 2, 3)]).toEqual([true, false]);
   });
 
   it('are read out in full, with what is flushed only where that is shown', () => {
-    expect(panel(boards.oneOfTwo, 1)?.said).toBe(
+    expect(panel(boards.oneOfTwo, 1)?.description).toBe(
       'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
         'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. Consumer reporting is at 42.',
     );
     const flushed = panel(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
-    expect(flushed?.said).toContain('Flushed to disk below 40.');
+    expect(flushed?.description).toContain('Flushed to disk below 40.');
   });
 });
 
 describe('messages', () => {
   it('travel exactly as far as the time says, and stand halfway when held or when motion is reduced', () => {
-    const fetch = scene(boards.pulled).movers.find(({ glyph }) => glyph === 'request');
+    const fetch = scene(boards.pulled).messages.find(({ glyph }) => glyph === 'request');
     if (!fetch) throw new Error('no fetch');
     expect([5000, 5250, 9000].map((time) => progress(fetch, time, false))).toEqual([0, 0.25, 1]);
-    expect(spot(fetch, 6000, false).y).toBeLessThan(spot(fetch, 5000, false).y);
+    expect(positionAt(fetch, 6000, false).y).toBeLessThan(positionAt(fetch, 5000, false).y);
     expect([progress(fetch, 5900, true), progress({ ...fetch, held: true }, 5900, false)]).toEqual([0.5, 0.5]);
   });
 
   it('that are idle are hidden unless asked for, and an error has its name', () => {
     const board = { ...boards.start, messages: [boards.message('heartbeat', 'b1', 'c1', 0, 10)] };
-    expect(scene(board).movers).toEqual([]);
-    expect(scene(board, { idleMessages: true }).movers.map(({ glyph }) => glyph)).toEqual(['pulse']);
-    expect(scene(boards.cutOff).movers.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
+    expect(scene(board).messages).toEqual([]);
+    expect(scene(board, { idleMessages: true }).messages.map(({ glyph }) => glyph)).toEqual(['pulse']);
+    expect(scene(boards.cutOff).messages.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
   });
 
   it('that refuse a whole request say so', () => {
@@ -104,7 +104,7 @@ describe('messages', () => {
         parts: [],
         fields: [{ name: 'errorCode', value }],
       };
-      return scene({ ...boards.start, messages: [message] }, { focus: ['c1'] }).movers.map(({ glyph, label }) => [
+      return scene({ ...boards.start, messages: [message] }, { focus: ['c1'] }).messages.map(({ glyph, label }) => [
         glyph,
         label,
       ]);
@@ -115,11 +115,11 @@ describe('messages', () => {
 
   it('follow their route at a steady pace round its corners', () => {
     const corners = [0, 100, 100].map((y, index) => ({ x: index === 2 ? 100 : 0, y }));
-    expect([0, 0.5, 0.75, 2].map((share) => along(route(corners, 0), share))).toEqual([
-      { x: 0, y: 0, turn: 90 },
-      { x: 0, y: 100, turn: 90 },
-      { x: 50, y: 100, turn: 0 },
-      { x: 100, y: 100, turn: 0 },
+    expect([0, 0.5, 0.75, 2].map((share) => pointAlong(roundedRoute(corners, 0), share))).toEqual([
+      { x: 0, y: 0, angle: 90 },
+      { x: 0, y: 100, angle: 90 },
+      { x: 50, y: 100, angle: 0 },
+      { x: 100, y: 100, angle: 0 },
     ]);
   });
 });
@@ -130,7 +130,7 @@ describe('what runs out', () => {
 
   it('is a parked fetch', () => {
     const [fetch] = scene(boards.start).waits;
-    expect([-100_000, 150_000, 900_000].map((time) => fetch && remaining(fetch, time))).toEqual([1, 0.5, 0]);
+    expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
   });
 
   it('is the session of a broker that is not heard of, until it is fenced', () => {

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Branch } from '../../src/model/branch';
-import { closedBefore } from '../../src/model/console';
+import { initialConsole } from '../../src/model/console';
 import type { State } from '../../src/model/state';
 import { Store } from '../../src/model/store';
-import { type Faults, fakeRoom, firstPosition } from '../fixtures/fake_engine';
+import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 
 /** Wall time that passes only when a test says so. */
 let frames: ((now: number) => void)[] = [];
@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-/** Until nothing asks for a frame any more, or until something is so. */
+/** Runs frames until none is requested, or until `enough` returns true. */
 function pass(enough: () => boolean = () => now > 200_000): void {
   while (frames.length > 0 && !enough()) {
     const due = frames;
@@ -31,7 +31,7 @@ function pass(enough: () => boolean = () => now > 200_000): void {
 
 function opened(faults: Faults = {}): { store: Store; states: State[] } {
   const states: State[] = [];
-  const store = new Store(fakeRoom(faults), (state) => states.push(state));
+  const store = new Store(fakeHost(faults), (state) => states.push(state));
   store.open(null);
   return { store, states };
 }
@@ -39,7 +39,7 @@ function opened(faults: Faults = {}): { store: Store; states: State[] } {
 const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('opening', () => {
-  it('stands at the begin, paused, with the first why answered', () => {
+  it("starts paused at the story's begin, and answers the default question", () => {
     const { store } = opened();
     expect(at(store)).toBe(0);
     expect(store.state.playing).toBeNull();
@@ -53,13 +53,13 @@ describe('opening', () => {
     ['0.0055s', 3],
     ['pulled', 3],
     ['nonsense', 0],
-  ])('at="%s" stands at step %d', (where, step) => {
+  ])('at="%s" opens at step %d', (where, step) => {
     const { store } = opened();
     store.open({ name: 'the_life_of_a_batch' }, where);
     expect(at(store)).toBe(step);
   });
 
-  it('says what is wrong with a story, or that there is none of that name', () => {
+  it('reports a broken or unknown story', () => {
     const { store } = opened();
     store.open({ text: 'crash b9' });
     expect(store.state.trouble).toEqual({
@@ -68,7 +68,7 @@ describe('opening', () => {
     });
     store.open({ name: 'nowhere' });
     expect(store.state.trouble).toMatchObject({ kind: 'story-unknown', name: 'nowhere' });
-    store.send({ want: 'way-on' });
+    store.send({ want: 'recover' });
     expect(store.state.trouble).toBeNull();
     expect(at(store)).toBe(0);
   });
@@ -77,7 +77,7 @@ describe('opening', () => {
 /** The runs that are not on screen. */
 const others = ({ branches, branch }: State) => branches.filter(({ id }) => id !== branch).map(inWords);
 const inWords = ({ act, more }: Branch) =>
-  act === null ? 'as told' : `${act.label}${more === 0 ? '' : ` and ${more} more`}`;
+  act === null ? 'original' : `${act.label}${more === 0 ? '' : ` and ${more} more`}`;
 
 describe('undoing', () => {
   const undone = ({ state, storyText }: Store) => ({
@@ -88,18 +88,18 @@ describe('undoing', () => {
 
   it('goes to just before the last act, brings back what was there, and keeps what was undone', () => {
     const { store } = opened();
-    const told = store.storyText;
+    const original = store.storyText;
     store.send({ want: 'go', position: firstPosition + 2 });
     store.send({ want: 'act', line: 'crash b1' });
     pass();
     store.send({ want: 'undo' });
     expect(at(store)).toBe(2);
-    expect(undone(store)).toEqual({ text: told, branches: ['crash b1'], redo: 'crash b1' });
+    expect(undone(store)).toEqual({ text: original, branches: ['crash b1'], redo: 'crash b1' });
     store.send({ want: 'undo' });
-    expect(undone(store).text).toBe(told);
+    expect(undone(store).text).toBe(original);
   });
 
-  it('goes back act by act, and on again', () => {
+  it('undoes and redoes one act at a time', () => {
     const { store } = opened();
     for (const line of ['crash b1', 'crash b2', 'start b1']) {
       store.send({ want: 'act', line });
@@ -108,7 +108,7 @@ describe('undoing', () => {
     const whole = store.storyText;
     store.send({ want: 'undo' });
     store.send({ want: 'undo' });
-    expect(undone(store)).toMatchObject({ branches: ['as told', 'crash b1 and 2 more'] });
+    expect(undone(store)).toMatchObject({ branches: ['original', 'crash b1 and 2 more'] });
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1']);
     store.send({ want: 'redo' });
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1', 'crash b2']);
@@ -119,14 +119,14 @@ describe('undoing', () => {
     expect(store.storyText).toBe(whole);
   });
 
-  it('after another act there is nothing to do again, and nothing is lost', () => {
+  it('a new act clears the redo stack, and keeps the undone run as a branch', () => {
     const { store } = opened();
     store.send({ want: 'act', line: 'crash b1' });
     pass();
     store.send({ want: 'undo' });
     store.send({ want: 'act', line: 'crash b2' });
     expect(store.state.undone).toBeNull();
-    expect(others(store.state)).toEqual(['as told', 'crash b1']);
+    expect(others(store.state)).toEqual(['original', 'crash b1']);
   });
 });
 
@@ -136,24 +136,24 @@ describe('selecting several', () => {
 
   it('adds processes one by one, and takes them away again', () => {
     const { store } = opened();
-    store.send({ want: 'select', thing: b1 ?? null });
-    store.send({ want: 'select', thing: b2 ?? null, add: true });
+    store.send({ want: 'select', entity: b1 ?? null });
+    store.send({ want: 'select', entity: b2 ?? null, add: true });
     expect([store.state.selected, store.state.also]).toEqual([b1, [b2]]);
     store.send({ want: 'menu', target: b2 ?? null });
     expect(store.state.menu?.target).toEqual({ kind: 'several', nodes: ['b1', 'b2'] });
     expect(store.state.also).toEqual([b2]);
-    store.send({ want: 'select', thing: b1 ?? null, add: true });
+    store.send({ want: 'select', entity: b1 ?? null, add: true });
     expect([store.state.selected, store.state.also]).toEqual([b2, []]);
   });
 
-  it('selects anything else alone, and another thing in place of all', () => {
+  it('selects any other entity alone, and a plain click replaces the selection', () => {
     const { store } = opened();
-    store.send({ want: 'select', thing: b1 ?? null });
-    store.send({ want: 'select', thing: p0, add: true });
+    store.send({ want: 'select', entity: b1 ?? null });
+    store.send({ want: 'select', entity: p0, add: true });
     expect([store.state.selected, store.state.also]).toEqual([p0, []]);
-    store.send({ want: 'select', thing: b1 ?? null });
-    store.send({ want: 'select', thing: b2 ?? null, add: true });
-    store.send({ want: 'select', thing: b1 ?? null });
+    store.send({ want: 'select', entity: b1 ?? null });
+    store.send({ want: 'select', entity: b2 ?? null, add: true });
+    store.send({ want: 'select', entity: b1 ?? null });
     expect([store.state.selected, store.state.also]).toEqual([b1, []]);
   });
 });
@@ -161,7 +161,7 @@ describe('selecting several', () => {
 describe('acting by a menu', () => {
   const b1 = { kind: 'broker', id: 1 } as const;
 
-  it('time stands while a menu is open, and goes on once it is done', () => {
+  it('playback pauses while a menu is open, and resumes after the action', () => {
     const { store } = opened();
     store.send({ want: 'play', direction: 'forwards' });
     store.send({ want: 'menu', target: b1 });
@@ -173,7 +173,7 @@ describe('acting by a menu', () => {
     expect(store.storyText).toContain('crash b1');
   });
 
-  it('a mistake stays with its menu, and what was entered too', () => {
+  it('an error is shown in its menu, and the input is kept', () => {
     const { store } = opened();
     store.send({ want: 'menu', target: b1 });
     store.send({ want: 'offer', key: 'x' });
@@ -188,7 +188,7 @@ describe('acting by a menu', () => {
   it('describes in the console while it is open', () => {
     const { store } = opened();
     expect(store.state.shown?.printed).toBeNull();
-    store.send({ want: 'console', of: { ...closedBefore, topic: 't' } });
+    store.send({ want: 'console', of: { ...initialConsole, topic: 't' } });
     expect(store.state.shown?.printed?.[0]?.output).toMatch(/^Topic: t\t/);
     store.send({ want: 'close-console' });
     expect(store.state.shown?.printed).toBeNull();
@@ -198,7 +198,7 @@ describe('acting by a menu', () => {
     const { store } = opened();
     store.send({ want: 'ask', question: { kind: 'high-watermark', partition: 'orders.placed-1' } });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-1' });
-    store.send({ want: 'select', thing: null });
+    store.send({ want: 'select', entity: null });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
   });
 });
@@ -225,7 +225,7 @@ describe('playing', () => {
     expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  it('says how long a wait is that it passes over', () => {
+  it('reports the length of a skipped wait', () => {
     const { store, states } = opened();
     store.send({ want: 'play', direction: 'forwards' });
     pass(() => at(store) === 6);
@@ -242,7 +242,7 @@ describe('playing', () => {
     expect(at(store)).toBe(6);
   });
 
-  it('jumps between anchors where motion is not wanted', () => {
+  it('jumps between anchors under reduced motion', () => {
     const { store, states } = opened();
     store.setReducedMotion(true);
     store.send({ want: 'play', direction: 'forwards' });
@@ -265,7 +265,7 @@ describe('next', () => {
     expect(stops).toEqual([2, 3, 5]);
   });
 
-  it('jumps there when it is wanted again on the way', () => {
+  it('jumps there when it is pressed again on the way', () => {
     const { store } = opened();
     store.send({ want: 'next' });
     pass(() => now > 200);
@@ -274,7 +274,7 @@ describe('next', () => {
     expect(store.state.playing).toBeNull();
   });
 
-  it('offers the next story when this one is told', () => {
+  it('offers the next story at the end of this one', () => {
     const { store } = opened();
     store.send({ want: 'end' });
     expect(store.state.shown?.next).toBe('story');
@@ -284,7 +284,7 @@ describe('next', () => {
 });
 
 describe('stepping', () => {
-  it('moves one position and speaks', () => {
+  it('moves one position and announces it', () => {
     const { store } = opened();
     store.send({ want: 'step', by: 1 });
     expect(store.state.spoken).toBe('');
@@ -331,7 +331,7 @@ describe('acting', () => {
   });
 });
 
-describe('when the engine stops on a mistake of its own', () => {
+describe('when the engine panics', () => {
   it('the run is built again with the acts before, and the page says so', () => {
     const { store } = opened({ trapOnce: 'run-on' });
     store.send({ want: 'produce' });
@@ -345,7 +345,7 @@ describe('when the engine stops on a mistake of its own', () => {
     expect(store.state.shown?.happened.at(-1)?.event.kind).toBe('acknowledged');
   });
 
-  it('an act that stopped it is left out', () => {
+  it('the act that caused it is left out', () => {
     const { store } = opened({ trapOnce: 'act' });
     store.send({ want: 'produce' });
     expect(store.state.trouble).toMatchObject({ kind: 'engine-stopped' });

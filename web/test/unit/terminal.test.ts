@@ -1,7 +1,7 @@
 // What the page adds to the engine's shell, whose own tests are in crates/scenario/tests/console.
 
 import { expect, it, vi } from 'vitest';
-import { nothingSeen } from '../../src/engine/sight';
+import { emptyViewport } from '../../src/engine/viewport';
 import { sharedStart } from '../../src/terminal/prompt';
 import { loadMessages, say } from '../../src/text/messages';
 import { engine, openTerminal } from '../fixtures/terminal';
@@ -17,7 +17,7 @@ it('makes the run that the shell saw, and the same again from its story text', (
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
   const again = engine.open(STORY, store.read((run) => run.byHand()) ?? '');
-  again.board(store.state.shown?.position ?? 0, nothingSeen);
+  again.board(store.state.shown?.position ?? 0, emptyViewport);
   expect(again.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
   expect(again.digest()).toBe(store.digest);
 });

@@ -142,10 +142,10 @@ describe('a story line', () => {
   });
 });
 
-it('a mistake of ours is told in the same tone, with the numbers', () => {
+it('an internal error is told in the same tone, with the numbers', () => {
   const { title, text } = troubleText({ kind: 'engine-stopped', position: 1204, rebuilt: 1203 });
   expect(`${title} ${text}`).toBe(
-    'The engine stopped on a mistake of ours at step 1,204. Your run was rebuilt up to step 1,203, with what you did before.',
+    'The engine stopped on an internal error at step 1,204. Your run was rebuilt up to step 1,203, with what you did before.',
   );
 });
 

@@ -1,9 +1,9 @@
 // Joining time line parts: earlier content stays, and each part replaces everything from its start.
 
 import { describe, expect, it } from 'vitest';
-import { joined, stopOf } from '../../src/engine/timeline';
+import { mergeTimeline, stopOf } from '../../src/engine/timeline';
 import type { TimelinePart } from '../../src/engine/view';
-import { drawn, IN_SIGHT, rowsOf } from '../../src/model/lanes';
+import { drawn, rowsOf, VISIBLE_LANES } from '../../src/model/lanes';
 import { byHand, caption } from '../fixtures/moments';
 
 const kinds = [
@@ -18,7 +18,7 @@ function part(moments: number[], more: Partial<TimelinePart> = {}): TimelinePart
 
 describe('a time line', () => {
   it('has its moments by name', () => {
-    expect(joined(null, part([3, 100, 0, 1, 5, 200, 1, -1]), 0, kinds).moments).toEqual([
+    expect(mergeTimeline(null, part([3, 100, 0, 1, 5, 200, 1, -1]), 0, kinds).moments).toEqual([
       { position: 3, time: 100, kind: 'appended', weight: 6, partition: 't-1' },
       { position: 5, time: 200, kind: 'acted', weight: 10, partition: null },
     ]);
@@ -26,13 +26,13 @@ describe('a time line', () => {
 
   it('forgets where a step stopped if the run was cut before that', () => {
     const stop = { position: 7, time: 250 };
-    const known = joined(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
-    expect(joined(known, part([]), 7, kinds).captions.map(stopOf)).toEqual([stop]);
-    expect(joined(known, part([]), 6, kinds).captions.map(stopOf)).toEqual([{ position: 2, time: 50 }]);
+    const known = mergeTimeline(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
+    expect(mergeTimeline(known, part([]), 7, kinds).captions.map(stopOf)).toEqual([stop]);
+    expect(mergeTimeline(known, part([]), 6, kinds).captions.map(stopOf)).toEqual([{ position: 2, time: 50 }]);
   });
 
-  it('keeps what lies before a part, and has the rest from it', () => {
-    const known = joined(
+  it('keeps what precedes a new part, and replaces the rest', () => {
+    const known = mergeTimeline(
       null,
       part([3, 100, 0, 0, 5, 200, 0, 0, 9, 300, 0, 0], {
         captions: [caption(2, 50), caption(5, 200)],
@@ -41,7 +41,7 @@ describe('a time line', () => {
       0,
       kinds,
     );
-    const again = joined(
+    const again = mergeTimeline(
       known,
       part([5, 200, 1, -1], { acts: [byHand(5, 200)], partitions: ['t-0', 't-1', 'u-0'] }),
       5,
@@ -68,13 +68,13 @@ describe('the rows of the time line', () => {
     expect(rowsOf(names, null, 0)).toMatchObject({ open: null });
   });
 
-  it('are asked for where they are in sight, with some beside', () => {
+  it('are fetched only around the visible ones', () => {
     const many = Array.from({ length: 1000 }, (_, i) => `t-${i}`);
     const rows = rowsOf(many, 't-0', 500);
     const shown = drawn(rows).map(({ row }) => row);
     expect(shown.length).toBeLessThan(12);
-    for (let row = 500; row < 500 + IN_SIGHT; row++) expect(shown).toContain(row);
-    expect(rowsOf(many, 't-0', 5000).first).toBe(999 - IN_SIGHT);
+    for (let row = 500; row < 500 + VISIBLE_LANES; row++) expect(shown).toContain(row);
+    expect(rowsOf(many, 't-0', 5000).first).toBe(999 - VISIBLE_LANES);
     expect(drawn(rowsOf(['t-0'], 't-0', 0))).toEqual([]);
   });
 });

@@ -12,49 +12,49 @@ import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box, type Drawing, means } from './parts';
+import { box, interactive, type RenderContext } from './parts';
 
-export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
-  return html`${sender(scene, drawing)}
-    ${scene.told === null ? nothing : told(scene.told, drawing)}
+export function clients(scene: StageScene, context: RenderContext): TemplateResult {
+  return html`${sender(scene, context)}
+    ${scene.results === null ? nothing : sendResults(scene.results, context)}
     ${repeat(
       scene.clients,
       ({ node }) => node,
-      (one) => client(one, drawing),
+      (one) => client(one, context),
     )}`;
 }
 
 function client(
-  { kind, node, name, lines, list = [], rect, lit, look }: ClientScene,
-  { stops }: Drawing,
+  { kind, node, name, lines, list = [], rect, highlighted, variant }: ClientScene,
+  { targets }: RenderContext,
 ): TemplateResult {
-  return html`<div class="st-client" data-kind=${kind} data-look=${look ?? nothing} ${styled(box(rect))}>
-    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${lit} ${means({ thing: { kind, node } }, stops, `${kind}|${node}`)}>
+  return html`<div class="st-client" data-kind=${kind} data-look=${variant ?? nothing} ${styled(box(rect))}>
+    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${highlighted} ${interactive({ entity: { kind, node } }, targets, `${kind}|${node}`)}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}${list.map(recordLine)}
     </div>
   </div>`;
 }
 
-function sender({ send: place, headings }: StageScene, drawing: Drawing): unknown {
-  const { frame } = drawing;
+function sender({ send: place, headings }: StageScene, context: RenderContext): unknown {
+  const { frame } = context;
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
   if (place === null || partition === undefined) return nothing;
   const inputs = [box(place.rect), place.hasAcks, partition, frame.acks, frame.live, names.length];
-  return guard(inputs, () => sendForm(place, partition, names.length > 1, drawing));
+  return guard(inputs, () => sendForm(place, partition, names.length > 1, context));
 }
 
 function sendForm(
   place: NonNullable<StageScene['send']>,
   partition: string,
   hasSeveral: boolean,
-  { frame, send }: Drawing,
+  { frame, send }: RenderContext,
 ): TemplateResult {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
-  // With acks=0 there is no answer, and without a leader nobody to give one.
+  // There is no response to lose with acks=0 or without a leader.
   const isAnswered =
     frame.acks !== '0' && frame.board.partitions.some(({ name, leader }) => name === partition && leader !== null);
   const lose = () => isAnswered && send({ want: 'send-record', partition, losesAnswer: true });
@@ -68,8 +68,8 @@ function sendForm(
   </div>`;
 }
 
-/** *Why?* asks about the newest record. */
-function told({ rect, list }: NonNullable<StageScene['told']>, { frame, send }: Drawing): unknown {
+/** The results of the records sent with the send button. "Why?" asks about the newest one. */
+function sendResults({ rect, list }: NonNullable<StageScene['results']>, { frame, send }: RenderContext): unknown {
   const all = frame.board.producers.flatMap(({ node, told = [] }) => told.map((one) => ({ ...one, node })));
   const last = all.sort((a, b) => a.act - b.act).at(-1);
   if (list.length === 0 || last === undefined) return nothing;

@@ -9,9 +9,9 @@ import type { ArrowScene } from '../../scene/stage/arrows';
 import type { StageScene } from '../../scene/stage/scene';
 import { linkVerbs, stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box, type Drawing } from './parts';
+import { box, type RenderContext } from './parts';
 
-export function topicControls({ layout, headings }: StageScene, { frame, send }: Drawing): unknown {
+export function topicControls({ layout, headings }: StageScene, { frame, send }: RenderContext): unknown {
   const topic = headings.find(({ partition }) => !isInternal(partition.name))?.partition.topic;
   if (layout.topicBar === null || topic === undefined) return nothing;
   return html`<div class="st-topic" role="group" aria-label=${text.topic(topic)} ${styled(box(layout.topicBar))}>
@@ -29,7 +29,7 @@ function stepper({ name, value, less, more }: Stepper, send: Send): TemplateResu
   </div>`;
 }
 
-export function linkControls({ arrows }: StageScene, { send }: Drawing): unknown {
+export function linkControls({ arrows }: StageScene, { send }: RenderContext): unknown {
   const controls = ({ from, to, link, controlsRect }: ArrowScene, index: number) => {
     // The partitions that two brokers share also share their connection, so it gets its controls once.
     const ends = [from.broker, to.broker];

@@ -1,18 +1,17 @@
-// Where a story's step stops, a message may happen to lie on a text. It is then moved along its way to the nearest free place.
-//
-// This is the one place where the stage reads its layout, and it does so only at such a stop.
+// When a story step stops, a message may happen to cover a text. This moves it along its route to the nearest free place. It
+// measures the DOM, which is slow, so it runs only at such stops.
 
 import { stopOf } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
 import { middle, type Point, type Rect } from '../../scene/geometry';
-import { along } from '../../scene/route';
+import { pointAlong } from '../../scene/route';
 import type { StageScene } from '../../scene/stage/scene';
-import type { Stops } from '../stops';
+import type { FocusTargets } from '../focus_targets';
 
-/** Besides texts, these stay uncovered. */
-const SIGNS = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
-/** Places that are tried on a way. */
+/** Besides text, messages must not cover these elements. */
+const OBSTACLES = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
+/** The number of candidate places along a route. */
 const PLACES = 60;
 /** px between a message and its label. */
 const GAP = 4;
@@ -21,17 +20,22 @@ const overlap = (a: Rect, b: Rect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Next and Back lead to a caption's stop; a link or `at` leads to its beginning. */
-function isAtStop({ timeline, board, time, glides }: Frame): boolean {
+function isAtStop({ timeline, board, time, animates }: Frame): boolean {
   const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
-  return !glides && timeline.captions.some((caption) => isHere(caption) || isHere(stopOf(caption)));
+  return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(stopOf(caption)));
 }
 
-export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, frame: Frame, stops: Stops): void {
+export function keepClear(
+  stage: HTMLElement,
+  { messages, layout }: StageScene,
+  frame: Frame,
+  targets: FocusTargets,
+): void {
   for (const moved of stage.querySelectorAll<HTMLElement>('[data-moved]')) {
     delete moved.dataset.moved;
     moved.style.transform = '';
   }
-  if (movers.length === 0 || !isAtStop(frame)) return;
+  if (messages.length === 0 || !isAtStop(frame)) return;
 
   const origin = stage.getBoundingClientRect();
   // The host page may scale the stage.
@@ -43,17 +47,20 @@ export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, fr
     height: height / scale,
   });
   const measure = (element: Element) => onStage(element.getBoundingClientRect());
-  const taken = [...stage.querySelectorAll(SIGNS)].map(measure).concat(textBoxes(stage).map(onStage));
+  const occupied = [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(onStage));
   const isFree = (rect: Rect) =>
     rect.x >= 0 &&
     rect.y >= 0 &&
     rect.x + rect.width <= layout.width &&
     rect.y + rect.height <= layout.height &&
-    !taken.some((other) => overlap(rect, other));
-  /** Moves an element so that its `box` has its middle at the first free place. Each move costs the browser a new layout. */
+    !occupied.some((other) => overlap(rect, other));
+  /**
+   * Moves an element to the first of `places` at which its `box` is free, or hides it if there is none. Each move forces a
+   * browser layout.
+   */
   const move = (element: HTMLElement, box: Rect, places: () => Point[]): Rect | undefined => {
     if (isFree(box)) {
-      taken.push(box);
+      occupied.push(box);
       return box;
     }
     const boxAt = ({ x, y }: Point): Rect => ({
@@ -66,25 +73,26 @@ export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, fr
     element.dataset.moved = free === undefined ? 'away' : (element.dataset.moved ?? '');
     if (free === undefined) return undefined;
     element.style.transform = `translate(${free.x - box.x}px, ${free.y - box.y}px)`;
-    taken.push(free);
+    occupied.push(free);
     return free;
   };
 
-  // Records and errors say the most, so they choose first.
-  const weight = ({ cargo, glyph }: (typeof movers)[number]) => Number(cargo.length > 0 || glyph === 'error');
-  for (const { key, way, cargo } of movers.toSorted((a, b) => weight(b) - weight(a))) {
-    const element = stops.byKey.get(`way|${key}`);
+  // Records and errors matter most, so they are placed first.
+  const weight = ({ recordLabels, glyph }: (typeof messages)[number]) =>
+    Number(recordLabels.length > 0 || glyph === 'error');
+  for (const { key, route, recordLabels } of messages.toSorted((a, b) => weight(b) - weight(a))) {
+    const element = targets.byKey.get(`way|${key}`);
     const [body, label] = element?.children ?? [];
     if (element === undefined || body === undefined) continue;
     const whole = measure(body);
     const here = middle(whole);
     const distance = ({ x, y }: Point) => Math.hypot(x - here.x, y - here.y);
     const places = () => {
-      const onWay = Array.from({ length: PLACES + 1 }, (_, i): Point => along(way, i / PLACES));
-      return [here, ...onWay.sort((a, b) => distance(a) - distance(b))];
+      const onRoute = Array.from({ length: PLACES + 1 }, (_, i): Point => pointAlong(route, i / PLACES));
+      return [here, ...onRoute.sort((a, b) => distance(a) - distance(b))];
     };
-    // Records at full size would look like a second log if they stood far from where they are.
-    const isNear = (place: Point) => cargo.length === 0 || distance(place) < 1.5 * layout.em;
+    // Full-size records far from their true position would look like a second log, so they are shrunk instead.
+    const isNear = (place: Point) => recordLabels.length === 0 || distance(place) < 1.5 * layout.em;
     let box = move(element, whole, () => places().filter(isNear));
     if (box === undefined) {
       element.dataset.moved = 'small';
@@ -109,7 +117,7 @@ function withNeighbours(places: Point[], em: number): Point[] {
   return [...places, ...beside];
 }
 
-/** Of all texts that stand still. */
+/** The bounding boxes of all visible text outside messages. */
 function textBoxes(stage: HTMLElement): DOMRect[] {
   const boxes: DOMRect[] = [];
   const range = document.createRange();

@@ -1,5 +1,6 @@
-// The nodes of a log's records. A record keeps its node while it stays in sight, so that it can glide and hold the focus. After a
-// jump to other offsets the nodes are reused where they stand, which spares making and styling new ones at every seek.
+// A Lit directive that reuses the DOM nodes of a log's records. A record keeps its node while it is visible, so it can animate
+// and keep the focus. After a jump to other offsets the existing nodes are reused in place, which is cheaper than creating new
+// ones.
 
 import { Directive, directive } from 'lit/directive.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -10,7 +11,7 @@ type Records = PanelScene['records'];
 export const recordNodes = directive(
   class extends Directive {
     #drawn: Records = [];
-    /** The key of a node is its record's offset less this. */
+    /** A node's key is its record's offset minus this. */
     #shift = 0;
 
     render(records: Records, template: (record: Records[number]) => unknown) {

@@ -10,7 +10,7 @@ interface Keyed {
 
 export const recycled = directive(
   class extends Directive {
-    /** The number of each item's node. */
+    /** The id of each item's DOM node, by the item's key. */
     #nodes = new Map<string, number>();
     #made = 0;
 

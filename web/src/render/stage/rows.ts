@@ -1,8 +1,8 @@
-// The brokers of the stage with their replicas. To a screen reader they are a table whose cells say everything in words.
+// Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Thing } from '../../model/thing';
+import type { Entity } from '../../model/entity';
 import type { Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
 import type { CellName, PanelScene } from '../../scene/stage/replica';
@@ -11,26 +11,26 @@ import type { SpanScene } from '../../scene/stage/spans';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box, type Drawing, means } from './parts';
+import { box, interactive, type RenderContext } from './parts';
 import { recordNodes } from './record_nodes';
 import { foldedTile } from './tile';
 
 /** px, as in rows.css. */
 const CELL_MARGIN = 2;
 
-export function rows({ headings, rows, more }: StageScene, drawing: Drawing): TemplateResult {
+export function rows({ headings, rows, more }: StageScene, context: RenderContext): TemplateResult {
   return html`<div role="grid" aria-label=${text.stage}>
     <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>
       ${repeat(
         headings,
         ({ partition }) => partition.name,
-        (one) => heading(one, one === headings.at(-1) ? more : null, drawing),
+        (one) => heading(one, one === headings.at(-1) ? more : null, context),
       )}
     </div>
     ${repeat(
       rows,
       ({ broker }) => broker.id,
-      (one) => row(one, drawing),
+      (one) => row(one, context),
     )}
   </div>`;
 }
@@ -38,44 +38,48 @@ export function rows({ headings, rows, more }: StageScene, drawing: Drawing): Te
 function heading(
   { partition, rect, facts, warns }: HeadingScene,
   more: StageScene['more'],
-  { stops, send }: Drawing,
+  { targets, send }: RenderContext,
 ): TemplateResult {
   const { name, topic } = partition;
   return html`<div class="st-heading" role="columnheader" ${styled(box(rect))}>
-    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} ${means({ thing: { kind: 'partition', name } }, stops, `partition|${name}`)}><span>${topic}</span>-${partition.partition}</span>
+    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} ${interactive({ entity: { kind: 'partition', name } }, targets, `partition|${name}`)}><span>${topic}</span>-${partition.partition}</span>
     <span class="st-isr" ?data-warns=${warns}>${facts}</span>
     ${more === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(more.next)} @click=${() => send({ want: 'open-partition', partition: more.next })}>${text.morePartitions(more.count)}<span class="unseen"> ${text.showPartition(more.next)}</span></button>`}
   </div>`;
 }
 
 function row(
-  { broker, card, name, panels, replicas, tiles, state, rack, verb, lit }: RowScene,
-  drawing: Drawing,
+  { broker, card, name, panels, replicas, tiles, state, rack, verb, highlighted }: RowScene,
+  context: RenderContext,
 ): TemplateResult {
-  const { stops } = drawing;
-  const thing: Thing = { kind: 'broker', id: broker.id };
-  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} ${means({ thing })}>…</button>`;
+  const { targets } = context;
+  const entity: Entity = { kind: 'broker', id: broker.id };
+  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} ${interactive({ entity })}>…</button>`;
   const empty = (column: number, words: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}>${words}</div>`;
-  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${lit} ${styled(box(card))}>
-    <div class="st-broker" role="rowheader" aria-selected=${stops.isSelected(thing) || nothing} ${styled(box(name, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} ${means({ thing }, stops, `broker|${broker.id}`)}>
+  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${highlighted} ${styled(box(card))}>
+    <div class="st-broker" role="rowheader" aria-selected=${targets.isSelected(entity) || nothing} ${styled(box(name, card))}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} ${interactive({ entity }, targets, `broker|${broker.id}`)}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
       </span>
-      <span class="st-verbs">${verbButton(verb, broker.node, drawing)}${verb === 'crash' ? others : nothing}</span>
+      <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? others : nothing}</span>
     </div>
     ${repeat(
       replicas,
       (one, column) => one?.partition.name ?? column,
-      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card, drawing)),
+      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card, context)),
     )}
-    ${tiles.map((one) => foldedTile(one, card, stops))}
+    ${tiles.map((one) => foldedTile(one, card, targets))}
     ${replicas.length === 0 ? empty(0, text.noTopic) : nothing}
   </div>`;
 }
 
-export function verbButton(verb: RowScene['verb'], node: string, { send }: Drawing): TemplateResult | typeof nothing {
+export function verbButton(
+  verb: RowScene['verb'],
+  node: string,
+  { send }: RenderContext,
+): TemplateResult | typeof nothing {
   if (verb === null) return nothing;
   return html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], node)} @click=${() => send({ want: 'act', line: `${verb} ${node}` })}>${text.verbs[verb]}</button>`;
 }
@@ -83,26 +87,27 @@ export function verbButton(verb: RowScene['verb'], node: string, { send }: Drawi
 const cellText = ({ name, size, offset }: CellName & { offset: number }) =>
   html`<b ${styled(`font-size:${round(size)}px`)}>${name}</b> <small>${offset}</small>`;
 
-function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResult {
+function panel(scene: PanelScene, card: Rect, { targets }: RenderContext): TemplateResult {
   const { partition, replica, grid, panel } = scene;
   const of = { partition: partition.name, broker: replica.broker };
-  const thing: Thing = { kind: 'replica', ...of };
+  const entity: Entity = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
-  // The width changes with the number of digits. Set on the panel, it would restyle everything in there.
+  // The width is set on each cell. It changes with the number of digits, and as a property of the panel it would restyle all
+  // children.
   const cellAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = (one: PanelScene['records'][number]) => {
-    const { offset, tone, state, doomed, mark, said, nature, word } = one;
-    const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${said}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.lit} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${cellText(one)}</span>`;
+    const { offset, tone, state, doomed, mark, description, nature, word } = one;
+    const entity: Entity = { kind: 'record', ...of, offset };
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${description}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.highlighted} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${targets.isSelected(entity)} ${styled(cellAt(grid.x(offset)))} ${interactive({ entity })}>${cellText(one)}</span>`;
   };
   const span = ({ kind, words, x, width, labelX }: SpanScene) =>
     html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${at(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
       ${labelX === null ? nothing : html`<span class="st-span-label" data-span=${kind} ${styled(at(labelX))}>${words}</span>`}`;
-  return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
-    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit} ?data-inline=${grid.isInline}
-    ${styled(`${box(panel, card)};${sizes}`)} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
-    <span class="st-said" role="img" aria-label=${scene.said}></span>
+  return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${targets.isSelected(entity) || nothing}
+    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.highlighted} ?data-inline=${grid.isInline}
+    ${styled(`${box(panel, card)};${sizes}`)} ${interactive({ entity }, targets, `replica|${partition.name}|${replica.broker}`)}>
+    <span class="st-said" role="img" aria-label=${scene.description}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>

@@ -1,45 +1,50 @@
-// Each follower's fetch arrow. It stays while the fetch travels, waits and is answered, so a still picture shows who asks whom.
+// Lays out each follower's fetch arrow. The arrow stays while the fetch travels, waits and is answered, so a still picture shows
+// who fetches from whom.
 
 import type { Board, LinkState } from '../../engine/view';
+import type { Entity } from '../../model/entity';
 import { USUAL_DELAY } from '../../model/free_play';
-import type { Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { bottom, middle, type Rect, right } from '../geometry';
-import { lengthOf } from '../length';
 import { linkState } from '../message';
-import { type Route, route } from '../route';
+import { type Route, roundedRoute } from '../route';
+import { textWidth } from '../text_width';
+import { type BaseScene, cellRect, findPanel } from './base_scene';
 import { smallText } from './layout';
 import type { PanelScene } from './replica';
-import { cellOf, panelOf, type Setting } from './setting';
 
-/** From a follower's label to the column of the leader's log that it asks for. */
+/** An arrow from a follower's "fetch 42" label to that offset in the leader's log. */
 export interface ArrowScene {
   key: string;
   from: PanelScene;
   to: PanelScene;
-  way: Route;
-  /** The same way between the middles of the two cells, for the records that come back. */
-  cargoWay: Route;
+  route: Route;
+  /** The route for returning records, between the centres of the two cells. */
+  recordRoute: Route;
   label: string;
   labelRect: Rect;
-  /** In free play: slow, cut and heal, if there is room for them. */
+  /** In free play, the place for the buttons slow, cut and heal; null if they do not fit. */
   controlsRect: Rect | null;
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   link: LinkState | null;
-  thing: Thing;
-  said: string;
+  entity: Entity;
+  description: string;
 }
 
-export function arrowsOf({ frame, layout, panels }: Setting): ArrowScene[] {
+export function arrowsOf({ frame, layout, panels }: BaseScene): ArrowScene[] {
   const { board } = frame;
   return panels.flatMap((from) => {
     const fetch = fetchOf(board, from, panels);
-    const to = panelOf(panels, fetch?.node, from.partition.name);
+    const to = findPanel(panels, fetch?.node, from.partition.name);
     if (fetch === null || to === undefined || to === from || to.replica.role === 'offline') return [];
-    const link = linkState(board, { hub: to.broker.node, asker: from.broker.node, partition: from.partition.name });
+    const link = linkState(board, {
+      responder: to.broker.node,
+      requester: from.broker.node,
+      partition: from.partition.name,
+    });
     const label = text.fetch(fetch.offset);
-    const way = arrowWay(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em);
+    const route = arrowRoute(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em);
     const ends = [from.broker.node, to.broker.node];
     const isSlowed = board.links.some(
       (one) => ends.includes(one.from) && ends.includes(one.to) && (one.delay ?? 0) > USUAL_DELAY,
@@ -48,20 +53,20 @@ export function arrowsOf({ frame, layout, panels }: Setting): ArrowScene[] {
       key: `${from.partition.name}|${from.broker.node}`,
       from,
       to,
-      ...way,
+      ...route,
       controlsRect:
-        frame.live && frame.canAct ? controlsAt(from, way.labelRect, to.row === from.row + 1, layout.em) : null,
+        frame.live && frame.canAct ? controlsAt(from, route.labelRect, to.row === from.row + 1, layout.em) : null,
       label,
       phase: fetch.phase,
-      // Every connection of free play is slowed a little.
+      // Free play adds a small delay to every connection, which is not drawn as a fault.
       link: frame.live && link === 'slow' && !isSlowed ? null : link,
-      thing: { kind: 'connection', from: from.broker.node, to: to.broker.node },
-      said: `${label}: ${boardText.between(boardText.broker(from.broker.id), boardText.broker(to.broker.id))}`,
+      entity: { kind: 'connection', from: from.broker.node, to: to.broker.node },
+      description: `${label}: ${boardText.between(boardText.broker(from.broker.id), boardText.broker(to.broker.id))}`,
     };
   });
 }
 
-/** On the side of the label from which no arrow leaves, and outside the cells' line where the panel is high enough. */
+/** Places the connection's buttons on the side of the label opposite the arrow. Null if they would cover other text. */
 function controlsAt(
   { panel, grid, role, marks, indent, notes }: PanelScene,
   label: Rect,
@@ -79,7 +84,7 @@ function controlsAt(
     ? Math.max(panel.y, cells - height - 2)
     : Math.min(cells + grid.cellHeight + 0.5 * em, bottom(panel) - height);
   const isClear = isAbove
-    ? y + height <= label.y && (y > panel.y + 1.8 * size || x > panel.x + em + indent + lengthOf(role + marks, size))
+    ? y + height <= label.y && (y > panel.y + 1.8 * size || x > panel.x + em + indent + textWidth(role + marks, size))
     : y >= bottom(label) && notes.every(({ ends }) => ends);
   return isClear ? { x, y, width, height } : null;
 }
@@ -117,16 +122,19 @@ function fetchOf(
   return replica.standing === 'follows' ? { node, offset, phase: isAnswered ? 'answered' : 'resting' } : null;
 }
 
-/** Straight between neighbouring rows; otherwise round the rows between, because no follower passes records on. */
-function arrowWay(
+/**
+ * Between neighbouring rows the arrow is straight. Otherwise it goes around the rows in between, so that no follower seems to
+ * pass records on.
+ */
+function arrowRoute(
   from: PanelScene,
   to: PanelScene,
   offset: number,
   cut: number,
   em: number,
-): Pick<ArrowScene, 'way' | 'cargoWay' | 'labelRect'> {
+): Pick<ArrowScene, 'route' | 'recordRoute' | 'labelRect'> {
   const { grid } = from;
-  const [own, asked] = [cellOf(from, offset), cellOf(to, offset)];
+  const [own, asked] = [cellRect(from, offset), cellRect(to, offset)];
   const height = Math.max(24, Math.min(own.height, 1.9 * em));
   const afterLog = grid.x(from.replica.logEndOffset) + from.cut.length * own.width + 0.35 * em;
   const labelRect = {
@@ -143,8 +151,8 @@ function arrowWay(
   if (Math.abs(to.row - from.row) === 1) {
     const x = asked.x + Math.max(asked.width * 0.45, 1.1 * em);
     const start = { x: Math.max(x, labelRect.x + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
-    const way = route([start, { x: start.x, y: between }, { x, y: between }, { x, y: tip }], em);
-    return { labelRect, way, cargoWay: route([middle(own), middle(asked)], 0) };
+    const route = roundedRoute([start, { x: start.x, y: between }, { x, y: between }, { x, y: tip }], em);
+    return { labelRect, route, recordRoute: roundedRoute([middle(own), middle(asked)], 0) };
   }
   const x = asked.x + Math.max(asked.width * 0.8, 2 * em);
   const lane = Math.max(Math.min(grid.lane + cut * own.width, right(from.panel)), right(labelRect) + 0.4 * em);
@@ -155,7 +163,7 @@ function arrowWay(
   ];
   return {
     labelRect,
-    way: route([{ x: right(labelRect), y: middle(own).y }, ...round, { x, y: tip }], 1.4 * em),
-    cargoWay: route([middle(own), ...round, middle(asked)], 2 * em),
+    route: roundedRoute([{ x: right(labelRect), y: middle(own).y }, ...round, { x, y: tip }], 1.4 * em),
+    recordRoute: roundedRoute([middle(own), ...round, middle(asked)], 2 * em),
   };
 }

@@ -1,4 +1,4 @@
-// The partitions that have no room for a log, as on a phone: a slim column of tiles each, right of the logs.
+// Partitions whose logs do not fit, as on a phone. Each gets a slim column of tiles to the right of the logs.
 
 import type { BrokerView, PartitionView } from '../../engine/view';
 import { boardText } from '../../text/board';

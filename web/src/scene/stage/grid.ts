@@ -1,27 +1,27 @@
-// The columns of one partition's offsets. All its replicas share them, so a copy stands straight below its original.
+// Computes the columns for one partition's offsets. All its replicas share them, so the copies of a record line up vertically.
 
-import type { PartitionView } from '../../engine/view';
+import type { BrokerView, PartitionView, ReplicaView } from '../../engine/view';
 import { stageText } from '../../text/stage';
 import { type Rect, right } from '../geometry';
-import { lengthOf } from '../length';
+import { textWidth } from '../text_width';
 import { type StageLayout, smallText } from './layout';
 
 /** Width of a character of the monospaced font, in em. */
 export const MONO = 0.61;
-/** px: what a cell's margins, borders and padding take of its width, and the least height for two lines of text. */
+/** In px: the width of a cell's margins, borders and padding, and the minimum height for two lines of text. */
 export const CELL_EDGES = 12;
 const TWO_LINES = 37;
 
-/** Keeps the end of a name that ends in a number, because that tells neighbours apart. */
+/** Shortens a name to `letters` characters. A name that ends in a digit keeps its end, which tells neighbours apart. */
 export function shortName(name: string, letters: number): string {
   const all = [...name];
   if (all.length <= letters) return name;
   return /\d$/.test(name) ? `…${all.slice(1 - letters).join('')}` : `${all.slice(0, letters - 1).join('')}…`;
 }
 
-/** px. */
+/** Lengths are in px. */
 export interface Grid {
-  /** The first offset in sight. */
+  /** The first visible offset. */
   first: number;
   cellWidth: number;
   cellHeight: number;
@@ -35,12 +35,22 @@ export interface Grid {
   top: number;
   /** There is room for a line of words below the cells. */
   hasNotes: boolean;
-  /** Of a "fetch 42" label. */
+  /** The width of a label such as "fetch 42". */
   labelWidth: number;
-  /** Right of every log and label: where arrows pass rows that they do not concern. */
+  /** The x coordinate, right of every log and label, at which arrows pass other rows. */
   lane: number;
   /** The left edge of an offset's column, kept within the panel. */
   x(offset: number): number;
+}
+
+/** A replica with its row, its panel's rectangle and its columns. */
+export interface PlacedReplica {
+  partition: PartitionView;
+  replica: ReplicaView;
+  broker: BrokerView;
+  row: number;
+  panel: Rect;
+  grid: Grid;
 }
 
 export function gridOf(
@@ -64,7 +74,7 @@ export function gridOf(
       : Math.max((panel.width < 17 * em ? 2.4 : 3.25) * em, panel.width / 10);
   const cellHeight = Math.floor(Math.min(free, 4.4 * em, Math.max(widest, TWO_LINES)));
   const text = Math.max(smallText(em), cellHeight * 0.34);
-  // Cells widen for a coordinator's words, and for a marker's where that costs no record its place.
+  // Cells widen for the word on a coordinator's record, and in a wide panel for the word on a transaction marker.
   const isRoomy = panel.width > 28 * em;
   const hasWords = partition.replicas.some(({ records }) =>
     records.some(({ nature, gist }) => gist ?? (isRoomy && nature)),
@@ -73,7 +83,7 @@ export function gridOf(
   const letter = MONO * smallText(em);
   const edges = CELL_EDGES + (isInline ? (String(end).length + 0.5) * letter : 0);
   const labelWidth =
-    lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
+    textWidth(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
   const space = panel.width - labelWidth - (panel.width > 34 * em ? 6.65 : 1.55) * em;
   // Cells widen for names of one or two letters, and for longer ones as long as four cells fit.
   const names = partition.replicas.flatMap(({ records }) => records.map(({ name = '' }) => name.length));
@@ -84,7 +94,7 @@ export function gridOf(
         Math.min(Math.min(length, isRoomy ? 10 : 5) * letter + edges, length > 2 ? Math.floor(space / 4) : space),
       ),
       hasWords ? (isRoomy ? 4.9 : 3.9) * smallText(em) : 0,
-      lengthOf(String(end), smallText(em), { mono: true }) + 0.7 * em,
+      textWidth(String(end), smallText(em), { mono: true }) + 0.7 * em,
     ),
   );
   const count = Math.max(1, Math.floor(space / cellWidth));
@@ -93,7 +103,7 @@ export function gridOf(
     panel.x +
     0.65 * em +
     (end - start > count ? Math.min(0.6 * em, Math.max(0, space - count * cellWidth) + 0.2 * em) : 0);
-  // A long row moves on by several cells at once, so that most records land in a picture that stands still.
+  // The window over a long log advances by several cells at once, so that most new records do not move the others.
   const stride = Math.max(1, Math.floor(count / 3));
   const strided = start + Math.max(0, Math.ceil((end - start - count) / stride) * stride);
   // A record that the caption names stays in sight as long as the end of the log does.

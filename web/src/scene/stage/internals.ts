@@ -1,9 +1,9 @@
-// The stage's layer of internals: below each log its offsets and what the leader knows of it, and below the stage the metadata,
-// the clients' counters and every single message.
+// Data for the stage's Internals layer. Below each log it adds the offsets and what the leader knows of the replica. Below the
+// stage it lists the metadata, the clients' counters and every message.
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
+import { type Entity, sameEntity } from '../../model/entity';
 import { USUAL_DELAY } from '../../model/free_play';
-import { sameThing, type Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
 import { groupText, transactionText } from '../../text/group_stage';
 import { internalsText as text } from '../../text/internals';
@@ -12,8 +12,8 @@ import { quorumText, roleWords } from '../../text/quorum_stage';
 import { stageText } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, type Rect } from '../geometry';
-import { messageLabel, messageSaid } from '../message';
-import { saidOnce } from './movers';
+import { describeMessage, messageLabel } from '../message';
+import { dedupeLabels } from './messages';
 import type { PanelScene } from './replica';
 import type { StageScene } from './scene';
 
@@ -24,23 +24,23 @@ export interface BandScene {
   /** What the leader knows of this follower, or whom this leader waits for. */
   known: string;
   /** The same in a sentence. */
-  said: string;
+  description: string;
   /** px from the band's left edge to the offset that the leader knows. */
   reach: number | null;
   offsets: string;
 }
 
-/** A line below the stage. A click on its name acts on its thing, if it has one. */
-export interface Fact {
+/** A line in the list below the stage. Clicking it selects the item that it describes, if there is one. */
+export interface ListEntry {
   key: string;
-  thing: Thing | null;
+  entity: Entity | null;
   name: string;
   words: string;
 }
 
 /** Lateness under a second (µs) is not mentioned: every follower is briefly late. */
-const LEAST_LATE = 1e6;
-const MOST_LISTED = 40;
+const MIN_LATENESS = 1e6;
+const MAX_LISTED = 40;
 
 const joined = (...words: (string | false | null | undefined)[]): string => words.filter(Boolean).join(' · ');
 
@@ -51,13 +51,14 @@ export function withInternals<Scene extends StageScene>(scene: Scene, { board }:
     const isBehind = state !== 'down' && metadataBehind > 0;
     return { ...row, state: joined(row.state, isBehind && text.metadataBehind(metadataBehind)) };
   });
-  const movers = scene.movers.map((mover) => {
-    const message = board.messages.find(({ key }) => key === mover.message);
-    if (message === undefined || message.idle || message.kind === 'fetch' || mover.cargo.length > 0) return mover;
-    const part = message.parts.find(({ partition }) => mover.key.endsWith(`|${partition}`)) ?? null;
-    return { ...mover, label: mover.label || messageLabel(message, part) };
+  const messages = scene.messages.map((sprite) => {
+    const message = board.messages.find(({ key }) => key === sprite.message);
+    if (message === undefined || message.idle || message.kind === 'fetch' || sprite.recordLabels.length > 0)
+      return sprite;
+    const part = message.parts.find(({ partition }) => sprite.key.endsWith(`|${partition}`)) ?? null;
+    return { ...sprite, label: sprite.label || messageLabel(message, part) };
   });
-  return { ...scene, rows, movers: saidOnce(movers) };
+  return { ...scene, rows, messages: dedupeLabels(messages) };
 }
 
 export function bandsOf({ rows }: StageScene, { board }: Frame): BandScene[] {
@@ -75,8 +76,8 @@ function bandOf({ time }: Board, panel: PanelScene, card: Rect): BandScene {
   return {
     panel,
     rect: { ...panel.panel, y: bottom(panel.panel), height: bottom(card) - bottom(panel.panel) },
-    known: leaderKnows === null ? ofLeader : joined(ofFollower, late >= LEAST_LATE && text.late(late)),
-    said: leaderKnows === null ? ofLeader : text.known(replica.broker, leaderKnows),
+    known: leaderKnows === null ? ofLeader : joined(ofFollower, late >= MIN_LATENESS && text.late(late)),
+    description: leaderKnows === null ? ofLeader : text.known(replica.broker, leaderKnows),
     reach: isHeard ? grid.x(leaderKnows) - panel.panel.x : null,
     offsets: joined(
       text.logEnd(replica.logEndOffset),
@@ -89,14 +90,14 @@ function bandOf({ time }: Board, panel: PanelScene, card: Rect): BandScene {
   };
 }
 
-const fact = (thing: Thing | null, name: string, words: string): Fact => ({
-  key: `${thing?.kind}|${name}`,
-  thing,
+const fact = (entity: Entity | null, name: string, words: string): ListEntry => ({
+  key: `${entity?.kind}|${name}`,
+  entity,
   name,
   words,
 });
 
-export function factsOf({ headings }: StageScene, { board, live }: Frame): Fact[] {
+export function factsOf({ headings }: StageScene, { board, live }: Frame): ListEntry[] {
   const { quorum, controllers, groups = [] } = board;
   return [
     ...headings.map(({ partition }) => partitionFact(partition)),
@@ -114,7 +115,7 @@ export function factsOf({ headings }: StageScene, { board, live }: Frame): Fact[
     ...board.producers.map(producerFact),
     ...board.consumers.map(consumerFact),
     ...groups.map(groupFact),
-    // Every connection of free play is slowed a little.
+    // Free play adds a small delay to every connection, which is not worth listing.
     ...board.links
       .filter(({ state, delay }) => !live || state !== 'slow' || (delay ?? 0) > USUAL_DELAY)
       .map(({ from, to, state, purpose }) =>
@@ -123,7 +124,7 @@ export function factsOf({ headings }: StageScene, { board, live }: Frame): Fact[
   ];
 }
 
-function partitionFact(partition: PartitionView): Fact {
+function partitionFact(partition: PartitionView): ListEntry {
   const { name, leader, leaderEpoch, isr, elr, minInsyncReplicas, underMinIsr, underReplicated } = partition;
   const words = joined(
     leader === null && boardText.noLeader,
@@ -136,7 +137,7 @@ function partitionFact(partition: PartitionView): Fact {
   return fact({ kind: 'partition', name }, name, words);
 }
 
-function metadataFact({ brokers, controllers, quorum }: Board): Fact {
+function metadataFact({ brokers, controllers, quorum }: Board): ListEntry {
   const active = controllers.find((controller) => controller.active);
   const running = brokers.filter(({ state }) => state !== 'down');
   const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
@@ -149,7 +150,7 @@ function metadataFact({ brokers, controllers, quorum }: Board): Fact {
   return fact(null, text.metadata, words);
 }
 
-function producerFact(producer: ProducerView): Fact {
+function producerFact(producer: ProducerView): ListEntry {
   const { node, acks, state, transaction } = producer;
   // With acks=0 no broker answers; the producer only counts what it has sent.
   const counts = (['sent', 'waiting', 'inFlight', 'acknowledged', 'failed'] as const)
@@ -159,7 +160,7 @@ function producerFact(producer: ProducerView): Fact {
   return fact({ kind: 'producer', node }, node, joined(boardText.acks(acks), ...states, ...counts));
 }
 
-function consumerFact({ node, state, partitions }: ConsumerView): Fact {
+function consumerFact({ node, state, partitions }: ConsumerView): ListEntry {
   const places = partitions.map(
     ({ partition, position, saved, lag }) =>
       `${partition}: ${[text.position(position), saved !== null && boardText.saved(saved), lag !== null && text.lag(lag)].filter(Boolean).join(', ')}`,
@@ -167,30 +168,32 @@ function consumerFact({ node, state, partitions }: ConsumerView): Fact {
   return fact({ kind: 'consumer', node }, node, joined(state && boardText.state[state], ...places));
 }
 
-function groupFact(group: GroupView): Fact {
+function groupFact(group: GroupView): ListEntry {
   const members = groupText.members(group.members.filter(({ listed }) => listed).length);
   const words = joined(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
   return fact({ kind: 'group', name: group.name }, groupText.name(group.name), words);
 }
 
-/** Messages on their way, then parked requests; of a large cluster only those that serve a partition on the stage, or none. */
-export function trafficOf({ headings }: StageScene, { board, idleMessages, selected }: Frame): Fact[] {
+/** The messages in flight, then the parked requests. Those that concern only partitions off the stage are left out. */
+export function trafficOf({ headings }: StageScene, { board, idleMessages, selected }: Frame): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));
-  const messages = board.messages.flatMap((message): Fact[] => {
-    const thing = { kind: 'message', key: message.key } as const;
+  const messages = board.messages.flatMap((message): ListEntry[] => {
+    const entity = { kind: 'message', key: message.key } as const;
     const part = partOnStage(message.parts) ?? null;
     const isWanted = (idleMessages || !message.idle) && (part !== null || message.parts.length === 0);
-    if (!isWanted && !sameThing(selected, thing)) return [];
-    return [{ key: message.key, thing, name: messageSaid(message, part), words: message.held ? boardText.held : '' }];
+    if (!isWanted && !sameEntity(selected, entity)) return [];
+    return [
+      { key: message.key, entity, name: describeMessage(message, part), words: message.held ? boardText.held : '' },
+    ];
   });
-  const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): Fact[] => {
+  const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): ListEntry[] => {
     const part = partOnStage(parts);
     if (part === undefined) return [];
     const name = boardText.parkedSaid(nodeName(from), broker, boardText.waitsFor(kind, part.offset));
-    return [{ key, thing: { kind: 'parked', key }, name: name + text.waited(board.time - since), words: '' }];
+    return [{ key, entity: { kind: 'parked', key }, name: name + text.waited(board.time - since), words: '' }];
   });
   const all = [...messages, ...parked];
-  const rest = all.length - MOST_LISTED;
-  return rest > 0 ? [...all.slice(0, MOST_LISTED), fact(null, '', text.more(rest))] : all;
+  const rest = all.length - MAX_LISTED;
+  return rest > 0 ? [...all.slice(0, MAX_LISTED), fact(null, '', text.more(rest))] : all;
 }

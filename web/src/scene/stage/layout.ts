@@ -1,19 +1,19 @@
-// Where the parts of the stage stand. Everything is computed from the size of the stage, so drawing measures nothing and is
-// not disturbed by a host page that scales it. Sizes are in em of the stage's text unless they say px.
+// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and a host page may scale the
+// stage. Sizes are in em of the stage's text unless marked px.
 
-import { MOST_PARTITIONS } from '../../model/picture';
+import { MAX_PARTITIONS } from '../../model/picture';
 import type { Rect } from '../geometry';
 
-/** The place that the stage has, in px. */
-export interface Room {
+/** The space available to the stage, in px. */
+export interface StageSize {
   width: number;
   height: number;
-  /** The reader's size of text. */
+  /** The reader's font size. */
   text: number;
 }
 
-/** What has to fit. */
-export interface Cast {
+/** What the layout has to make space for. */
+export interface StageContents {
   brokers: number;
   partitions: number;
   hasConsumers: boolean;
@@ -25,22 +25,25 @@ export interface Cast {
   hasBands: boolean;
   /** Lines of marks below a leader's log. */
   markLines?: number;
-  /** Room for a quorum and for groups, on a stage so many em wide. */
+  /** The space to reserve for a quorum and groups, given the stage's width in em. */
   reserve?(shape: Shape, width: number): Partial<Reserved>;
 }
 
 interface Reserved {
-  /** Above the headings, below the brokers, and right of them. */
+  /** Extra space above the headings (`head`), below the brokers (`foot`) and to their right (`aside`). */
   head: number;
   foot: number;
   aside: number;
   /** The width of the consumers' column, in em of the small text. */
   readers: number;
-  /** The least height of all rows together. */
+  /** The minimum height of all rows together. */
   body: number;
 }
 
-/** Wide: clients stand beside the brokers. Medium: below them. Narrow: a broker's name and button get little room, too. */
+/**
+ * On a wide stage clients are beside the brokers, on a medium one below them. A narrow one also shrinks the brokers' names and
+ * buttons.
+ */
 export type Shape = 'wide' | 'medium' | 'narrow';
 
 export interface RowPlace {
@@ -64,7 +67,7 @@ export interface StageLayout {
   topicBar: Rect | null;
   headings: Rect[];
   rows: RowPlace[];
-  /** Around all rows. */
+  /** The bounding box of all rows. */
   body: Rect;
   /** px reserved between the rows and the consumers. */
   aside: number;
@@ -72,16 +75,16 @@ export interface StageLayout {
 }
 
 /** px. */
-export const LEAST_TEXT = 14;
+export const MIN_TEXT = 14;
 
 /** The width at which text has the reader's size; on a wider stage it grows. */
 const USUAL_WIDTH = 76;
-const LEAST_WIDTH = 21;
-const LEAST_PANEL = 17.5;
+const MIN_WIDTH = 21;
+const MIN_PANEL = 17.5;
 /** Three partitions may be narrower, if that shows them all. */
-const LEAST_OF_THREE = 15;
-/** A folded column, and what a log keeps at least beside such columns. */
-const [FOLDED, LEAST_BESIDE_FOLDED] = [2.4, 13.5];
+const MIN_PANEL_OF_THREE = 15;
+/** The width of a folded column, and the minimum width of a log beside such columns. */
+const [FOLDED, MIN_BESIDE_FOLDED] = [2.4, 13.5];
 const BAND = 2.6;
 export const HEADING = 2.1;
 const TOPIC_BAR = 3.2;
@@ -90,91 +93,94 @@ export const CLIENTS_HEIGHT = 3.2;
 
 const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
 
-function reservedOf(cast: Cast, width: number): Reserved {
-  const readers = cast.hasConsumers ? 9.2 : 0;
-  return { head: 0, foot: 0, aside: 0, body: 0, readers, ...cast.reserve?.(shapeOf(width), width) };
+function reservedOf(contents: StageContents, width: number): Reserved {
+  const readers = contents.hasConsumers ? 9.2 : 0;
+  return { head: 0, foot: 0, aside: 0, body: 0, readers, ...contents.reserve?.(shapeOf(width), width) };
 }
 
-function footOf(shape: Shape, { live, canAct }: Cast): number {
+/** The height below the brokers for the clients and the send button. */
+function footOf(shape: Shape, { live, canAct }: StageContents): number {
   if (shape === 'wide') return 0;
   if (!live || !canAct) return CLIENTS_HEIGHT + 1.9;
   return CLIENTS_HEIGHT + (shape === 'narrow' ? 6.9 : 3.4);
 }
 
 /** A name without a button takes less room above a narrow log than beside it. */
-const nameLineOf = (shape: Shape, { canAct }: Cast): number => (shape === 'narrow' && !canAct ? 1.8 : 0);
+const nameLineOf = (shape: Shape, { canAct }: StageContents): number => (shape === 'narrow' && !canAct ? 1.8 : 0);
 
-function nameWidthOf(shape: Shape, { canAct }: Cast, flat: boolean): number {
+function nameWidthOf(shape: Shape, { canAct }: StageContents, flat: boolean): number {
   if (shape === 'narrow') return canAct ? 6.3 : 0;
   if (!canAct) return 9;
   return flat ? 15.5 : 10.2;
 }
 
-/** px, with `row` em for the log of each broker. */
-function heightFor(width: number, em: number, cast: Cast, row: number): number {
+/** The stage's height in px if each broker's log is `row` em high. */
+function heightFor(width: number, em: number, contents: StageContents, row: number): number {
   const shape = shapeOf(width / em);
   // On a narrow stage a button stands below the broker's name.
-  const each = Math.max(row + nameLineOf(shape, cast), shape === 'narrow' ? 5.6 : 0) + (cast.hasBands ? BAND : 0);
-  const { head, body, foot } = reservedOf(cast, width / em);
-  return (head + HEADING + Math.max(body, cast.brokers * each) + foot + footOf(shape, cast)) * em;
+  const each =
+    Math.max(row + nameLineOf(shape, contents), shape === 'narrow' ? 5.6 : 0) + (contents.hasBands ? BAND : 0);
+  const { head, body, foot } = reservedOf(contents, width / em);
+  return (head + HEADING + Math.max(body, contents.brokers * each) + foot + footOf(shape, contents)) * em;
 }
 
-const LEAST_ROW = 4.5;
+const MIN_ROW = 4.5;
 
-const topicBarOf = ({ live, canAct }: Cast): number => (live && canAct ? TOPIC_BAR : 0);
+const topicBarOf = ({ live, canAct }: StageContents): number => (live && canAct ? TOPIC_BAR : 0);
 
-/** The heights (px) that the stage needs and that it likes. They depend on the width alone, so they cannot feed back. */
-export function heightsFor({ width, text }: Room, cast: Cast): { least: number; liked: number } {
-  const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
-  // A low stage does without the topic's controls. But if they may have added a broker, they stay, to take it back.
-  const bar = cast.brokers > FREE_PLAY_BROKERS ? topicBarOf(cast) : 0;
+/** The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize loop. */
+export function heightsFor({ width, text }: StageSize, contents: StageContents): { least: number; preferred: number } {
+  const em = Math.max(MIN_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / MIN_WIDTH));
+  // A low stage omits the topic's controls. They stay if they may have added a broker, so that the user can remove it again.
+  const bar = contents.brokers > FREE_PLAY_BROKERS ? topicBarOf(contents) : 0;
   return {
-    least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW) + bar * LEAST_TEXT),
-    liked: Math.ceil(
-      heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.markLines ? 11 : 8.4) + topicBarOf(cast) * em,
+    least: Math.ceil(heightFor(width, MIN_TEXT, contents, MIN_ROW) + bar * MIN_TEXT),
+    preferred: Math.ceil(
+      heightFor(width, em, contents, contents.brokers > 4 ? 5.5 : contents.markLines ? 11 : 8.4) +
+        topicBarOf(contents) * em,
     ),
   };
 }
 
-/** As large as the reader wants or the room invites, but never so large that a log leaves the room. */
-function emFor({ width, height, text }: Room, cast: Cast): number {
-  let em = Math.floor(Math.min(Math.max(text, Math.min(width / USUAL_WIDTH, height / 32)), width / LEAST_WIDTH));
-  while (em > LEAST_TEXT && heightFor(width, em, cast, LEAST_ROW + 1.5) + topicBarOf(cast) * em > height) em -= 1;
-  return Math.max(LEAST_TEXT, em);
+/** The font size in px: the reader's, or larger on a large stage, but reduced until all logs fit. */
+function emFor({ width, height, text }: StageSize, contents: StageContents): number {
+  let em = Math.floor(Math.min(Math.max(text, Math.min(width / USUAL_WIDTH, height / 32)), width / MIN_WIDTH));
+  while (em > MIN_TEXT && heightFor(width, em, contents, MIN_ROW + 1.5) + topicBarOf(contents) * em > height) em -= 1;
+  return Math.max(MIN_TEXT, em);
 }
 
-export function stageLayout(room: Room, cast: Cast): StageLayout {
-  const { width } = room;
-  const height = Math.max(room.height, heightsFor(room, cast).least);
-  const em = emFor(room, cast);
+export function stageLayout(available: StageSize, contents: StageContents): StageLayout {
+  const { width } = available;
+  const height = Math.max(available.height, heightsFor(available, contents).least);
+  const em = emFor(available, contents);
   const shape = shapeOf(width / em);
   const left = shape === 'wide' ? 14 * smallText(em) : 0;
-  const { foot, aside, readers, ...reserved } = reservedOf(cast, width / em);
-  const bar = heightFor(width, em, cast, LEAST_ROW) + topicBarOf(cast) * em <= height ? topicBarOf(cast) : 0;
+  const { foot, aside, readers, ...reserved } = reservedOf(contents, width / em);
+  const bar = heightFor(width, em, contents, MIN_ROW) + topicBarOf(contents) * em <= height ? topicBarOf(contents) : 0;
   const head = reserved.head + bar;
   const right = shape === 'wide' ? aside * em + readers * smallText(em) : 0;
   const body = {
     x: left,
     y: (head + HEADING) * em,
     width: width - left - right,
-    height: height - (head + HEADING + foot + footOf(shape, cast)) * em,
+    height: height - (head + HEADING + foot + footOf(shape, contents)) * em,
   };
 
-  const share = body.height / Math.max(1, cast.brokers);
+  const share = body.height / Math.max(1, contents.brokers);
   const flat = shape !== 'narrow' && share < 6.4 * em;
   const isTight = flat || shape === 'narrow';
   const gap = (isTight ? 0.4 : 0.8) * em;
   const inset = (isTight ? 0.2 : 0.4) * em;
-  const rowHeight = Math.min(share - gap + gap / Math.max(1, cast.brokers), 17 * em);
-  const nameWidth = Math.max(inset, nameWidthOf(shape, cast, flat) * em);
-  const nameHeight = Math.max(inset, nameLineOf(shape, cast) * em);
+  const rowHeight = Math.min(share - gap + gap / Math.max(1, contents.brokers), 17 * em);
+  const nameWidth = Math.max(inset, nameWidthOf(shape, contents, flat) * em);
+  const nameHeight = Math.max(inset, nameLineOf(shape, contents) * em);
 
   const free = (body.width - nameWidth) / em;
-  const fitting = free >= 3 * LEAST_OF_THREE ? 3 : Math.floor(free / LEAST_PANEL);
-  const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, fitting));
+  const fitting = free >= 3 * MIN_PANEL_OF_THREE ? 3 : Math.floor(free / MIN_PANEL);
+  const count = Math.max(1, Math.min(contents.partitions, MAX_PARTITIONS, fitting));
   const folded = Math.max(
     0,
-    Math.min(cast.partitions - count, Math.floor((free - count * LEAST_BESIDE_FOLDED) / FOLDED)),
+    Math.min(contents.partitions - count, Math.floor((free - count * MIN_BESIDE_FOLDED) / FOLDED)),
   );
   const logs = (free - folded * FOLDED) * em;
   const headings = Array.from({ length: count }, (_, column) => ({
@@ -183,9 +189,9 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
     width: logs / count - inset,
     height: HEADING * em,
   }));
-  const rows = Array.from({ length: cast.brokers }, (_, index): RowPlace => {
+  const rows = Array.from({ length: contents.brokers }, (_, index): RowPlace => {
     const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
-    const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (cast.hasBands ? BAND * em : inset) };
+    const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (contents.hasBands ? BAND * em : inset) };
     return {
       card,
       name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
@@ -215,11 +221,11 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
           },
     headings: shape === 'narrow' ? [{ x: 0, y: head * em, width, height: HEADING * em }] : headings,
     aside: aside * em,
-    markLines: cast.markLines ?? 0,
+    markLines: contents.markLines ?? 0,
     rows,
     body,
   };
 }
 
-/** px of the stage's smaller text. */
-export const smallText = (em: number): number => Math.max(LEAST_TEXT, 0.88 * em);
+/** The size of the stage's small text in px. */
+export const smallText = (em: number): number => Math.max(MIN_TEXT, 0.88 * em);

@@ -1,16 +1,17 @@
-// The records at a client: what a producer was told, or what a consumer has read. Neighbours with the same result share a line.
+// The list of records shown at a client: a producer's results, or what a consumer has read. Consecutive records with the same
+// result share a line.
 
 import type { ConsumerView, ProducerView, RecordMark } from '../../engine/view';
 import { stageText as text } from '../../text/stage';
 import { epochTones } from '../../tokens/tokens';
-import { lengthOf } from '../length';
+import { textWidth } from '../text_width';
 import { shortName } from './grid';
 
 export interface ListedRecord {
   name: string;
-  /** Shortened to fit. */
+  /** The name, shortened to fit. */
   shown?: string;
-  /** Null until a leader has appended it. */
+  /** The colour of its leader epoch; null until a leader has appended it. */
   tone: number | null;
   mark: RecordMark | null;
   words: string;
@@ -31,8 +32,11 @@ export const RECORD_LINE = 1.75;
 const ELLIPSIS = 1.1;
 const LONGEST_NAME = 10;
 
-/** `since` is a time: earlier records are left out unless they are marked. */
-export function toldRecords(
+/**
+ * The records that producers have sent, with their results. Those sent before the time `since` are left out unless they are
+ * marked.
+ */
+export function sentRecords(
   producers: readonly Pick<ProducerView, 'told'>[],
   since = Number.NEGATIVE_INFINITY,
 ): ListedRecord[] {
@@ -43,13 +47,17 @@ export function toldRecords(
       name,
       tone: epoch === null ? null : epoch % epochTones,
       mark,
-      words:
-        text.told[result] +
-        (mark !== null ? `, ${text.toldMark[mark]}` : result === 'written' && attempts > 1 ? text.onTry(attempts) : ''),
+      words: resultText(result, mark, attempts),
       error,
       warns: mark !== null || result === 'failed',
       isDone: result === 'written',
     }));
+}
+
+function resultText(result: keyof typeof text.told, mark: RecordMark | null, attempts: number): string {
+  if (mark === null) return text.told[result] + (result === 'written' && attempts > 1 ? text.onTry(attempts) : '');
+  // A loss contradicts a success, but not a failure.
+  return `${text.told[result]}, ${mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark]}`;
 }
 
 export function readRecords({ read = [] }: ConsumerView, partitions: readonly string[]): ListedRecord[] {
@@ -66,11 +74,11 @@ export function readRecords({ read = [] }: ConsumerView, partitions: readonly st
 }
 
 const chipWidth = (name: string, size: number): number =>
-  Math.max(1.5 * size, lengthOf(name, size, { mono: true }) + 0.6 * size) + 0.2 * size;
+  Math.max(1.5 * size, textWidth(name, size, { mono: true }) + 0.6 * size) + 0.2 * size;
 
 /**
- * At most `count` lines: those with a `named` record, those that warn or wait, then the newest. A line without records
- * continues the one before.
+ * Arranges records in at most `count` lines. If not all fit, the priority is: records in `named`, warnings and pending records,
+ * the newest. A line without records continues the text of the one before.
  */
 export function recordLines(
   all: readonly ListedRecord[],
@@ -91,7 +99,7 @@ function fittingLines(
   named: readonly string[],
 ): RecordLine[] {
   const lengthWith = (records: ListedRecord[], words: string) =>
-    records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), lengthOf(words, size));
+    records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), textWidth(words, size));
   // A single line is filled from the newest record, several from the oldest.
   const groups: RecordLine[] = [];
   const add = <Item>(list: Item[], item: Item) => (count > 1 ? list.push(item) : list.unshift(item));
@@ -129,7 +137,7 @@ function wrapped(words: string, width: number, size: number): string[] {
   const lines: string[] = [];
   for (const part of words.match(/[A-Z][a-z]+|[^_ ]+[_ ]?/g) ?? []) {
     const joined = `${lines.at(-1)}${part}`;
-    if (lines.length > 0 && lengthOf(joined.trim(), size) <= width) lines[lines.length - 1] = joined;
+    if (lines.length > 0 && textWidth(joined.trim(), size) <= width) lines[lines.length - 1] = joined;
     else lines.push(part);
   }
   return lines;

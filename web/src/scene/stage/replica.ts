@@ -1,4 +1,4 @@
-// One replica's panel on the stage: its role, its records, its flag, and the few words that say what is special about them.
+// Lays out one replica's panel on the stage: its role, the cells of its records, its high watermark and short notes.
 
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
 import { CUT_SHOWN } from '../../model/recent_events';
@@ -7,29 +7,18 @@ import { offsets } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import { epochTones } from '../../tokens/tokens';
 import type { Frame } from '../frame';
-import type { Rect } from '../geometry';
-import { lengthOf } from '../length';
-import { type RecordState, recordState, replicaSaid, roleOf } from '../replica';
-import { CELL_EDGES, type Grid, MONO, shortName } from './grid';
+import { describeReplica, type RecordState, recordState, roleOf } from '../replica';
+import { textWidth } from '../text_width';
+import { CELL_EDGES, type Grid, MONO, type PlacedReplica, shortName } from './grid';
 import { smallText } from './layout';
-import { standsAbove } from './selection';
+import { isRowAbove } from './selection';
 import { type SpanScene, spansOf } from './spans';
 import { hasSign } from './subjects';
 
-/** A replica and where it stands. */
-export interface Placed {
-  partition: PartitionView;
-  replica: ReplicaView;
-  broker: BrokerView;
-  row: number;
-  panel: Rect;
-  grid: Grid;
-}
-
-/** Empty where a record has no name, or the cell no room for it. */
+/** The name shown in a record's cell. Empty if the record has none or it does not fit. */
 export interface CellName {
   name: string;
-  /** px. */
+  /** Font size in px. */
   size: number;
 }
 
@@ -43,17 +32,17 @@ export interface RecordScene extends CellName {
   offset: number;
   fullName: string | undefined;
   mark: RecordView['mark'];
-  lit: boolean;
+  highlighted: boolean;
   tone: number;
   state: RecordState;
   doomed: boolean;
   nature?: RecordView['nature'];
-  /** Below its offset. */
+  /** A word shown below the offset, such as "commit" on a transaction marker. */
   word?: string | undefined;
-  said: string;
+  description: string;
 }
 
-/** Words below the cells, which end or begin at `x`. */
+/** A note below the cells. It ends at `x` if `ends` is set, and otherwise begins there. */
 export interface Note {
   words: string;
   x: number;
@@ -61,55 +50,56 @@ export interface Note {
   warns: boolean;
 }
 
-export interface PanelScene extends Placed {
+export interface PanelScene extends PlacedReplica {
   tone: number;
   role: string;
+  /** The text after the role, such as " · in sync · epoch 2". */
   marks: string;
-  /** px by which the role gives way to an arrow in the first column. */
+  /** px by which the role is indented to avoid an arrow in the first column. */
   indent: number;
   warns: boolean;
-  lit: boolean;
+  highlighted: boolean;
   records: RecordScene[];
-  /** Earlier records are out of sight. */
+  /** Whether earlier records are scrolled out of view. */
   hasEarlier: boolean;
   /** Records that were truncated a moment ago. */
   cut: (CellName & { offset: number; fullName: string | undefined })[];
   spans: SpanScene[];
-  /** Where the high watermark and the last stable offset stand, if they are in sight. */
+  /** The x coordinates of the high watermark and the last stable offset; null if they are out of view. */
   flag: number | null;
   stable: number | null;
   notes: Note[];
-  said: string;
+  description: string;
 }
 
-export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene {
-  const { partition, replica, broker, grid: window } = placed;
+export function panelScene(frame: Frame, placed: PlacedReplica, em: number): PanelScene {
+  const { partition, replica, broker, grid } = placed;
   const { highWatermark, lastStableOffset } = replica;
-  const inSight = (offset: number | null) => (offset !== null && offset >= window.first ? window.x(offset) : null);
-  const records = replica.records.filter(({ offset }) => offset >= window.first);
-  const flag = inSight(highWatermark);
-  const stable = inSight(lastStableOffset) === flag ? null : inSight(lastStableOffset);
-  const cut = cutOffsets(frame, placed).filter((offset) => offset >= window.first);
+  const visibleX = (offset: number | null) => (offset !== null && offset >= grid.first ? grid.x(offset) : null);
+  const records = replica.records.filter(({ offset }) => offset >= grid.first);
+  const flag = visibleX(highWatermark);
+  const stable = visibleX(lastStableOffset) === flag ? null : visibleX(lastStableOffset);
+  const cut = truncatedOffsets(frame, placed).filter((offset) => offset >= grid.first);
   const tail = tailNote(frame, placed, records, cut);
   const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
   // Two notes share the line only where the first ends before the second begins.
   const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
   const spans = spansOf(frame, placed, notes.length === 0, em);
   const fullRole = roleWords(replica, broker);
-  // What follows a comma is a detail.
-  const hasRoom = lengthOf(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
+  // If the role does not fit, the detail after its comma is dropped.
+  const hasRoom = textWidth(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
   const role = hasRoom ? fullRole : fullRole.replace(/,.*/, '');
-  // Arrows run up and down right after the end of the log.
-  const free = window.x(replica.logEndOffset) - window.x(window.first);
-  const isCrossed = free < lengthOf(`${role} · ${text.membership.in}`, smallText(em));
+  // Fetch arrows pass just after the end of the log, so they would cross a role that is longer than the log.
+  const free = grid.x(replica.logEndOffset) - grid.x(grid.first);
+  const isCrossed = free < textWidth(`${role} · ${text.membership.in}`, smallText(em));
   const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
   const marks = [
     ...spans.flatMap(({ words, labelX }) => (labelX === null ? words : [])),
     ...marksOf(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
     ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
-    ...(window.hasNotes ? [] : notes.map(({ words }) => words)),
+    ...(grid.hasNotes ? [] : notes.map(({ words }) => words)),
   ];
-  const indent = free === 0 && replica.role !== 'offline' ? window.cellWidth : 0;
+  const indent = free === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
   return {
     ...placed,
     tone: Math.max(0, replica.leaderEpoch) % epochTones,
@@ -117,44 +107,52 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
     indent,
     marks: fittingMarks({ role, indent, panel: placed.panel }, marks, em),
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
-    lit: replica.role === 'follower' && hasSign(frame, 'followers'),
+    highlighted: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
-      ...cellName(record.name ?? '', window, em),
+      ...cellName(record.name ?? '', grid, em),
       offset: record.offset,
       fullName: record.name,
       mark: record.mark,
-      lit: frame.focus.includes(`${partition.name}@${record.offset}`),
+      highlighted: frame.focus.includes(`${partition.name}@${record.offset}`),
       tone: record.epoch % epochTones,
       state: recordState(record),
       doomed: isDoomed(partition, record),
-      said: boardText.recordSaid(record),
+      description: boardText.recordSaid(record),
     })),
-    hasEarlier: replica.logStartOffset < Math.min(window.first, replica.logEndOffset),
+    hasEarlier: replica.logStartOffset < Math.min(grid.first, replica.logEndOffset),
     cut: cut.map((offset) => {
       const fullName = replica.cut?.find((one) => one.offset === offset)?.name;
-      return { offset, fullName, ...cellName(fullName ?? '', window, em) };
+      return { offset, fullName, ...cellName(fullName ?? '', grid, em) };
     }),
     spans,
     flag,
     stable,
-    notes: window.hasNotes ? (sequenceNotes(frame, placed, records) ?? notes) : [],
-    said: [replicaSaid(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(' '),
+    notes: grid.hasNotes ? (sequenceNotes(frame, placed, records) ?? notes) : [],
+    description: [describeReplica(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(
+      ' ',
+    ),
   };
 }
 
-/** What a leader lacks is not cut while that leader is down: another replica may be elected. */
+/**
+ * Whether a record is lost or will be truncated. A diverging record is not while the leader is down, because another replica may
+ * be elected.
+ */
 const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
   mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
 
-/** What follows the role on its line: those of the marks that have room, the earlier ones first. */
+/** Joins as many of `marks` as fit after the role. Earlier ones have priority. */
 export function fittingMarks(
   line: Pick<PanelScene, 'role' | 'indent' | 'panel'>,
   marks: readonly string[],
   em: number,
 ): string {
   const size = smallText(em);
-  const room = (line.panel.width - line.indent - 1.4 * size) / 1.05 - lengthOf(line.role, size, { bold: true });
-  return marks.reduce((kept, mark) => (lengthOf(`${kept} · ${mark}`, size) <= room ? `${kept} · ${mark}` : kept), '');
+  const available = (line.panel.width - line.indent - 1.4 * size) / 1.05 - textWidth(line.role, size, { bold: true });
+  return marks.reduce(
+    (kept, mark) => (textWidth(`${kept} · ${mark}`, size) <= available ? `${kept} · ${mark}` : kept),
+    '',
+  );
 }
 
 function roleWords(replica: ReplicaView, broker: BrokerView): string {
@@ -180,41 +178,50 @@ function marksOf(frame: Frame, replica: ReplicaView): string[] {
 }
 
 /** The longest wording that fits left of `x`; otherwise the shortest, right of it. */
-function noteAt({ panel }: Placed, wordings: readonly string[], x: number, em: number): Note {
-  const fitting = wordings.find((words) => lengthOf(words, smallText(em)) * 1.04 + 0.5 * em < x - panel.x);
+function noteAt({ panel }: PlacedReplica, wordings: readonly string[], x: number, em: number): Note {
+  const fitting = wordings.find((words) => textWidth(words, smallText(em)) * 1.04 + 0.5 * em < x - panel.x);
   return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
 }
 
-function logNote({ board, live, internals }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
-  const { partition, replica, grid: window } = placed;
+/**
+ * The note below a log: where it ends if that is out of view, else the label of a leader's high watermark, or the offset that the
+ * leader knows for a follower.
+ */
+function logNote(
+  { board, live, internals }: Frame,
+  placed: PlacedReplica,
+  flag: number | null,
+  em: number,
+): Note | null {
+  const { partition, replica, grid } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
-  const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
-  if (logEndOffset <= window.first && replica.records.length > 0) return atLeft(text.endsOutOfSight(logEndOffset));
+  const atLeft = (words: string) => noteAt(placed, [words], grid.x(grid.first), em);
+  if (logEndOffset <= grid.first && replica.records.length > 0) return atLeft(text.endsOutOfSight(logEndOffset));
   if (replica.role === 'leader' && highWatermark !== null) {
-    // The words would hide the heads of arrows right of the flag, and of a lagging follower's left of it. They then join the role.
+    // The label would hide the arrow of a lagging follower below. In that case `panelScene` puts it after the role.
     const isCrossed = partition.replicas.some(
       (one) =>
-        one.role === 'follower' && one.logEndOffset < highWatermark && standsAbove(board, replica.broker, one.broker),
+        one.role === 'follower' && one.logEndOffset < highWatermark && isRowAbove(board, replica.broker, one.broker),
     );
-    const note = flag === null || isCrossed || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
+    const note = flag === null || isCrossed || !grid.hasNotes ? null : noteAt(placed, text.flag, flag, em);
     return note?.ends ? note : null;
   }
   if (live || internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
-  return noteAt(placed, [text.leaderKnows(leaderKnows)], window.x(leaderKnows), em);
+  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.x(leaderKnows), em);
 }
 
-/** The leader's line of notes gives way to the records' sequence numbers while a caption speaks of them. */
-function sequenceNotes(frame: Frame, { replica, grid }: Placed, records: readonly RecordView[]): Note[] | null {
+/** While a caption is about sequence numbers, they replace the leader's notes. */
+function sequenceNotes(frame: Frame, { replica, grid }: PlacedReplica, records: readonly RecordView[]): Note[] | null {
   if (!replica.named || !hasSign(frame, 'sequences')) return null;
   return records.flatMap(({ offset, sequence }) =>
     sequence === undefined ? [] : { words: text.sequence(sequence), x: grid.x(offset), ends: false, warns: false },
   );
 }
 
-/** What is in danger at the end of a log. */
+/** The warning at the end of a log, for records that were truncated, are lost, diverge, or exist only on this offline replica. */
 function tailNote(
   { board }: Frame,
-  { partition, replica, grid }: Placed,
+  { partition, replica, grid }: PlacedReplica,
   records: readonly RecordView[],
   cut: readonly number[],
 ): Note | null {
@@ -237,7 +244,8 @@ function tailNote(
   return alone === undefined ? null : note(text.onlyHere, alone.offset);
 }
 
-function cutOffsets({ board, happened }: Frame, { partition, replica, grid, panel }: Placed): number[] {
+/** The offsets that this replica has just truncated, as many as fit. */
+function truncatedOffsets({ board, happened }: Frame, { partition, replica, grid, panel }: PlacedReplica): number[] {
   const last = happened.findLast(
     ({ event }) =>
       (event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended') &&
@@ -246,7 +254,7 @@ function cutOffsets({ board, happened }: Frame, { partition, replica, grid, pane
   );
   if (last?.event.kind !== 'truncated' || board.time - last.time > CUT_SHOWN) return [];
   const { from, to } = last.event;
-  // The label of its fetch stands after them.
-  const room = Math.max(1, Math.floor((panel.x + panel.width - grid.labelWidth - grid.x(to)) / grid.cellWidth));
-  return Array.from({ length: Math.min(from - to, room) }, (_, index) => to + index);
+  // Leave space for the fetch label after them.
+  const available = Math.max(1, Math.floor((panel.x + panel.width - grid.labelWidth - grid.x(to)) / grid.cellWidth));
+  return Array.from({ length: Math.min(from - to, available) }, (_, index) => to + index);
 }

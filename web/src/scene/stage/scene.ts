@@ -1,4 +1,5 @@
-// The stage as data: brokers are rows, partitions are columns, offsets run to the right.
+// Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
+// offsets run to the right.
 
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
 import { boardText } from '../../text/board';
@@ -6,17 +7,17 @@ import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
-import { lengthOf, linesOf } from '../length';
 import { brokerState } from '../replica';
+import { lineCount, textWidth } from '../text_width';
 import { type ArrowScene, arrowsOf } from './arrows';
 import { type ClientsScene, clientsScene } from './clients';
 import { type FoldedScene, foldedIn } from './folded';
 import { gridOf } from './grid';
-import { type Cast, type Room, type RowPlace, type StageLayout, smallText, stageLayout } from './layout';
-import { type MoverScene, moversOf } from './movers';
+import { type RowPlace, type StageContents, type StageLayout, type StageSize, smallText, stageLayout } from './layout';
+import { type MessageScene, messageScenes } from './messages';
 import { type PanelScene, panelScene } from './replica';
 import { allPartitions, brokersOnStage, foldedPartitions, partitionsOnStage, viewsOf } from './selection';
-import { hasSign, isLit } from './subjects';
+import { hasSign, isHighlighted } from './subjects';
 import { type WaitScene, waitsOf } from './waits';
 
 export interface HeadingScene {
@@ -28,11 +29,12 @@ export interface HeadingScene {
 
 export interface RowScene extends RowPlace {
   broker: BrokerView;
-  /** What is wrong with it, in words. */
+  /** The broker's abnormal conditions; empty if it is healthy. */
   state: string;
   rack: string;
+  /** The action on the broker's button; null if there is no button. */
   verb: keyof typeof text.verbs | null;
-  lit: boolean;
+  highlighted: boolean;
   /** One for each column; null where the broker has no replica of that partition. */
   replicas: (PanelScene | null)[];
   tiles: FoldedScene[];
@@ -41,17 +43,17 @@ export interface RowScene extends RowPlace {
 export interface StageScene extends ClientsScene {
   layout: StageLayout;
   headings: HeadingScene[];
-  /** Partitions that have no room, and the one that a click brings in. */
+  /** How many partitions do not fit, and the one that the "+" button shows next. */
   more: { count: number; next: string } | null;
   rows: RowScene[];
   arrows: ArrowScene[];
-  movers: MoverScene[];
+  messages: MessageScene[];
   waits: WaitScene[];
-  /** Which signs the headline speaks of. */
-  lit: string[];
+  /** The kinds of element that the caption highlights across the whole stage. */
+  highlighted: string[];
 }
 
-export function castOf(frame: Frame): Cast {
+export function contentsOf(frame: Frame): StageContents {
   const { brokers, partitions } = brokersOnStage(frame);
   return {
     brokers: brokers.length,
@@ -63,17 +65,18 @@ export function castOf(frame: Frame): Cast {
   };
 }
 
-export function stageScene(frame: Frame, room: Room): StageScene {
-  return composeStage(frame, room, castOf(frame), clientsScene);
+export function stageScene(frame: Frame, available: StageSize): StageScene {
+  return composeStage(frame, available, contentsOf(frame), clientsScene);
 }
 
+/** Like `stageScene`, for callers that reserve extra space and place the clients themselves. */
 export function composeStage<Clients extends ClientsScene>(
   frame: Frame,
-  room: Room,
-  cast: Cast,
+  available: StageSize,
+  contents: StageContents,
   placeClients: (...args: Parameters<typeof clientsScene>) => Clients,
 ): StageScene & Clients {
-  const layout = stageLayout(room, cast);
+  const layout = stageLayout(available, contents);
   const names = partitionsOnStage(frame, layout.headings.length);
   const partitions = viewsOf(frame, names);
   const folded = viewsOf(frame, foldedPartitions(frame, names, layout.rows[0]?.folded.length ?? 0));
@@ -95,8 +98,8 @@ export function composeStage<Clients extends ClientsScene>(
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
   const clients = placeClients(frame, layout, cards, names);
-  const setting = { frame, layout, panels, clients, cards };
-  const arrows = arrowsOf(setting);
+  const scene = { frame, layout, panels, clients, cards };
+  const arrows = arrowsOf(scene);
   const all = allPartitions(frame);
   const next = all[(all.indexOf(names.at(-1) ?? '') + 1) % all.length];
   const hidden = all.length - names.length - folded.length;
@@ -110,9 +113,9 @@ export function composeStage<Clients extends ClientsScene>(
     more,
     rows,
     arrows,
-    movers: moversOf(setting, arrows),
-    waits: waitsOf(setting),
-    lit: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
+    messages: messageScenes(scene, arrows),
+    waits: waitsOf(scene),
+    highlighted: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
   };
 }
 
@@ -123,10 +126,11 @@ function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: bo
     const warning = leader === null ? boardText.noLeader : underMinIsr && text.tooFew(needed)[index];
     return [members.length === 0 ? text.isr([])[1] : words, warning].filter(Boolean).join(' · ');
   });
-  const room = rect.width - (hasMore ? 5.5 : 2) * em - lengthOf(partition.name, smallText(em), { mono: true });
+  const available = rect.width - (hasMore ? 5.5 : 2) * em - textWidth(partition.name, smallText(em), { mono: true });
   const warns = leader === null || underMinIsr;
-  // Only a warning may cost the name its room.
-  const facts = wordings.find((words) => lengthOf(words, smallText(em)) < room) ?? (warns ? wordings.at(-1) : '') ?? '';
+  // If no wording fits beside the partition's name, only a warning is shown anyway, and the name is shortened.
+  const facts =
+    wordings.find((words) => textWidth(words, smallText(em)) < available) ?? (warns ? wordings.at(-1) : '') ?? '';
   return { partition, rect, facts, warns };
 }
 
@@ -138,9 +142,9 @@ function brokerWords(
   broker: BrokerView,
   place: Rect,
   layout: StageLayout,
-): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
+): Pick<RowScene, 'state' | 'rack' | 'verb' | 'highlighted'> {
   const { board, live, canAct } = frame;
-  // Arrows show the connections between brokers; the others are put into words.
+  // Fetch arrows show the state of connections between brokers. Faults on other connections are described in text.
   const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const ends = board.links
       .filter((link) => link.state === state)
@@ -158,16 +162,16 @@ function brokerWords(
     state: broker.state === 'down' ? text.down : (state ?? (wordings[2] || wordings[1] || '')),
     rack: broker.rack !== null && hasSign(frame, 'racks') ? boardText.rack(broker.rack) : '',
     verb: canAct ? verbFor(broker.state) : null,
-    lit: isLit(frame, broker.node),
+    highlighted: isHighlighted(frame, broker.node),
   };
 }
 
-/** Whether words have room between a broker's name and its button. The sizes are those of rows.css. */
+/** Whether a text fits between a broker's name and its button. The sizes match rows.css. */
 function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolean, { shape, flat, em }: StageLayout) {
   const size = smallText(em);
   if (flat || (shape === 'narrow' && !hasButton))
-    return lengthOf(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
+    return textWidth(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
   const [across, down] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
   const free = height - down - (hasButton ? Math.max(44, 2.9 * size) : 0);
-  return linesOf(words, width - across, size) <= Math.min(3, Math.floor(free / (1.3 * size)));
+  return lineCount(words, width - across, size) <= Math.min(3, Math.floor(free / (1.3 * size)));
 }

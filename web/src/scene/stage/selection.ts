@@ -1,16 +1,16 @@
-// Which partitions and brokers stand on the stage, and in which order.
+// Chooses the partitions and brokers that the stage shows, and their order.
 
 import type { Board, BrokerView, PartitionView } from '../../engine/view';
 import { isInternal } from '../../model/partition_name';
-import { MOST_BROKERS, MOST_PARTITIONS } from '../../model/picture';
+import { MAX_BROKERS, MAX_PARTITIONS } from '../../model/picture';
 import type { Frame } from '../frame';
-import { isLit } from './subjects';
+import { isHighlighted } from './subjects';
 
-/** The brokers of a rack stand together, and those without a rack come last. */
+/** Sorted by rack and id. Brokers without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
 
 /** Whether one broker's row is above another's. */
-export function standsAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
+export function isRowAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
   const [one, other] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
   return one === undefined || other === undefined || byRack(one, other) < 0;
 }
@@ -21,20 +21,20 @@ function byRack(a: BrokerView, b: BrokerView): number {
   return a.rack < b.rack ? -1 : 1;
 }
 
-/** A large cluster's board has only the partitions that were asked for; the time line names all. Internal ones come last. */
+/** The names of all partitions, internal ones last. A paginated board lacks some, so the time line supplies them. */
 export function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
   const all = board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
   return all.some(isInternal) ? [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)] : all;
 }
 
 /**
- * Up to `count` partitions: those that the person or the caption has turned to, and their neighbours. A partition of an internal
- * topic comes only when it is turned to, and takes the last column.
+ * Up to `count` partitions: those that the user picked or the caption mentions, and their neighbours. A partition of an internal
+ * topic is shown only if picked or mentioned, in the last column.
  */
-export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string[] {
+export function partitionsOnStage(frame: Frame, count = MAX_PARTITIONS): string[] {
   const all = allPartitions(frame);
   const picked = all.filter((name) => name === frame.openPartition);
-  // A single column goes to the person's pick, also if the caption speaks of an internal topic.
+  // With only one column, the user's pick wins even over an internal topic that the caption mentions.
   const wanted = picked.length === count ? picked : [...picked, ...frame.focus.filter((name) => all.includes(name))];
   const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
   const internal = wanted.filter((name) => !own.includes(name)).slice(0, 1);
@@ -59,11 +59,14 @@ export function foldedPartitions(frame: Frame, shown: readonly string[], count: 
 export const viewsOf = ({ board }: Frame, names: readonly string[]): PartitionView[] =>
   names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
 
-/** All brokers. A larger cluster is folded to one partition, the brokers that hold it, and those that the caption speaks of. */
+/**
+ * The brokers to show and the number of partitions. A large cluster shows one partition, with its brokers and those that the
+ * caption mentions.
+ */
 export function brokersOnStage(frame: Frame): { brokers: BrokerView[]; partitions: number } {
   const all = brokersInOrder(frame.board);
-  if (all.length <= MOST_BROKERS) return { brokers: all, partitions: partitionsOnStage(frame).length };
+  if (all.length <= MAX_BROKERS) return { brokers: all, partitions: partitionsOnStage(frame).length };
   const [partition] = viewsOf(frame, partitionsOnStage(frame, 1));
-  const holders = partition?.replicas.map(({ broker }) => broker) ?? all.slice(0, MOST_BROKERS).map(({ id }) => id);
-  return { brokers: all.filter(({ id, node }) => holders.includes(id) || isLit(frame, node)), partitions: 1 };
+  const holders = partition?.replicas.map(({ broker }) => broker) ?? all.slice(0, MAX_BROKERS).map(({ id }) => id);
+  return { brokers: all.filter(({ id, node }) => holders.includes(id) || isHighlighted(frame, node)), partitions: 1 };
 }

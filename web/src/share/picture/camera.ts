@@ -1,17 +1,19 @@
-// Takes shots of a run at any place. It has a presenter of its own, so a shot has what the page would show there.
+// Captures a run at any moment for export. It uses a presenter of its own, so a shot has the caption and highlights that the page
+// would show.
 
-import type { Engine, Seen } from '../../engine/engine';
-import { nothingSeen } from '../../engine/sight';
+import type { Engine } from '../../engine/engine';
 import { stopOf } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
-import type { Course, Place } from '../../model/course';
+import type { Viewport } from '../../engine/viewport';
+import { emptyViewport } from '../../engine/viewport';
 import { actSince } from '../../model/grouping';
 import { hasOverview } from '../../model/picture';
 import type { PlaybackPlan } from '../../model/playback_plan';
 import { Presenter } from '../../model/presenter';
 import type { Run } from '../../model/run';
+import type { PlaybackSchedule, SchedulePoint } from '../../model/schedule';
 import type { Shown, State } from '../../model/state';
-import { type Frame, frameOf, sightOf } from '../../scene/frame';
+import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import type { Shot } from './picture';
 
@@ -20,14 +22,14 @@ export interface Interval {
   to: Mark;
 }
 
-/** What can be pictured: one run, or two side by side. */
+/** A source of shots: one run, or two side by side. */
 export interface Camera {
   /** `from` and `to` are times (µs). */
   interval(from: number, to: number): Interval;
-  /** How the page plays it, at least up to a place. */
-  courseUpTo(end: Mark): Course;
-  positionOf(place: Place): number;
-  /** The places that tell an interval in a few stills. It may stop after more than `most`. */
+  /** The page's playback schedule, computed at least up to `end`. */
+  scheduleUpTo(end: Mark): PlaybackSchedule;
+  positionOf(place: SchedulePoint): number;
+  /** The moments that summarise an interval in a few stills. It may stop early once it has more than `most`. */
   stills(interval: Interval, most: number): Mark[];
   shot(place: Mark, isPlaying?: boolean): Shot;
 }
@@ -35,19 +37,19 @@ export interface Camera {
 /** The user's choices that change what the stage shows. */
 export type ViewOptions = Partial<Pick<State, 'openPartition' | 'overview' | 'idleMessages' | 'diskLayer'>>;
 
-/** As many as the widest stage has cells. */
+/** Records to request per log: as many as the widest stage has cells. */
 const RECORDS = 32;
-/** Of the moments that follow a user's acts, at most so many are asked for their caption. */
-const MOST_SAMPLES = 100;
+/** After a user's act, captions are sampled at no more than this many moments. */
+const MAX_SAMPLES = 100;
 
-/** Which logs are on the stage follows from a first board. Only a second one, asked for with this, has their records. */
-export function sightFor(frame: Frame): Seen {
+/** The viewport that includes the records of the logs on the stage. It takes a first board to know which logs those are. */
+export function viewportFor(frame: Frame): Viewport {
   const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
   const open = [...partitionsOnStage(frame), ...named.map(({ name }) => name)];
-  return { ...nothingSeen, ...sightOf(frame, open), records: RECORDS, idle: true, fields: 6 };
+  return { ...emptyViewport, ...viewportOf(frame, open), records: RECORDS, idle: true, fields: 6 };
 }
 
-/** It moves the run's session, so a run that is on screen needs a fork. */
+/** Capturing seeks the run's session, so pass a fork if the run is on screen. */
 export class RunCamera implements Camera {
   /** Where the page's playback ends: an idle tail is left out. */
   readonly endOfPlay: Mark;
@@ -67,7 +69,7 @@ export class RunCamera implements Camera {
     this.endOfPlay = (this.#presenter.plan as PlaybackPlan).end;
   }
 
-  /** What happens at the very time `from` is still to come there, unless it leads to a caption. */
+  /** The interval starts before the events at the time `from`, or at the caption that they lead to. */
   interval(from: number, to: number): Interval {
     const { begin, captions } = this.run.timeline;
     const before = from <= begin.time ? begin.position : this.run.positionOf(from - 1);
@@ -75,8 +77,8 @@ export class RunCamera implements Camera {
     return { from: { position: first, time: from }, to: { position: this.run.positionOf(to), time: to } };
   }
 
-  courseUpTo(end: Mark): Course {
-    return this.#planUpTo(end).course;
+  scheduleUpTo(end: Mark): PlaybackSchedule {
+    return this.#planUpTo(end).schedule;
   }
 
   #planUpTo(end: Mark): PlaybackPlan {
@@ -85,17 +87,17 @@ export class RunCamera implements Camera {
     return this.#presenter.plan as PlaybackPlan;
   }
 
-  positionOf({ time, least, most }: Place): number {
+  positionOf({ time, least, most }: SchedulePoint): number {
     return this.run.positionAt(time, least, most);
   }
 
-  /** One for each caption: where a story's step stops, or where a sentence about the user's act is first said. */
+  /** One moment for each caption: where a story step stops, or where a sentence about the user's act first appears. */
   stills({ from, to }: Interval, most: number): Mark[] {
     const { timeline } = this.run;
     const isWithin = ({ position }: Mark) => position >= from.position && position <= to.position;
     const moments = this.#planUpTo(to).groups.map(({ place }) => place);
     const narrated = moments.filter((place) => isWithin(place) && actSince(timeline, place.position) !== null);
-    const samples = narrated.filter((_, index) => index % Math.ceil(narrated.length / MOST_SAMPLES) === 0);
+    const samples = narrated.filter((_, index) => index % Math.ceil(narrated.length / MAX_SAMPLES) === 0);
     const places = [...timeline.captions.map(stopOf).filter(isWithin), ...samples];
     const stills: Mark[] = [];
     let before = '';
@@ -110,8 +112,8 @@ export class RunCamera implements Camera {
 
   shot(place: Mark, isPlaying = false): Shot {
     const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
-    const glides = isPlaying && !this.run.timeline.captions.map(stopOf).some(isHere);
-    const frame = { ...this.#frameAt(place), glides };
+    const animates = isPlaying && !this.run.timeline.captions.map(stopOf).some(isHere);
+    const frame = { ...this.#frameAt(place), animates };
     const panes = [{ frame, hasOverview: hasOverview(this.#presenter.state) }];
     return { story: this.story, caption: frame.caption, panes };
   }
@@ -123,9 +125,9 @@ export class RunCamera implements Camera {
       return frameOf(presenter.state, presenter.state.shown as Shown, false);
     };
     const frame = frameNow();
-    const sight = sightFor(frame);
-    if (JSON.stringify(sight) === JSON.stringify(presenter.sight)) return frame;
-    presenter.sight = sight;
+    const viewport = viewportFor(frame);
+    if (JSON.stringify(viewport) === JSON.stringify(presenter.viewport)) return frame;
+    presenter.viewport = viewport;
     return frameNow();
   }
 }

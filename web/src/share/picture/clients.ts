@@ -1,20 +1,20 @@
-// The producers, consumers and the single controller of a picture, as render/stage/clients.css has them.
+// Draws the producers, consumers and single controller of an exported picture. The styles mirror render/stage/clients.css.
 
 import { middle, type Point, right } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
 import { RECORD_LINE, type RecordLine } from '../../scene/stage/record_list';
-import { GLOW, type Pen } from './pen';
-import { widthOf } from './words';
+import { HIGHLIGHT, type Pen } from './pen';
+import { widthOf } from './text';
 
 export function drawClient(pen: Pen, client: ClientScene, isWide: boolean): void {
-  const { kind, name, lines, list = [], rect, lit, look } = client;
+  const { kind, name, lines, list = [], rect, highlighted, variant } = client;
   if (kind === 'controller') {
     drawController(pen, client);
     return;
   }
   const { small } = pen;
-  const isMember = look?.startsWith('member') ?? false;
-  const [step, padding, isDown] = [1.3 * small, 0.3 * small, look?.endsWith('down') ?? false];
+  const isMember = variant?.startsWith('member') ?? false;
+  const [step, padding, isDown] = [1.3 * small, 0.3 * small, variant?.endsWith('down') ?? false];
   // Below the brokers, a client's words follow its name.
   const [rest, rows] = isWide || lines.length === 0 ? ['', lines] : [` ${lines.join(' · ')}`, []];
   const height = (1 + rows.length) * step + list.length * RECORD_LINE * small + (isWide ? 0.7 * small : 0);
@@ -24,24 +24,27 @@ export function drawClient(pen: Pen, client: ClientScene, isWide: boolean): void
   );
   const width = isWide ? rect.width : Math.min(rect.width, needed + 2 * padding);
   const box = isMember ? rect : { ...rect, x: kind === 'consumer' ? right(rect) - width : rect.x, width, height };
-  const fill = lit ? GLOW : look === 'member' ? 'raised' : undefined;
+  const fill = highlighted ? HIGHLIGHT : variant === 'member' ? 'raised' : undefined;
   if (fill || isDown) pen.box(box, 0.7 * small, { fill, stroke: isDown ? 'wire' : undefined, dashed: isDown });
-  const [x, room, quiet] = [box.x + padding, box.width - padding, isDown ? 'warning' : 'quiet'];
+  const [x, maxWidth, quiet] = [box.x + padding, box.width - padding, isDown ? 'warning' : 'quiet'];
   let y = middle(box).y - height / 2 + (isWide ? 0.35 * small : 0) + step / 2;
-  pen.text(name, { x, y }, { fill: 'ink', bold: true, room, rest: { text: rest, fill: quiet } });
+  pen.text(name, { x, y }, { fill: 'ink', bold: true, maxWidth, rest: { text: rest, fill: quiet } });
   for (const words of rows) {
     y += step;
-    pen.text(words, { x, y }, { fill: quiet, room });
+    pen.text(words, { x, y }, { fill: quiet, maxWidth });
   }
   for (const [index, line] of list.entries())
     drawRecordLine(pen, line, { x, y: y + step / 2 + (index + 0.5) * RECORD_LINE * small });
 }
 
-function drawController(pen: Pen, { name, lines, rect, lit }: ClientScene): void {
+function drawController(pen: Pen, { name, lines, rect, highlighted }: ClientScene): void {
   const { small } = pen;
   const rest = { text: lines.length === 0 ? '' : ` ${lines.join(' ')}`, fill: 'warning' };
   const width = widthOf(name, small, { bold: true }) + widthOf(rest.text, small) + (rest.text ? 1 : 1.9) * small;
-  pen.box({ ...rect, width, height: 1.9 * small }, 0.7 * small, { fill: lit ? GLOW : undefined, stroke: 'wire' });
+  pen.box({ ...rect, width, height: 1.9 * small }, 0.7 * small, {
+    fill: highlighted ? HIGHLIGHT : undefined,
+    stroke: 'wire',
+  });
   const at = { x: rect.x + 0.5 * small, y: rect.y + 0.95 * small };
   if (rest.text === '') pen.processName(name, at, true, small, Infinity);
   else pen.text(name, at, { fill: 'ink', bold: true, rest });

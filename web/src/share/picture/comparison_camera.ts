@@ -1,21 +1,21 @@
-// Takes shots of two runs side by side. On their shared time line a position is a time.
+// Captures two compared runs side by side for export. Their shared time line has no steps, so the time serves as the position.
 
-import type { Seen } from '../../engine/engine';
-import { nothingSeen } from '../../engine/sight';
 import type { Mark } from '../../engine/view';
+import type { Viewport } from '../../engine/viewport';
+import { emptyViewport } from '../../engine/viewport';
 import type { Comparison } from '../../model/comparison';
-import type { Course, Place } from '../../model/course';
+import type { PlaybackSchedule, SchedulePoint } from '../../model/schedule';
 import type { Shown, State } from '../../model/state';
 import { frameOf } from '../../scene/frame';
 import { say } from '../../text/messages';
 import { pictureWords } from '../../text/picture';
-import { type Camera, type Interval, sightFor } from './camera';
+import { type Camera, type Interval, viewportFor } from './camera';
 import type { Shot } from './picture';
 
 const markAt = (time: number): Mark => ({ position: time, time });
 
 export class ComparisonCamera implements Camera {
-  readonly #sights: Seen[] = [];
+  readonly #viewports: Viewport[] = [];
 
   constructor(
     readonly comparison: Comparison,
@@ -27,21 +27,21 @@ export class ComparisonCamera implements Camera {
     return { from: markAt(from), to: markAt(to) };
   }
 
-  courseUpTo(): Course {
-    return this.comparison.course;
+  scheduleUpTo(): PlaybackSchedule {
+    return this.comparison.schedule;
   }
 
-  positionOf({ time }: Place): number {
+  positionOf({ time }: SchedulePoint): number {
     return time;
   }
 
-  /** The two ends, and between them where the runs first differ. */
+  /** The two ends of the interval, and the first difference between the runs if it lies between them. */
   stills({ from, to }: Interval): Mark[] {
     const times = new Set([from.time, this.comparison.report.differenceTime ?? to.time, to.time]);
     return [...times].filter((time) => time >= from.time && time <= to.time).map(markAt);
   }
 
-  shot({ time }: Mark, glides = false): Shot {
+  shot({ time }: Mark, animates = false): Shot {
     const { comparison, state } = this;
     const { headline, summary, sides } = comparison.report;
     const plain = {
@@ -52,14 +52,15 @@ export class ComparisonCamera implements Camera {
       openPartition: comparison.partition,
     };
     const panes = sides.map(({ label, outcome, harmed }, side) => {
-      const frameWith = (sight: Seen) => frameOf(plain, comparison.shownAt(side, time, sight, state.shown as Shown));
-      const known = this.#sights[side] ?? nothingSeen;
+      const frameWith = (viewport: Viewport) =>
+        frameOf(plain, comparison.shownAt(side, time, viewport, state.shown as Shown));
+      const known = this.#viewports[side] ?? emptyViewport;
       const first = frameWith(known);
-      const sight = sightFor(first);
-      const isSame = JSON.stringify(sight) === JSON.stringify(known);
-      this.#sights[side] = isSame ? known : sight;
+      const viewport = viewportFor(first);
+      const isSame = JSON.stringify(viewport) === JSON.stringify(known);
+      this.#viewports[side] = isSame ? known : viewport;
       return {
-        frame: { ...(isSame ? first : frameWith(sight)), glides },
+        frame: { ...(isSame ? first : frameWith(viewport)), animates },
         hasOverview: false,
         label: { headline: say(label), text: pictureWords.atTheEnd(say(outcome)), warns: harmed },
       };

@@ -1,17 +1,17 @@
-// The quorum, the groups and the marks on logs in a picture, as the style sheets of render/stage/extended have them.
+// Draws the quorum, the groups and the offset marks of an exported picture. The styles mirror the CSS in render/stage/extended.
 
 import { middle, right } from '../../scene/geometry';
 import type { GroupScene } from '../../scene/stage/extended/groups';
 import type { MarkScene } from '../../scene/stage/extended/marks';
 import type { QuorumScene, VoterScene } from '../../scene/stage/extended/quorum';
-import { GLOW, type Pen, recordLook } from './pen';
-import { lines, widthOf } from './words';
+import { HIGHLIGHT, type Pen, recordStyle } from './pen';
+import { widthOf, wrapLines } from './text';
 
 export function drawQuorum(pen: Pen, { heading, voters, place }: QuorumScene): void {
   const { rect, title, facts, warns } = heading;
   const rest = { text: facts && ` ${facts}`, fill: warns ? 'warning' : 'quiet' };
   const at = { x: rect.x + 0.8 * pen.small, y: middle(rect).y };
-  pen.text(title, at, { fill: 'ink', bold: true, rest, room: rect.width });
+  pen.text(title, at, { fill: 'ink', bold: true, rest, maxWidth: rect.width });
   for (const voter of voters) drawVoter(pen, voter, place);
 }
 
@@ -26,20 +26,26 @@ function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): vo
   else if (claims && !isWorking) pen.box(card, radius, { fill: 'card', stroke: 'warning', width: 2, dashed: true });
   else pen.box(card, radius, place === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' });
   if (isDown) pen.hatch(card);
-  const [x, y, room] = [head.x + 0.8 * em, middle(head).y, head.width - em];
-  const width = Math.min(room, Math.max(8.5 * em, widthOf(voter.role, small, { bold: isWorking }) + 0.8 * em));
+  const [x, y, maxWidth] = [head.x + 0.8 * em, middle(head).y, head.width - em];
+  const width = Math.min(maxWidth, Math.max(8.5 * em, widthOf(voter.role, small, { bold: isWorking }) + 0.8 * em));
   const height = Math.min(head.height - 4, 2.5 * em);
-  if (voter.lit) pen.box({ x: x - 0.4 * em, y: y - height / 2, width, height }, 0.5 * em, { fill: GLOW });
+  if (voter.highlighted) pen.box({ x: x - 0.4 * em, y: y - height / 2, width, height }, 0.5 * em, { fill: HIGHLIGHT });
   const nameAt = { x, y: isQuiet ? y : y - 0.6 * small };
-  pen.processName(voter.name, nameAt, controller.state === 'running', isQuiet ? small : em, room);
+  pen.processName(voter.name, nameAt, controller.state === 'running', isQuiet ? small : em, maxWidth);
   const fill = voter.warns ? 'warning' : isWorking ? tone : 'quiet';
-  pen.text(voter.role, { x, y: y + 0.6 * em }, { fill, bold: isWorking, room });
+  pen.text(voter.role, { x, y: y + 0.6 * em }, { fill, bold: isWorking, maxWidth });
   for (const { rect, words, tone, state, doomed } of voter.batches) {
-    const look = recordLook(`epoch-${tone}`, state, doomed);
-    pen.box(rect, 0.45 * small, look);
-    const rows = words.map((text, row) => ({ text, size: small, bold: row > 0, fill: look.ink, room: rect.width - 4 }));
+    const style = recordStyle(`epoch-${tone}`, state, doomed);
+    pen.box(rect, 0.45 * small, style);
+    const rows = words.map((text, row) => ({
+      text,
+      size: small,
+      bold: row > 0,
+      fill: style.ink,
+      maxWidth: rect.width - 4,
+    }));
     pen.stack(rect, rows, 0.15 * small);
-    pen.taken.push(rect);
+    pen.occupied.push(rect);
   }
   if (flagAfter !== null)
     pen.flag(
@@ -49,19 +55,25 @@ function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): vo
       place === 'above' ? 0.4 * em : 0.2 * flagAfter.height,
     );
   if (note === null) return;
-  const look = { fill: note.warns ? 'warning' : 'quiet', room: note.rect.width };
-  pen.text(note.words, { x: note.rect.x, y: middle(note.rect).y }, look);
+  const style = { fill: note.warns ? 'warning' : 'quiet', maxWidth: note.rect.width };
+  pen.text(note.words, { x: note.rect.x, y: middle(note.rect).y }, style);
 }
 
 export function drawGroup(pen: Pen, { card, head, title, lag, status, warns }: GroupScene, isWide: boolean): void {
   const { small } = pen;
   pen.box(card, small, { fill: 'card', stroke: 'wire' });
-  const [x, y, room] = [head.x + 0.8 * small, head.y + 1.1 * small, head.width - 1.1 * small];
-  pen.text(title, { x, y }, { fill: 'ink', bold: true, room, rest: { text: isWide ? '' : ` ${lag}`, fill: 'ink' } });
-  const rows = isWide ? [lag, ...status.flatMap((words) => lines(words, room, small, {}, 2))] : [status.join(' · ')];
+  const [x, y, maxWidth] = [head.x + 0.8 * small, head.y + 1.1 * small, head.width - 1.1 * small];
+  pen.text(
+    title,
+    { x, y },
+    { fill: 'ink', bold: true, maxWidth, rest: { text: isWide ? '' : ` ${lag}`, fill: 'ink' } },
+  );
+  const rows = isWide
+    ? [lag, ...status.flatMap((words) => wrapLines(words, maxWidth, small, {}, 2))]
+    : [status.join(' · ')];
   for (const [index, words] of rows.slice(0, 3).entries()) {
     const fill = isWide && index === 0 ? 'ink' : warns ? 'warning' : 'quiet';
-    pen.text(words, { x, y: y + (1.45 + 1.2 * index) * small }, { fill, room });
+    pen.text(words, { x, y: y + (1.45 + 1.2 * index) * small }, { fill, maxWidth });
   }
 }
 

@@ -1,5 +1,5 @@
-// Elements of a picture as text. Whatever is not an element made here is escaped: keys and values of records, names of topics
-// and clients may hold anything.
+// Builds SVG markup as text. Every plain string is escaped, because record keys, values, and topic and client names may contain
+// anything.
 
 /** Text that is already markup. */
 export class Markup {
@@ -20,14 +20,14 @@ export function element(name: string, attributes: Attributes, ...children: (Mark
 
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
-/** As it may stand in a text or an attribute, of XML and of HTML. */
+/** Escapes a string for text or attribute values in XML and HTML. */
 export function escaped(text: string): string {
   return plain(text).replace(/[&<>"']/g, (letter) => entities[letter] as string);
 }
 
 /**
- * What cannot stand in a document, and what would turn the direction of what stands beside it, becomes U+FFFD: control
- * characters, halves of surrogate pairs, marks and overrides of direction.
+ * Replaces with U+FFFD the characters that are invalid in XML or would reorder nearby text: control characters, lone surrogates
+ * and bidirectional controls.
  */
 export function plain(text: string): string {
   const wrong = /[\p{Cc}\p{Cs}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;

@@ -1,4 +1,4 @@
-// The overview as elements of a picture: the maps of a large cluster's topics, or else a tile for each replica.
+// Draws the overview for an exported picture: the topics' health maps for a large cluster, and otherwise a tile for each replica.
 
 import type { Board } from '../../engine/view';
 import { middle, type Rect } from '../../scene/geometry';
@@ -10,15 +10,15 @@ import { boardText } from '../../text/board';
 import { overviewText } from '../../text/overview';
 import { element, type Markup } from './markup';
 import type { Palette } from './palette';
-import { cut, textElement, type Word } from './words';
+import { type TextRun, textElement, truncate } from './text';
 
 /** px. */
-const [TEXT, ROW, NAMES, MOST_COLUMN, MAP_CELL] = [13, 22, 130, 150, 10];
+const [TEXT, ROW, NAMES, MAX_COLUMN, MAP_CELL] = [13, 22, 130, 150, 10];
 
 export function overviewDrawing(board: Board, width: number, colour: Palette): { height: number; shapes: Markup[] } {
-  const say = (text: string, x: number, row: number, room: number, look: Partial<Word> = {}) =>
+  const say = (text: string, x: number, row: number, maxWidth: number, style: Partial<TextRun> = {}) =>
     textElement(
-      { text: cut(text, room, TEXT, look), x, y: (row + 0.5) * ROW, fill: 'ink', size: TEXT, ...look },
+      { text: truncate(text, maxWidth, TEXT, style), x, y: (row + 0.5) * ROW, fill: 'ink', size: TEXT, ...style },
       colour,
     );
   if (board.topics.length > 0) {
@@ -44,7 +44,7 @@ export function overviewDrawing(board: Board, width: number, colour: Palette): {
   }
   const page = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
   const { columns, topics, rows } = overviewScene(board, page);
-  const each = Math.min(MOST_COLUMN, (width - NAMES) / Math.max(1, columns.length));
+  const each = Math.min(MAX_COLUMN, (width - NAMES) / Math.max(1, columns.length));
   const left = (column: number) => NAMES + column * each;
   const centred = (text: string, column: number, row: number, fill: string) =>
     say(text, left(column + 0.5), row, Number.POSITIVE_INFINITY, { anchor: 'middle', fill });
@@ -67,11 +67,11 @@ export function overviewDrawing(board: Board, width: number, colour: Palette): {
 /** A partition that has no room for its log on the stage. */
 export function foldedShapes({ tile, rect, name }: FoldedScene, colour: Palette): Markup[] {
   const { x, y } = middle(rect);
-  const look = { x, size: TEXT, fill: tile.role === 'leader' ? 'on-epoch' : 'ink', anchor: 'middle' } as const;
+  const style = { x, size: TEXT, fill: tile.role === 'leader' ? 'on-epoch' : 'ink', anchor: 'middle' } as const;
   return [
     ...tileShapes(tile, rect, colour),
     ...[name, tile.sign, String(tile.end)].map((text, line) =>
-      textElement({ ...look, text, y: y + (line - 1) * ROW }, colour),
+      textElement({ ...style, text, y: y + (line - 1) * ROW }, colour),
     ),
   ];
 }

@@ -1,5 +1,5 @@
-// The page's colours as values, for a picture that stands alone and may not bring a style sheet of its own: in a page with a
-// strict content security policy only attributes are left.
+// Resolves the page's colour tokens to hex values. An exported picture cannot use a style sheet, because a strict content
+// security policy allows only attributes.
 
 import { tokens } from '../../tokens/tokens';
 
@@ -13,8 +13,8 @@ export type Rgb = [number, number, number];
 export const rgbOf = (hex: string) => [1, 3, 5].map((at) => Number.parseInt(hex.slice(at, at + 2), 16)) as Rgb;
 
 /** As `color-mix(in srgb, …)` does. */
-function mix(colour: string, percent: number, ground: string): string {
-  const below = rgbOf(ground);
+function mix(colour: string, percent: number, background: string): string {
+  const below = rgbOf(background);
   const channels = rgbOf(colour).map((value, i) => (value * percent + (below[i] ?? 0) * (100 - percent)) / 100);
   return `#${channels.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
 }
@@ -26,9 +26,9 @@ export function palette(theme: Theme): Palette {
   const colour: Palette = (name) => {
     const known = colours.get(name);
     if (known !== undefined) return known;
-    const [, top, percent, ground] = name.match(/^(\S+) (\d+)% (\S+)$/) ?? [];
-    if (!top || !ground) throw new Error(`There is no colour ${name}`);
-    return mix(colour(top), Number(percent), colour(ground));
+    const [, top, percent, background] = name.match(/^(\S+) (\d+)% (\S+)$/) ?? [];
+    if (!top || !background) throw new Error(`There is no colour ${name}`);
+    return mix(colour(top), Number(percent), colour(background));
   };
   const card = tokens.match(/--card: .*light-dark\((#\w+), (#\w+)\) (\d+)%/) as RegExpMatchArray;
   colours.set('card', mix(card[side] as string, Number(card[3]), colour('paper')));

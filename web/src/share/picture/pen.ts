@@ -1,14 +1,14 @@
-// The shapes that a picture of the stage is made of. Sizes follow the style sheets of render/stage.
+// Collects the SVG shapes of an exported stage. Sizes follow the style sheets in render/stage.
 
 import { middle, type Point, type Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
 import { smallText } from '../../scene/stage/layout';
 import { type Attributes, element, type Markup } from './markup';
 import type { Palette } from './palette';
-import { cut, textElement, type Word, widthOf } from './words';
+import { type TextRun, textElement, truncate, widthOf } from './text';
 
-/** The background of what the caption speaks of. */
-export const GLOW = 'accent 16% paper';
+/** The background of what the caption mentions. */
+export const HIGHLIGHT = 'accent 16% paper';
 
 export interface Outline {
   fill?: string | undefined;
@@ -17,11 +17,11 @@ export interface Outline {
   dashed?: boolean;
 }
 
-export interface TextLook extends Partial<Word> {
-  /** px. Longer text is cut. */
-  room?: number;
+export interface TextStyle extends Partial<TextRun> {
+  /** In px. Longer text is shortened with an ellipsis. */
+  maxWidth?: number;
   /** A background, which hides the lines that pass behind the text. */
-  ground?: string | undefined;
+  background?: string | undefined;
 }
 
 export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
@@ -31,12 +31,12 @@ export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
   height: Math.max(0, height - 2 * by),
 });
 
-export const movedTo = ({ x, y }: Point): string => `translate(${round(x)} ${round(y)})`;
+export const translation = ({ x, y }: Point): string => `translate(${round(x)} ${round(y)})`;
 
 export class Pen {
   readonly shapes: Markup[] = [];
-  /** What a message in a still picture should not cover. */
-  readonly taken: Rect[] = [];
+  /** The areas that a message in a still picture must not cover. */
+  readonly occupied: Rect[] = [];
   readonly small: number;
 
   constructor(
@@ -56,42 +56,44 @@ export class Pen {
   }
 
   /** The outline lies inside the rectangle, as a border does. */
-  box(rect: Rect, radius: number, look: Outline): void {
-    const { x, y, width, height } = inset(rect, look.stroke === undefined ? 0 : (look.width ?? 1) / 2);
+  box(rect: Rect, radius: number, style: Outline): void {
+    const { x, y, width, height } = inset(rect, style.stroke === undefined ? 0 : (style.width ?? 1) / 2);
     const rx = round(Math.min(radius, height / 2));
     const place = { x: round(x), y: round(y), width: round(width), height: round(height), rx };
-    this.shapes.push(element('rect', { ...place, ...this.paint(look) }));
+    this.shapes.push(element('rect', { ...place, ...this.paint(style) }));
   }
 
-  path(d: string, look: Outline, more: Attributes = {}): void {
+  path(d: string, style: Outline, more: Attributes = {}): void {
     const rounded = d.replace(/-?\d+\.\d+(e-\d+)?/g, (number) => String(round(Number(number))));
-    this.shapes.push(element('path', { d: rounded, ...this.paint(look), ...more }));
+    this.shapes.push(element('path', { d: rounded, ...this.paint(style), ...more }));
   }
 
-  circle({ x, y }: Point, radius: number, look: Outline, more: Attributes = {}): void {
-    this.shapes.push(element('circle', { cx: round(x), cy: round(y), r: round(radius), ...this.paint(look), ...more }));
+  circle({ x, y }: Point, radius: number, style: Outline, more: Attributes = {}): void {
+    this.shapes.push(
+      element('circle', { cx: round(x), cy: round(y), r: round(radius), ...this.paint(style), ...more }),
+    );
   }
 
   /** Returns the box of the text. `y` is its middle. */
-  text(words: string, { x, y }: Point, { room = Infinity, ground, ...look }: TextLook = {}): Rect {
-    const { size = this.small, anchor } = look;
-    const text = cut(words, room, size, look);
-    const first = widthOf(text, size, look);
-    const rest = look.rest && text === words ? cut(look.rest.text, room - first, size) : '';
+  text(words: string, { x, y }: Point, { maxWidth = Infinity, background, ...style }: TextStyle = {}): Rect {
+    const { size = this.small, anchor } = style;
+    const text = truncate(words, maxWidth, size, style);
+    const first = widthOf(text, size, style);
+    const rest = style.rest && text === words ? truncate(style.rest.text, maxWidth - first, size) : '';
     const width = first + widthOf(rest, size);
     const left = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
     const box = { x: left, y: y - 0.6 * size, width, height: 1.2 * size };
     if (width === 0) return box;
-    if (ground !== undefined)
-      this.box({ ...box, x: left - 0.3 * size, width: width + 0.6 * size }, 0.4 * size, { fill: ground });
-    const word = { x, y, fill: 'quiet', size, ...look, text, rest: { fill: 'quiet', ...look.rest, text: rest } };
+    if (background !== undefined)
+      this.box({ ...box, x: left - 0.3 * size, width: width + 0.6 * size }, 0.4 * size, { fill: background });
+    const word = { x, y, fill: 'quiet', size, ...style, text, rest: { fill: 'quiet', ...style.rest, text: rest } };
     this.shapes.push(textElement(word, this.colour));
-    this.taken.push(box);
+    this.occupied.push(box);
     return box;
   }
 
   /** Lines of text, centred in a rectangle. */
-  stack(rect: Rect, rows: (TextLook & { text: string; size: number })[], gap: number): void {
+  stack(rect: Rect, rows: (TextStyle & { text: string; size: number })[], gap: number): void {
     const shown = rows.filter(({ text }) => text !== '');
     let y = middle(rect).y - shown.reduce((sum, { size }) => sum + size + gap, 0) / 2;
     for (const row of shown) {
@@ -100,7 +102,7 @@ export class Pen {
     }
   }
 
-  /** The stripes of what is offline. */
+  /** Diagonal stripes, which mark something as offline. */
   hatch(rect: Rect): void {
     const { x, y, width, height } = inset(rect, 3);
     let d = '';
@@ -111,15 +113,19 @@ export class Pen {
     this.path(d, { stroke: 'hatch' });
   }
 
-  /** A process's name with its light. */
-  processName(name: string, at: Point, isRunning: boolean, size: number, room: number): void {
+  /** A process's name, after a dot that shows whether it is running. */
+  processName(name: string, at: Point, isRunning: boolean, size: number, maxWidth: number): void {
     const light = isRunning ? { fill: 'good', stroke: 'good' } : { stroke: 'warning' };
     this.circle({ ...at, x: at.x + 0.33 * size }, 0.26 * size, { ...light, width: 0.14 * size });
-    this.taken.push({ x: at.x, y: at.y - size / 2, width: size, height: size });
-    this.text(name, { ...at, x: at.x + 0.95 * size }, { fill: 'ink', bold: true, size, room: room - 0.95 * size });
+    this.occupied.push({ x: at.x, y: at.y - size / 2, width: size, height: size });
+    this.text(
+      name,
+      { ...at, x: at.x + 0.95 * size },
+      { fill: 'ink', bold: true, size, maxWidth: maxWidth - 0.95 * size },
+    );
   }
 
-  /** The high watermark, beside a cell that begins at `top`. */
+  /** The high watermark's flag, at a cell whose top is `top`. It extends `rise` px above the cell. */
   flag(x: number, top: number, height: number, rise: number): void {
     this.path(`M${x} ${top - rise}v${height + rise + 0.25 * this.em}`, { stroke: 'ink', width: 0.18 * this.em });
     this.path(`M${x} ${top - rise}l${1.4 * rise} ${0.55 * rise}l${-1.4 * rise} ${0.55 * rise}z`, { fill: 'ink' });
@@ -127,7 +133,7 @@ export class Pen {
 }
 
 /** The look of a record or of a batch of metadata, and the colour of its text. */
-export function recordLook(tone: string, state: string, isDoomed = false): Outline & { ink: string } {
+export function recordStyle(tone: string, state: string, isDoomed = false): Outline & { ink: string } {
   if (isDoomed) return { fill: 'card', stroke: 'error', width: 2, dashed: true, ink: 'error' };
   if (state === 'unknown') return { fill: `${tone} 14% paper`, stroke: `${tone} 40% paper`, width: 2, ink: 'quiet' };
   const isFilled = state === 'below';

@@ -1,5 +1,5 @@
-// Moments of a run as a picture that stands alone: an SVG of the stage and the overview, the caption, and all of it in words for
-// who cannot see it. No style sheet, no script, no id, nothing fetched.
+// Renders moments of a run as a self-contained SVG: caption, overview, stage, and a description for screen readers. The SVG has
+// no style sheet, script, id or external reference.
 
 import type { Caption } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
@@ -11,22 +11,22 @@ import { element, type Markup } from './markup';
 import { overviewDrawing } from './overview';
 import { font, type Palette, palette, type Theme } from './palette';
 import { stageDrawing, stageHeight, stageWidth } from './stage';
-import { cut, lines, textElement, type Word } from './words';
+import { type TextRun, textElement, truncate, wrapLines } from './text';
 
-type Words = Pick<Caption, 'headline' | 'text'> & { warns?: boolean };
+type Heading = Pick<Caption, 'headline' | 'text'> & { warns?: boolean };
 
 /** One run at one moment. */
 export interface Pane {
   frame: Frame;
   hasOverview: boolean;
-  /** What tells it from the run beside it. */
-  label?: Words;
+  /** In a comparison, the heading that distinguishes this run from the other. */
+  label?: Heading;
 }
 
 /** One moment, of one run or of two side by side. */
 export interface Shot {
   story: string;
-  caption: Words | null;
+  caption: Heading | null;
   panes: Pane[];
   /** Says that a wait is being shortened. */
   note?: string;
@@ -64,7 +64,7 @@ export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
   };
 }
 
-/** Several shots stand one below the other. */
+/** Renders the shots one below the other. */
 export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
   const colour = palette(theme);
   const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
@@ -77,7 +77,7 @@ export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(sh
     'svg',
     { xmlns: 'http://www.w3.org/2000/svg', ...size, role: 'img', 'font-family': font('font') },
     element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null)),
-    element('desc', {}, drawings.flatMap(({ said }) => said).join(' ')),
+    element('desc', {}, drawings.flatMap(({ description }) => description).join(' ')),
     element('rect', { width, height, fill: colour('paper') }),
     ...drawings.flatMap(({ shapes }, index) => [
       ...(index === 0 ? [] : [element('rect', { y: index * each, width, height: 1, fill: colour('wire') })]),
@@ -92,14 +92,14 @@ const placed = (x: number, y: number, shapes: Markup[]) =>
 
 function shotDrawing({ story, caption, panes, note = '' }: Shot, sizes: Sizes, colour: Palette) {
   const width = totalWidth(sizes.width, panes.length);
-  const texts = (words: Word[]) => words.map((word) => textElement(word, colour));
-  const sentences = (words?: Words | null) => (words ? [`${words.headline} ${words.text}`] : []);
-  const said = sentences(caption);
+  const texts = (words: TextRun[]) => words.map((word) => textElement(word, colour));
+  const sentences = (words?: Heading | null) => (words ? [`${words.headline} ${words.text}`] : []);
+  const description = sentences(caption);
   const drawn = panes.map(({ frame, hasOverview, label }, column) => {
     const { board } = frame;
     const stage = stageDrawing(frame, colour, sizes.width, sizes.stage);
     const many = hasOverview ? [pictureWords.many(board.partitionCount, board.brokers.length)] : [];
-    said.push(...sentences(label), ...many, ...saidOf(stage.scene));
+    description.push(...sentences(label), ...many, ...describeStage(stage.scene));
     return placed(column * (sizes.width + GAP), sizes.caption, [
       ...texts(paragraph(label ?? null, sizes.width, LABEL).words),
       ...(hasOverview ? [placed(0, sizes.label, overviewDrawing(board, sizes.width, colour).shapes)] : []),
@@ -107,36 +107,47 @@ function shotDrawing({ story, caption, panes, note = '' }: Shot, sizes: Sizes, c
     ]);
   });
   const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT / 2;
-  const foot = pictureWords.foot(cut(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
-  const words: Word[] = [
+  const foot = pictureWords.foot(truncate(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
+  const words: TextRun[] = [
     ...paragraph(caption, width, CAPTION).words,
     { x: width, y, anchor: 'end', fill: 'quiet', size: 13, text: foot },
     ...(note === '' ? [] : [{ x: 0, y, fill: 'accent', size: 14, text: note }]),
   ];
-  return { shapes: [...texts(words), ...drawn], said };
+  return { shapes: [...texts(words), ...drawn], description };
 }
 
-function paragraph(said: Words | null, width: number, sizes: typeof CAPTION): { words: Word[]; height: number } {
-  if (said === null) return { words: [], height: 0 };
-  const words: Word[] = [];
+function paragraph(
+  description: Heading | null,
+  width: number,
+  sizes: typeof CAPTION,
+): { words: TextRun[]; height: number } {
+  if (description === null) return { words: [], height: 0 };
+  const words: TextRun[] = [];
   let y = 0;
   for (const part of ['headline', 'text'] as const) {
     const [size, bold] = [sizes[part], part === 'headline'];
-    for (const text of lines(said[part], Math.min(width, 70 * size), size, { bold })) {
-      words.push({ x: 0, y: y + 0.67 * size, text, size, bold, fill: bold ? 'ink' : said.warns ? 'error' : 'quiet' });
+    for (const text of wrapLines(description[part], Math.min(width, 70 * size), size, { bold })) {
+      words.push({
+        x: 0,
+        y: y + 0.67 * size,
+        text,
+        size,
+        bold,
+        fill: bold ? 'ink' : description.warns ? 'error' : 'quiet',
+      });
       y += 1.35 * size;
     }
   }
   return { words, height: y + 0.7 * sizes.text };
 }
 
-/** What those hear who cannot see the stage: every broker that is not as usual, every partition and every replica. */
-function saidOf({ headings, rows }: StageScene): string[] {
+/** The description for screen readers: every unhealthy broker, every partition and every replica. */
+function describeStage({ headings, rows }: StageScene): string[] {
   return [
     ...rows.flatMap(({ broker, state }) => (state === '' ? [] : `${boardText.broker(broker.id)}: ${state}.`)),
     ...headings.flatMap(({ partition, facts }, column) => [
       `${partition.name}: ${facts}.`,
-      ...rows.flatMap(({ replicas }) => replicas[column]?.said ?? []),
+      ...rows.flatMap(({ replicas }) => replicas[column]?.description ?? []),
     ]),
   ];
 }

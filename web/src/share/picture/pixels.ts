@@ -1,15 +1,16 @@
-// Pictures as pixels: the scale of a PNG, and the animated GIF. The page and the command line each bring their own rasteriser.
+// Raster export: the scale of a PNG, and the encoding of an animated GIF. The page and the command line each supply their own
+// rasteriser.
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { pictureLimits } from '../../text/picture';
 import { epochTones } from '../../tokens/tokens';
 import { type Film, FRAME_MS, LAST_FRAME_MS } from './interval';
 import { palette, type Rgb, rgbOf, type Theme } from './palette';
-import { GLOW } from './pen';
+import { HIGHLIGHT } from './pen';
 import { type Picture, picture, type Shot, sizesOf } from './picture';
 
-/** Safari draws no larger canvas than the first. */
-const [MOST_PNG_PIXELS, MOST_GIF_PIXELS] = [16e6, 4e6];
+/** Safari cannot draw a canvas above the PNG limit. */
+const [MAX_PNG_PIXELS, MAX_GIF_PIXELS] = [16e6, 4e6];
 
 function checkSize({ width, height }: Picture, most: number): void {
   if (width * height > most) throw new RangeError(pictureLimits.pixels(width, height, most / 1e6));
@@ -17,8 +18,8 @@ function checkSize({ width, height }: Picture, most: number): void {
 
 /** Twice the size of the SVG, for dense screens, unless that is too large. */
 export function pngScale(drawn: Picture): number {
-  checkSize(drawn, MOST_PNG_PIXELS);
-  return 4 * drawn.width * drawn.height > MOST_PNG_PIXELS ? 1 : 2;
+  checkSize(drawn, MAX_PNG_PIXELS);
+  return 4 * drawn.width * drawn.height > MAX_PNG_PIXELS ? 1 : 2;
 }
 
 export interface GifOptions {
@@ -26,7 +27,7 @@ export interface GifOptions {
   width?: number | undefined;
   /** RGBA, row by row. */
   rasterise(drawn: Picture): Promise<Uint8Array | Uint8ClampedArray>;
-  /** Told the share that is done, and awaited. It throws to stop the work. */
+  /** Called with the completed share (0 to 1), and awaited. It may throw to cancel. */
   progress(done: number): Promise<void> | void;
 }
 
@@ -41,7 +42,7 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
   const draw = (index: number) => picture(shots.slice(index, index + 1), options.theme, sizes);
   const indexed = differences(colours);
   let next = draw(0);
-  checkSize(next, MOST_GIF_PIXELS);
+  checkSize(next, MAX_GIF_PIXELS);
   for (let index = 0; index < count; ) {
     const [drawn, first] = [next, index];
     // While time stands still, one frame is shown for longer.
@@ -58,7 +59,10 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
   return encoder.bytes();
 }
 
-/** Turns each frame into indexes of `colours`. The index after the last stands for a pixel that is as it was. */
+/**
+ * Returns a function that maps each successive frame to indexes into `colours`. The index `colours.length` means that the pixel
+ * is unchanged.
+ */
 function differences(colours: Rgb[]): (rgba: Uint8Array | Uint8ClampedArray) => Uint8Array {
   const nearest = new Map<number, number>();
   let before: Uint32Array | null = null;
@@ -76,12 +80,12 @@ function differences(colours: Rgb[]): (rgba: Uint8Array | Uint8ClampedArray) => 
   };
 }
 
-/** The stage's flat colours exactly, and blends for the edges of text and lines. A quantiser would merge the pale grounds. */
+/** The stage's exact flat colours, and blends for anti-aliased edges. Automatic quantisation would merge the pale backgrounds. */
 function colourTable(theme: Theme): Rgb[] {
   const tones = Array.from({ length: epochTones }, (_, tone) => `epoch-${tone}`);
   const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error', 'good', ...tones];
   const names = [
-    ...['paper', 'card', 'raised', 'line', 'hatch', 'on-epoch', GLOW, ...inks],
+    ...['paper', 'card', 'raised', 'line', 'hatch', 'on-epoch', HIGHLIGHT, ...inks],
     ...tones.flatMap((tone) => [`${tone} 8% card`, `${tone} 14% paper`, `${tone} 20% paper`, `${tone} 40% paper`]),
     ...inks.flatMap((ink) => [25, 40, 55, 70, 85].map((percent) => `${ink} ${percent}% card`)),
   ];

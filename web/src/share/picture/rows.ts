@@ -1,39 +1,46 @@
-// The brokers of a picture with their logs, as render/stage/rows.css has them.
+// Draws the brokers and their logs for an exported picture. The styles mirror render/stage/rows.css.
 
 import { middle, type Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
+import { cellRect } from '../../scene/stage/base_scene';
 import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
 import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
-import { cellOf } from '../../scene/stage/setting';
 import { boardText } from '../../text/board';
 import { stageText } from '../../text/stage';
 import { element } from './markup';
 import { foldedShapes } from './overview';
-import { GLOW, inset, type Pen, recordLook } from './pen';
-import { lines, widthOf } from './words';
+import { HIGHLIGHT, inset, type Pen, recordStyle } from './pen';
+import { widthOf, wrapLines } from './text';
 
-export function drawHeading(pen: Pen, { partition, rect, facts, warns }: HeadingScene, { lit }: StageScene): void {
+export function drawHeading(
+  pen: Pen,
+  { partition, rect, facts, warns }: HeadingScene,
+  { highlighted }: StageScene,
+): void {
   const { small } = pen;
   const at = { x: rect.x + 0.8 * small, y: middle(rect).y };
-  const room = Math.max(4 * small, rect.width - widthOf(facts, small) - 1.7 * small);
-  const { width } = pen.text(partition.name, at, { fill: 'ink', mono: true, bold: true, room });
-  const look = { fill: warns ? 'warning' : 'quiet', ground: lit.includes('isr') ? GLOW : undefined };
-  pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...look, room: rect.width - width - small });
+  const maxWidth = Math.max(4 * small, rect.width - widthOf(facts, small) - 1.7 * small);
+  const { width } = pen.text(partition.name, at, { fill: 'ink', mono: true, bold: true, maxWidth });
+  const style = { fill: warns ? 'warning' : 'quiet', background: highlighted.includes('isr') ? HIGHLIGHT : undefined };
+  pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...style, maxWidth: rect.width - width - small });
 }
 
-export function drawRow(pen: Pen, { broker, card, name, panels, replicas, tiles, state, rack, lit }: RowScene): void {
+export function drawRow(
+  pen: Pen,
+  { broker, card, name, panels, replicas, tiles, state, rack, highlighted }: RowScene,
+): void {
   const { em, small } = pen;
   const title = boardText.broker(broker.id);
   const isDown = broker.state === 'down';
   pen.box(card, em, isDown ? { stroke: 'wire', width: 1.5, dashed: true } : { fill: 'card', stroke: 'line' });
-  const [x, room, step] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
+  const [x, maxWidth, step] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
   const most = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / step)));
-  const below = lines(`${rack} ${state}`, room, small, {}, most);
+  const below = wrapLines(`${rack} ${state}`, maxWidth, small, {}, most);
   const y = middle(name).y - (below.length * step) / 2;
   const height = 1.6 * em + below.length * step;
-  const width = below.length === 0 ? Math.min(room, widthOf(title, em, { bold: true }) + 1.75 * em) : room;
-  if (lit) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: GLOW });
-  pen.processName(title, { x, y }, broker.state === 'running', em, room);
+  const width = below.length === 0 ? Math.min(maxWidth, widthOf(title, em, { bold: true }) + 1.75 * em) : maxWidth;
+  if (highlighted) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: HIGHLIGHT });
+  pen.processName(title, { x, y }, broker.state === 'running', em, maxWidth);
   for (const [index, words] of below.entries())
     pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * step }, { fill: state === '' ? 'quiet' : 'warning' });
   for (const [column, rect] of panels.entries()) {
@@ -45,7 +52,7 @@ export function drawRow(pen: Pen, { broker, card, name, panels, replicas, tiles,
   pen.shapes.push(...tiles.flatMap((tile) => foldedShapes(tile, pen.colour)));
 }
 
-function groundOf({ replica: { standing }, tone }: PanelScene): string {
+function backgroundOf({ replica: { standing }, tone }: PanelScene): string {
   return standing === 'leads' ? `epoch-${tone} 8% card` : standing === 'offline' ? 'paper' : 'raised';
 }
 
@@ -55,13 +62,13 @@ function drawLog(pen: Pen, scene: PanelScene): void {
   const [tone, top, height] = [`epoch-${scene.tone}`, panel.y + grid.top, grid.cellHeight];
   const isDoubtful = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
   const stroke = isDoubtful ? 'warning' : replica.standing === 'leads' ? tone : undefined;
-  pen.box(panel, 0.7 * em, { fill: groundOf(scene), stroke, width: 2, dashed: isDoubtful });
+  pen.box(panel, 0.7 * em, { fill: backgroundOf(scene), stroke, width: 2, dashed: isDoubtful });
   if (replica.standing === 'offline') pen.hatch(panel);
-  const next = inset(cellOf(scene, replica.logEndOffset), 2);
+  const next = inset(cellRect(scene, replica.logEndOffset), 2);
   if (replica.role === 'leader') pen.box(next, 0.45 * grid.text, { stroke: `${tone} 40% card`, dashed: true });
-  for (const record of scene.records) drawRecord(pen, scene, record, cellOf(scene, record.offset));
+  for (const record of scene.records) drawRecord(pen, scene, record, cellRect(scene, record.offset));
   for (const [index, record] of scene.cut.entries()) {
-    const first = cellOf(scene, scene.cut[0]?.offset ?? 0);
+    const first = cellRect(scene, scene.cut[0]?.offset ?? 0);
     const cell = inset({ ...first, x: first.x + index * grid.cellWidth }, 0.075 * grid.cellWidth);
     const begin = pen.shapes.length;
     drawRecord(pen, scene, { ...record, doomed: true }, cell);
@@ -81,35 +88,35 @@ function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: R
   const { name, size, offset, nature, mark } = record;
   const isMarker = nature?.endsWith('marker');
   const tone = `epoch-${isMarker ? 4 : (record.tone ?? 0)}`;
-  const look = recordLook(tone, record.state ?? '', record.doomed);
+  const style = recordStyle(tone, record.state ?? '', record.doomed);
   const [rect, radius] = [inset(cell, 2), (isMarker ? 1 : 0.45) * grid.text];
   const edge = nature === 'open' ? 'warning' : mark === 'duplicate' || mark === 'reordered' ? 'error' : null;
-  if (nature === 'aborted') Object.assign(look, { fill: `${tone} 8% card`, ink: 'quiet' });
-  if (record.lit) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
-  pen.box(rect, radius, { ...look, stroke: edge ?? look.stroke });
+  if (nature === 'aborted') Object.assign(style, { fill: `${tone} 8% card`, ink: 'quiet' });
+  if (record.highlighted) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
+  pen.box(rect, radius, { ...style, stroke: edge ?? style.stroke });
   if (edge !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
   if (nature === 'aborted')
     pen.path(`M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`, {
       stroke: 'error 55% card',
       width: 2,
     });
-  pen.taken.push(rect);
-  const digits = { fill: look.ink, mono: true, bold: true };
+  pen.occupied.push(rect);
+  const digits = { fill: style.ink, mono: true, bold: true };
   const named = [
     { ...digits, text: name, size },
     { ...digits, text: String(offset), ...(name === '' ? { size: grid.text } : { size: pen.small, bold: false }) },
   ];
-  const inline = { ...digits, text: name, size, rest: { text: ` ${offset}`, fill: look.ink } };
-  const word = { text: record.word ?? '', size: 0.93 * pen.small, fill: look.ink };
+  const inline = { ...digits, text: name, size, rest: { text: ` ${offset}`, fill: style.ink } };
+  const word = { text: record.word ?? '', size: 0.93 * pen.small, fill: style.ink };
   pen.stack(rect, [...(grid.isInline && name !== '' ? [inline] : named), word], Math.max(0, (cell.height - 37) / 9));
 }
 
-/** Drawn after the arrows, so that no line crosses a word. */
-export function drawLogWords(pen: Pen, scene: PanelScene, { lit }: StageScene): void {
+/** Draws a log's role, brackets and notes. Call it after the arrows, so that no line crosses the text. */
+export function drawLogText(pen: Pen, scene: PanelScene, { highlighted }: StageScene): void {
   const { panel, grid, replica, warns } = scene;
   const { small } = pen;
   const [top, height, leads] = [panel.y + grid.top, grid.cellHeight, replica.standing === 'leads'];
-  const [ground, below] = [groundOf(scene), top + height + 0.65 * small];
+  const [background, below] = [backgroundOf(scene), top + height + 0.65 * small];
   const quiet = warns ? 'warning' : 'quiet';
   const y = panel.y + Math.min(Math.max(0.2 * small, grid.top - 2.8 * small), 0.6 * small) + 0.6 * small;
   pen.text(
@@ -117,7 +124,7 @@ export function drawLogWords(pen: Pen, scene: PanelScene, { lit }: StageScene): 
     { x: panel.x + 0.85 * small + scene.indent, y },
     {
       ...{ bold: true, fill: leads ? `epoch-${scene.tone}` : quiet, rest: { text: scene.marks, fill: quiet } },
-      ...{ ground: scene.lit ? GLOW : ground, room: panel.width - 1.2 * small - scene.indent },
+      ...{ background: scene.highlighted ? HIGHLIGHT : background, maxWidth: panel.width - 1.2 * small - scene.indent },
     },
   );
   for (const { kind, words, x, width, labelX } of scene.spans) {
@@ -128,8 +135,12 @@ export function drawLogWords(pen: Pen, scene: PanelScene, { lit }: StageScene): 
     if (labelX !== null) pen.text(words, at, { fill, bold: kind !== 'behind' });
   }
   for (const { words, x, ends, warns } of scene.notes) {
-    const look = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : 'start' } as const;
-    const isLit = leads && lit.includes('high-watermark');
-    pen.text(words, { x: x + (ends ? -0.45 : 0.45) * small, y: below }, { ...look, ground: isLit ? GLOW : ground });
+    const style = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : 'start' } as const;
+    const isHighlighted = leads && highlighted.includes('high-watermark');
+    pen.text(
+      words,
+      { x: x + (ends ? -0.45 : 0.45) * small, y: below },
+      { ...style, background: isHighlighted ? HIGHLIGHT : background },
+    );
   }
 }

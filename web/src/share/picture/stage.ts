@@ -1,24 +1,27 @@
-// The stage as elements of a picture. The page's scene places everything; this gives it the looks that the page takes from its
-// style sheets.
+// Draws the stage for an exported picture. It uses the same scene as the page, and applies the styles that the page gets from
+// CSS.
 
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
 import { needsExtension } from '../../model/picture';
 import type { Frame } from '../../scene/frame';
-import { path } from '../../scene/route';
-import { extendedCast, extendedScene } from '../../scene/stage/extended/scene';
-import { type Cast, heightsFor } from '../../scene/stage/layout';
-import { castOf, stageScene } from '../../scene/stage/scene';
+import { svgPath } from '../../scene/route';
+import { extendedContents, extendedScene } from '../../scene/stage/extended/scene';
+import { heightsFor, type StageContents } from '../../scene/stage/layout';
+import { contentsOf, stageScene } from '../../scene/stage/scene';
 import { drawClient } from './clients';
 import { drawGroup, drawMarks, drawQuorum } from './extended';
 import type { Palette } from './palette';
 import { Pen } from './pen';
-import { drawHeading, drawLogWords, drawRow } from './rows';
-import { drawArrow, drawArrowLabel, drawMover, drawWait } from './traffic';
+import { drawHeading, drawLogText, drawRow } from './rows';
+import { drawArrow, drawArrowLabel, drawMessage, drawWait } from './traffic';
 
-/** px. */
+/** The font size in px. */
 const TEXT = 16;
 
-/** A picture has no buttons. As on the stage, the three producers of free play are one, with the acks that it used last. */
+/**
+ * Removes the buttons. As on the page, free play's three producers (one for each acks value) are shown as one, with the acks used
+ * last.
+ */
 function withoutControls(frame: Frame): Frame {
   const { board } = frame;
   const own = board.producers.filter(({ node }) => frame.live && FREE_PLAY_PRODUCERS.includes(node));
@@ -32,44 +35,45 @@ function withoutControls(frame: Frame): Frame {
   return { ...frame, board: { ...board, producers }, canAct: false, internals: false };
 }
 
-function castIn(shown: Frame): Cast {
+function contentsIn(shown: Frame): StageContents {
   const frame = withoutControls(shown);
-  return needsExtension(frame.board) ? extendedCast(frame) : castOf(frame);
+  return needsExtension(frame.board) ? extendedContents(frame) : contentsOf(frame);
 }
 
-/** px: enough for the clients to stand beside the brokers, as on a laptop. */
+/** A width in px at which the clients fit beside the brokers, as on a laptop. */
 export const stageWidth = (frame: Frame): number =>
-  needsExtension(frame.board) || castIn(frame).partitions > 1 ? 1232 : 1000;
+  needsExtension(frame.board) || contentsIn(frame).partitions > 1 ? 1232 : 1000;
 
 export const stageHeight = (frame: Frame, width: number): number =>
-  heightsFor({ width, height: 0, text: TEXT }, castIn(frame)).liked;
+  heightsFor({ width, height: 0, text: TEXT }, contentsIn(frame)).preferred;
 
 export function stageDrawing(shown: Frame, colour: Palette, width: number, height: number) {
-  const [frame, room] = [withoutControls(shown), { width, height, text: TEXT }];
-  const extended = needsExtension(frame.board) ? extendedScene(frame, room) : null;
-  const scene = extended ?? stageScene(frame, room);
+  const [frame, available] = [withoutControls(shown), { width, height, text: TEXT }];
+  const extended = needsExtension(frame.board) ? extendedScene(frame, available) : null;
+  const scene = extended ?? stageScene(frame, available);
   const { layout, rows, arrows } = scene;
   const pen = new Pen(colour, layout.em);
-  const [isWide, litFetches] = [layout.shape === 'wide', scene.lit.includes('fetches')];
+  const [isWide, highlightFetches] = [layout.shape === 'wide', scene.highlighted.includes('fetches')];
   // While a wait is shortened, routine traffic would only flicker.
-  const movers = scene.movers.filter(({ held }) => held || !frame.rushes);
-  const waits = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.rushes);
+  const messages = scene.messages.filter(({ held }) => held || !frame.skipsWait);
+  const waits = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
 
   for (const heading of scene.headings) drawHeading(pen, heading, scene);
   for (const row of rows) drawRow(pen, row);
   if (extended?.quorum) drawQuorum(pen, extended.quorum);
   for (const wire of extended?.wires ?? []) drawArrow(pen, wire);
   const dotted = { 'stroke-dasharray': '0.1 7', 'stroke-linecap': 'round' };
-  for (const { hasTrail, way } of movers) if (hasTrail) pen.path(path(way), { stroke: 'accent', width: 2.2 }, dotted);
-  for (const arrow of arrows) drawArrow(pen, arrow, litFetches);
-  for (const arrow of arrows) drawArrowLabel(pen, arrow, litFetches);
-  for (const panel of rows.flatMap(({ replicas }) => replicas)) if (panel !== null) drawLogWords(pen, panel, scene);
+  for (const { hasTrail, route } of messages)
+    if (hasTrail) pen.path(svgPath(route), { stroke: 'accent', width: 2.2 }, dotted);
+  for (const arrow of arrows) drawArrow(pen, arrow, highlightFetches);
+  for (const arrow of arrows) drawArrowLabel(pen, arrow, highlightFetches);
+  for (const panel of rows.flatMap(({ replicas }) => replicas)) if (panel !== null) drawLogText(pen, panel, scene);
   for (const group of extended?.groups ?? []) drawGroup(pen, group, isWide);
   drawMarks(pen, extended?.marks ?? []);
   for (const client of scene.clients) drawClient(pen, client, isWide);
-  for (const wait of waits) drawWait(pen, wait, frame.time, litFetches);
-  // Records say the most, so they choose their places first.
-  for (const mover of movers.toSorted((a, b) => b.cargo.length - a.cargo.length))
-    drawMover(pen, mover, frame.time, layout, !frame.glides);
+  for (const wait of waits) drawWait(pen, wait, frame.time, highlightFetches);
+  // Messages with records matter most, so they are placed first.
+  for (const sprite of messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length))
+    drawMessage(pen, sprite, frame.time, layout, !frame.animates);
   return { scene, shapes: pen.shapes };
 }

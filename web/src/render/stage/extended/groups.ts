@@ -1,24 +1,25 @@
-// The cards of groups, the marks on logs, and the buttons of transactions. Members are drawn with the other clients.
+// Renders the cards of consumer groups, the offset marks on logs, and the buttons of transactions. Group members are rendered
+// with the other clients.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';
-import type { Thing } from '../../../model/thing';
+import type { Entity } from '../../../model/entity';
 import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { styled } from '../../styled';
-import { box, type Drawing, means } from '../parts';
+import { box, interactive, type RenderContext } from '../parts';
 import { why } from './why';
 
-export function groups(scene: ExtendedScene, drawing: Drawing): unknown {
-  const { stops, send, frame } = drawing;
+export function groups(scene: ExtendedScene, context: RenderContext): unknown {
+  const { targets, send, frame } = context;
   const group = ({ group: { name }, card, head, title, lag, question, status, warns, add }: GroupScene) => {
-    const thing: Thing = { kind: 'group', name };
+    const entity: Entity = { kind: 'group', name };
     return html`<div class="st-group" role="group" aria-label=${title} ${styled(box(card))}>
       <div class="st-group-head" ${styled(box(head, card))}>
-        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `group|${name}`)}>${title}</b>
-        <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), drawing)}</span>
+        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${targets.isSelected(entity)} ${interactive({ entity }, targets, `group|${name}`)}>${title}</b>
+        <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
         <span class="st-group-status" ?data-warns=${warns}>${status.map((words) => html`<span>${words}</span> `)}</span>
       </div>
       ${add === null ? nothing : html`<button type="button" class="st-add" ${styled(box(add.rect, card))} @click=${() => send({ want: 'act', line: add.lines })}>${groupText.addMember}</button>`}
@@ -27,15 +28,15 @@ export function groups(scene: ExtendedScene, drawing: Drawing): unknown {
   return repeat(scene.groups, (one) => one.group.name, group);
 }
 
-export function marks(scene: ExtendedScene, { stops, send }: Drawing): unknown {
-  const mark = ({ key, kind, words, said, rect, stem, question }: MarkScene) =>
+export function marks(scene: ExtendedScene, { targets, send }: RenderContext): unknown {
+  const mark = ({ key, kind, words, description, rect, stem, question }: MarkScene) =>
     html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(box(stem))}></span>`}
-      <span class="st-mark" role="button" tabindex="-1" aria-label=${said} data-mark=${kind} ${styled(box(rect))}
-        ${means({ acts: () => send({ want: 'ask', question }) }, stops, `mark|${key}`)}>${words}</span>`;
+      <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind} ${styled(box(rect))}
+        ${interactive({ onActivate: () => send({ want: 'ask', question }) }, targets, `mark|${key}`)}>${words}</span>`;
   return repeat(scene.marks, ({ key }) => key, mark);
 }
 
-export function transactionButtons({ buttons }: ExtendedScene, { send }: Drawing): unknown {
+export function transactionButtons({ buttons }: ExtendedScene, { send }: RenderContext): unknown {
   return buttons.map(
     ({ node, verbs, rect }) =>
       html`<div class="st-buttons" ${styled(box(rect))}>${verbs.map((verb) => {

@@ -2,51 +2,54 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Thing } from '../../../model/thing';
+import type { Entity } from '../../../model/entity';
 import { right } from '../../../scene/geometry';
 import type { BatchScene, VoterScene } from '../../../scene/stage/extended/quorum';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { quorumText as text } from '../../../text/quorum_stage';
 import { styled } from '../../styled';
-import { box, type Drawing, means } from '../parts';
+import { box, interactive, type RenderContext } from '../parts';
 import { verbButton } from '../rows';
 import { arrow } from '../traffic';
 import { why } from './why';
 
-export function quorum({ quorum, wires, layout }: ExtendedScene, drawing: Drawing): TemplateResult | typeof nothing {
+export function quorum(
+  { quorum, wires, layout }: ExtendedScene,
+  context: RenderContext,
+): TemplateResult | typeof nothing {
   if (quorum === null) return nothing;
   const { rect, title, facts, warns } = quorum.heading;
   return html`<div class="st-quorum" role="group" aria-label=${text.controllers} data-place=${quorum.place}>
     <div class="st-heading" ${styled(box(rect))}>
       <b>${title}</b> <span class="st-quorum-state" ?data-warns=${warns}>${facts}</span>
-      ${warns && drawing.frame.canAct ? why({ kind: 'quorum' }, text.whyState, drawing) : nothing}
+      ${warns && context.frame.canAct ? why({ kind: 'quorum' }, text.whyState, context) : nothing}
     </div>
     ${repeat(
       quorum.voters,
       ({ member }) => member.node,
-      (one) => voter(one, drawing),
+      (one) => voter(one, context),
     )}
     <svg class="st-lines" aria-hidden="true">${wires.map((wire) => arrow(wire, layout.em / 18))}</svg>
   </div>`;
 }
 
-function voter(scene: VoterScene, drawing: Drawing): TemplateResult {
+function voter(scene: VoterScene, context: RenderContext): TemplateResult {
   const { controller, card, flagAfter, note } = scene;
   const { node } = controller;
-  const { stops, frame, send } = drawing;
-  const thing: Thing = { kind: 'controller', node };
-  const batch = ({ rect, words, tone, state, doomed, said }: BatchScene) =>
+  const { targets, frame, send } = context;
+  const entity: Entity = { kind: 'controller', node };
+  const batch = ({ rect, words, tone, state, doomed, description }: BatchScene) =>
     html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} ${styled(box(rect, card))}
-      ${means({ said, acts: () => send({ want: 'select', thing }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
+      ${interactive({ description, onActivate: () => send({ want: 'select', entity }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
   return html`<div class="st-row st-voter epoch-${scene.tone}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
-    ?data-active=${scene.isWorking} ?data-lit=${scene.lit} ${styled(box(card))}>
+    ?data-active=${scene.isWorking} ?data-lit=${scene.highlighted} ${styled(box(card))}>
     <div class="st-voter-head" ${styled(box(scene.head, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.said}
-        ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `controller|${node}`)}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.description}
+        ?data-selected=${targets.isSelected(entity)} ${interactive({ entity }, targets, `controller|${node}`)}>
         <span class="st-name">${scene.name}</span>
         <span class="st-voter-role" ?data-warns=${scene.warns}>${scene.role}</span>
       </span>
-      ${verbButton(scene.verb, node, drawing)}
+      ${verbButton(scene.verb, node, context)}
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}

@@ -6,7 +6,7 @@ import { boardText } from '../../../text/board';
 import { transactionText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { bottom, type Rect } from '../../geometry';
-import { CLIENT, type Client, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
+import { anchorOf, CLIENT, type Client, type ClientScene, type ClientsScene, clientsScene } from '../clients';
 import type { StageLayout } from '../layout';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
@@ -22,7 +22,7 @@ const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Ve
   'in-transaction': ['commit', 'abort'],
   'abortable-error': ['abort'],
 };
-/** In em. */
+/** The height of a producer's buttons in em. */
 const BUTTONS = 3.4;
 
 export function extendedClients(
@@ -36,14 +36,14 @@ export function extendedClients(
   const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
   const consumers = board.consumers.filter(({ node }) => !members.includes(node));
   const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * (CLIENT - 1) * em);
-  const taken = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
+  const consumersTop = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
   const plain = clientsScene(
     { ...frame, board: { ...board, consumers } },
-    shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, taken - body.y) } },
+    shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, consumersTop - body.y) } },
     cards,
     partitions,
     {
-      taken,
+      consumersTop,
       reword: (client) => withState(board, client),
       buttons:
         shape === 'wide' && frame.canAct
@@ -56,23 +56,24 @@ export function extendedClients(
       ? withButtons(frame, layout, plain.clients, plain.send)
       : { placed: plain.clients, buttons: [] };
   const clients = [...placed, ...groups.flatMap((group) => group.members)];
-  const door = (node: string) => {
+  const anchor = (node: string) => {
     const client = clients.find((one) => one.node === node);
-    return client === undefined ? plain.door(node) : doorOf(client, layout);
+    return client === undefined ? plain.anchor(node) : anchorOf(client, layout);
   };
-  return { ...plain, clients, door, groups, buttons };
+  return { ...plain, clients, anchor, groups, buttons };
 }
 
+/** Adds a client's process state, isolation level or transaction state to its lines of text. */
 function withState({ producers, consumers }: Board, client: Client): Client {
   const producer = producers.find(({ node }) => node === client.node);
   const consumer = consumers.find(({ node }) => node === client.node);
   const state = (producer ?? consumer)?.state;
-  if (state !== undefined) return { ...client, lines: [boardText.state[state]], look: 'down' };
+  if (state !== undefined) return { ...client, lines: [boardText.state[state]], variant: 'down' };
   if (consumer?.isolation === 'read_committed')
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;
   if (transaction?.state == null) return client;
-  // Its first line would say acks=all, as for every transactional producer.
+  // The first line is replaced: it would say acks=all, as for every transactional producer.
   const lines = [
     text.state[transaction.state],
     transaction.exception?.replace(/Exception$/, '') ?? '',
@@ -81,7 +82,7 @@ function withState({ producers, consumers }: Board, client: Client): Client {
   return { ...client, lines: lines.filter(Boolean).slice(0, 3) };
 }
 
-/** Moves producers down to make room for buttons, as far as the column has room. The menu has the same actions. */
+/** Adds buttons below each transactional producer while the column has space. The producer's menu has the same actions. */
 function withButtons(
   { board, live }: Frame,
   { body, em }: StageLayout,

@@ -1,6 +1,7 @@
-// A group is one card with its members in it: right of the brokers on a wide stage, below them otherwise.
+// Lays out consumer groups. Each is a card that contains its members: to the right of the brokers on a wide stage, and below them
+// otherwise.
 
-import type { Question } from '../../../engine/engine';
+import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
 import { lagQuestion } from '../../../model/question';
 import { addMember } from '../../../model/recipes';
@@ -10,7 +11,7 @@ import { bottom, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
 import { type Shape, type StageLayout, smallText } from '../layout';
 import { RECORD_LINE, readRecords, recordLines } from '../record_list';
-import { isLit, runHasSign } from '../subjects';
+import { isHighlighted, runHasSign } from '../subjects';
 
 export interface GroupScene {
   group: GroupView;
@@ -19,30 +20,30 @@ export interface GroupScene {
   title: string;
   lag: string;
   question: Question | undefined;
-  /** Its coordinator, and what is unusual. */
+  /** Lines that name its coordinator and any unusual state. */
   status: string[];
   warns: boolean;
   members: ClientScene[];
   add: { rect: Rect; lines: string } | null;
 }
 
-/** The stage has room for the newest ones; the board shows all. */
-const MOST_GROUPS = 2;
-/** In em of the small text. */
+/** Only the newest groups are shown. The Internals layer lists all. */
+const MAX_GROUPS = 2;
+/** Sizes in em of the small text. */
 export const GROUP_WIDTH = 13.4;
 const [HEAD, MEMBER, BUTTON] = [6.2, 4.9, 3.7];
-/** Lines of records that a member has read. */
+/** The most lines used for the records that a member has read. */
 const READ_LINES = 2;
 const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
 
-export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MOST_GROUPS);
+export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
 
-export function roomForGroups(count: number, shape: Shape) {
+export function reserveForGroups(count: number, shape: Shape) {
   if (count === 0) return {};
   return shape === 'wide' ? { readers: GROUP_WIDTH } : { foot: count * (CARD_BELOW + 0.4) };
 }
 
-/** `height` is what the cards may take of a wide stage. */
+/** `height` is the height available to all cards on a wide stage. */
 export function groupScenes(frame: Frame, layout: StageLayout, height: number): GroupScene[] {
   const { body, em, aside, width, shape } = layout;
   const groups = groupsOnStage(frame.board);
@@ -51,8 +52,13 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
   return groups.map((group) => {
     const scene =
       shape === 'wide'
-        ? beside(frame, group, { x, y, width: width - x, height: height / groups.length - 0.4 * em }, smallText(em))
-        : below(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
+        ? placeBeside(
+            frame,
+            group,
+            { x, y, width: width - x, height: height / groups.length - 0.4 * em },
+            smallText(em),
+          )
+        : placeBelow(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
     y = bottom(scene.card) + 0.4 * em;
     const generation = runHasSign(frame, 'generation') ? text.generation(group) : '';
     const hidden = group.members.length - scene.members.length;
@@ -72,15 +78,15 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
 
 type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'add'>;
 
-function beside(frame: Frame, group: GroupView, room: Rect, em: number): Places {
-  const head = { ...room, height: HEAD * em };
+function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number): Places {
+  const head = { ...available, height: HEAD * em };
   const inner = (y: number, height: number) => ({
-    x: room.x + 0.4 * em,
+    x: available.x + 0.4 * em,
     y,
-    width: room.width - 0.8 * em,
+    width: available.width - 0.8 * em,
     height: height - 0.4 * em,
   });
-  const free = room.height - head.height;
+  const free = available.height - head.height;
   const share = (free - BUTTON * em) / group.members.length;
   const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((share / em - MEMBER) / RECORD_LINE)));
   const each = Math.max(3.6 * em, Math.min((MEMBER + readLines * RECORD_LINE) * em, free / group.members.length));
@@ -93,16 +99,16 @@ function beside(frame: Frame, group: GroupView, room: Rect, em: number): Places 
     return { ...member, list: recordLines(read, member.rect.width - 0.6 * em, readLines, em) };
   });
   const end = bottom(head) + members.length * each;
-  const lines = frame.canAct && end + BUTTON * em <= bottom(room) ? addMember(frame, group) : null;
+  const lines = frame.canAct && end + BUTTON * em <= bottom(available) ? addMember(frame, group) : null;
   return {
-    card: { ...room, height: end - room.y + (lines === null ? 0 : BUTTON * em) },
+    card: { ...available, height: end - available.y + (lines === null ? 0 : BUTTON * em) },
     head,
     members,
     add: lines === null ? null : { rect: inner(end, BUTTON * em), lines },
   };
 }
 
-function below(frame: Frame, group: GroupView, card: Rect, em: number): Places {
+function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Places {
   const head = { ...card, height: HEAD_BELOW * em };
   const count = Math.min(group.members.length, Math.floor(card.width / (8 * em)));
   const each = (card.width - 0.3 * em) / count;
@@ -120,16 +126,15 @@ function membersOf(frame: Frame, group: GroupView, count: number, placeOf: (inde
     const { node } = member;
     const consumer = frame.board.consumers.find((one) => one.node === node);
     const lines = consumer === undefined ? [] : memberLines(consumer, member);
-    const isCareful = consumer?.isolation === 'read_committed' && lines.length === 1;
+    const showsIsolation = consumer?.isolation === 'read_committed' && lines.length === 1;
     return {
       kind: 'consumer',
       node,
       name: node,
-      lines: isCareful ? [...lines, consumer.isolation] : lines,
+      lines: showsIsolation ? [...lines, consumer.isolation] : lines,
       rect: placeOf(index),
-      // A member called "a" is not meant by every article.
-      lit: isLit(frame, node),
-      look: consumer?.state === undefined ? 'member' : 'member down',
+      highlighted: isHighlighted(frame, node),
+      variant: consumer?.state === undefined ? 'member' : 'member down',
     };
   });
 }

@@ -1,39 +1,43 @@
-// Marks on a leader's log: below it each reader's position and each group's saved offset, above it who holds the last stable
-// offset.
+// Places labelled offsets on a leader's log. Below the log are the consumers' positions and the groups' committed ("saved")
+// offsets; above it is the producer that holds back the last stable offset.
 
-import type { Question } from '../../../engine/engine';
+import type { Question } from '../../../engine/question';
 import type { Board } from '../../../engine/view';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { stageText } from '../../../text/stage';
 import { bottom, type Rect, right } from '../../geometry';
-import { lengthOf } from '../../length';
-import { readersOf } from '../../replica';
+import { consumersOf } from '../../replica';
+import { textWidth } from '../../text_width';
 import { smallText } from '../layout';
 import { fittingMarks, type PanelScene } from '../replica';
 
-interface Wanted {
+/** A mark that has not been placed yet. `at` is its offset. */
+interface MarkRequest {
   key: string;
   kind: 'position' | 'saved' | 'pending' | 'stable';
   at: number;
-  /** From the longest to the shortest. */
+  /** Alternative labels, from the longest to the shortest. */
   wordings: string[];
   question: Question;
 }
 
-export interface MarkScene extends Pick<Wanted, 'key' | 'kind' | 'question'> {
+export interface MarkScene extends Pick<MarkRequest, 'key' | 'kind' | 'question'> {
   words: string;
-  said: string;
+  description: string;
   rect: Rect;
-  /** The line from the label to the edge between two cells; none if that edge is out of sight. */
+  /** The vertical line from the label to its offset; null if that offset is out of view. */
   stem: Rect | null;
 }
 
-/** In em of the small text. */
+/** The height of a line of marks, in em of the small text. */
 const MARK_LINE = 1.75;
 
-/** Where the lines are too few, a consumer outside any group yields: its own card says where it is. */
-function wantedAt(board: Board, { partition, replica }: PanelScene, lines: number): Wanted[] {
-  const positions = readersOf(board, partition, replica).flatMap(({ node, position: at }): Wanted[] =>
+/**
+ * The marks below a log. If there are too few lines, consumers outside any group are left out, because their cards show their
+ * position.
+ */
+function requestedMarks(board: Board, { partition, replica }: PanelScene, lines: number): MarkRequest[] {
+  const positions = consumersOf(board, partition, replica).flatMap(({ node, position: at }): MarkRequest[] =>
     at === null
       ? []
       : [
@@ -50,7 +54,7 @@ function wantedAt(board: Board, { partition, replica }: PanelScene, lines: numbe
   const saved = groups.flatMap(({ name, offsets }) => {
     const of = offsets.find((one) => one.partition === partition.name);
     const question: Question = { kind: 'lag', group: name, partition: partition.name };
-    return (['saved', 'pending'] as const).flatMap((kind): Wanted[] => {
+    return (['saved', 'pending'] as const).flatMap((kind): MarkRequest[] => {
       const at = of?.[kind] ?? null;
       if (at === null) return [];
       return [
@@ -64,14 +68,17 @@ function wantedAt(board: Board, { partition, replica }: PanelScene, lines: numbe
       ];
     });
   });
-  const isMember = ({ key }: Wanted) => groups.some(({ members }) => members.some(({ node }) => node === key));
+  const isMember = ({ key }: MarkRequest) => groups.some(({ members }) => members.some(({ node }) => node === key));
   const isCrowded = saved.length > 0 && positions.length + saved.length > lines;
   return [...(isCrowded ? positions.filter(isMember) : positions), ...saved];
 }
 
-/** The places that a label may take on a line, the best first: left of its edge it is clear of the followers' arrows. */
+/**
+ * The possible places for a label on one line, best first. Left of its offset is best, because the followers' arrows are on the
+ * right.
+ */
 function placesFor(
-  { key, kind, question, at, wordings }: Wanted,
+  { key, kind, question, at, wordings }: MarkRequest,
   { grid, panel, partition }: PanelScene,
   y: number,
   size: number,
@@ -85,14 +92,14 @@ function placesFor(
       : { y: top + grid.cellHeight - 2, height: y + height + 2 - top - grid.cellHeight };
   const place = (wording: string, share: number): MarkScene => {
     const words = isInSight ? wording : `← ${wording}`;
-    const width = lengthOf(words, size) * 1.04 + size;
+    const width = textWidth(words, size) * 1.04 + size;
     const left = Math.max(panel.x + 4, Math.min(x + 1 - share * width - (1 - share) * 2, right(panel) - width - 4));
     return {
       key: `${kind}|${key}|${partition.name}`,
       kind,
       question,
       words,
-      said: groupText.inPartition(words, partition.name),
+      description: groupText.inPartition(words, partition.name),
       rect: { x: left, y, width, height },
       stem: isInSight ? { ...stem, x: x - 1, width: 2 } : null,
     };
@@ -105,8 +112,8 @@ function placesFor(
 
 const overlap = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - 2 && b.x < right(a) - 2;
 
-/** A panel and its marks. What finds no place as a mark joins the line of its role. */
-export function marked(board: Board, scene: PanelScene, em: number): { panel: PanelScene; marks: MarkScene[] } {
+/** Places the marks of one panel. A mark that does not fit is appended to the replica's role instead. */
+export function placeMarks(board: Board, scene: PanelScene, em: number): { panel: PanelScene; marks: MarkScene[] } {
   const { panel, grid, replica, partition } = scene;
   const size = smallText(em);
   const line = MARK_LINE * size;
@@ -117,20 +124,20 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
   );
   const marks: MarkScene[] = [];
   const unplaced: string[] = [];
-  const put = (wanted: Wanted, ys: number[]) => {
-    const places = ys.flatMap((y) => placesFor(wanted, scene, y, size));
-    const isLeft = ({ rect }: MarkScene) => wanted.kind !== 'stable' && rect.x < grid.x(wanted.at) - size;
+  const put = (request: MarkRequest, ys: number[]) => {
+    const places = ys.flatMap((y) => placesFor(request, scene, y, size));
+    const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.x(request.at) - size;
     const free = [...places.filter(isLeft), ...places].find(
       ({ rect }) => !marks.some((other) => overlap(other.rect, rect)),
     );
-    if (free === undefined) unplaced.push(...wanted.wordings.slice(-1));
+    if (free === undefined) unplaced.push(...request.wordings.slice(-1));
     else marks.push(free);
   };
   // From left to right and downwards, so that no stem crosses a label.
-  const below = wantedAt(board, scene, lines.length).sort((a, b) => a.at - b.at);
-  below.forEach((wanted, index) => {
-    if (below.length <= lines.length) put(wanted, lines.slice(index));
-    else put({ ...wanted, wordings: wanted.wordings.slice(-1) }, lines);
+  const below = requestedMarks(board, scene, lines.length).sort((a, b) => a.at - b.at);
+  below.forEach((request, index) => {
+    if (below.length <= lines.length) put(request, lines.slice(index));
+    else put({ ...request, wordings: request.wordings.slice(-1) }, lines);
   });
   const { holder, lastStableOffset: at, highWatermark } = replica;
   const isHeld = holder !== undefined && at !== null;
@@ -139,7 +146,7 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
     const above = grid.top > 2 * line + 0.6 * size ? [panel.y + grid.top - line - 0.6 * size] : [];
     put({ key: '', kind: 'stable', at, wordings: transactionText.holder(holder), question }, [...above, ...lines]);
   }
-  // The marks take the line of the notes.
+  // Marks use the line that notes would use, so the notes move after the role.
   const displaced = marks.length > 0 ? scene.notes : [];
   const namesFlag = highWatermark !== null && replica.role === 'leader' && displaced.some(({ warns }) => !warns);
   const moved = [

@@ -1,5 +1,5 @@
-// The controllers as cards like the brokers', each with its copy of the metadata log. They stand beside the brokers where there
-// is room and above them otherwise. While nothing concerns them they are one line of names.
+// Lays out the controllers as cards, each with its copy of the metadata log. They are placed beside the brokers if they fit, and
+// above them otherwise. In a run that is not about them, they shrink to one line of names.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
@@ -12,7 +12,7 @@ import { linkState } from '../../message';
 import { type RecordState, recordState } from '../../replica';
 import { HEADING, type Shape, type StageLayout, smallText } from '../layout';
 import { type RowScene, verbFor } from '../scene';
-import { isLit, runHasSign } from '../subjects';
+import { isHighlighted, runHasSign } from '../subjects';
 
 export interface BatchScene {
   index: number;
@@ -21,14 +21,14 @@ export interface BatchScene {
   tone: number;
   state: RecordState;
   doomed: boolean;
-  said: string;
+  description: string;
 }
 
 export interface VoterScene {
   controller: ControllerView;
   member: QuorumMemberView;
   card: Rect;
-  /** Around its name, role and button. */
+  /** The area of its name, role and button. */
   head: Rect;
   name: string;
   role: string;
@@ -36,16 +36,17 @@ export interface VoterScene {
   isWorking: boolean;
   warns: boolean;
   tone: number;
-  lit: boolean;
+  highlighted: boolean;
   verb: RowScene['verb'];
   batches: BatchScene[];
   /** The last batch below its high watermark. */
   flagAfter: Rect | null;
   note: { words: string; warns: boolean; rect: Rect } | null;
-  said: string;
+  description: string;
 }
 
 export interface QuorumScene {
+  /** `quiet` is the single line of names; `within` puts each controller into the card of its combined broker. */
   place: 'quiet' | 'above' | 'beside' | 'within';
   heading: { rect: Rect; title: string; facts: string; warns: boolean };
   voters: VoterScene[];
@@ -53,16 +54,16 @@ export interface QuorumScene {
   lane: number;
 }
 
-/** In em. */
-const [LEAST_WIDTH, MOST_WIDTH] = [22, 34];
+/** Sizes in em. */
+const [MIN_WIDTH, MAX_WIDTH] = [22, 34];
 const LANE = 1.9;
 const ROW_ABOVE = 3.2;
-const LEAST_CARD = 6.2;
+const MIN_CARD = 6.2;
 const CELL_WIDTH = 5.2;
-const MOST_CELLS = 5;
+const MAX_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
-export function matters(frame: Frame): boolean {
+export function isAboutQuorum(frame: Frame): boolean {
   const { board, timeline, selected, live, idleMessages } = frame;
   return (
     live ||
@@ -77,11 +78,11 @@ export function matters(frame: Frame): boolean {
   );
 }
 
-/** `spare` is the width that the brokers can do without. */
-export function roomForQuorum(count: number, isOpen: boolean, shape: Shape, spare: number) {
+/** The space to reserve for the controllers. `spare` is the width in em that the brokers do not need. */
+export function reserveForQuorum(count: number, isOpen: boolean, shape: Shape, spare: number) {
   if (!isOpen) return { head: HEADING + 0.3 };
-  if (shape !== 'wide' || spare < LEAST_WIDTH) return { head: HEADING + count * ROW_ABOVE };
-  return { aside: Math.min(MOST_WIDTH, Math.max(LEAST_WIDTH, spare - 4.5)), body: count * LEAST_CARD };
+  if (shape !== 'wide' || spare < MIN_WIDTH) return { head: HEADING + count * ROW_ABOVE };
+  return { aside: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, spare - 4.5)), body: count * MIN_CARD };
 }
 
 export function quorumScene(
@@ -92,8 +93,8 @@ export function quorumScene(
 ): QuorumScene {
   const { body, em, aside, shape } = layout;
   const hosts = quorum.members.map(({ broker }) => rows.find((row) => row.broker.id === broker)?.card);
-  const sharesRows = hosts.every((card) => card !== undefined && card.height >= LEAST_CARD * em);
-  const place = !matters(frame) ? 'quiet' : aside === 0 ? 'above' : sharesRows ? 'within' : 'beside';
+  const sharesRows = hosts.every((card) => card !== undefined && card.height >= MIN_CARD * em);
+  const place = !isAboutQuorum(frame) ? 'quiet' : aside === 0 ? 'above' : sharesRows ? 'within' : 'beside';
   const x = aside === 0 ? body.x : right(body) + (place === 'within' ? 0 : 1.4 * em);
   const end = right(body) + aside;
   const area = { x, y: 0, width: end - x - (shape === 'narrow' ? 0.7 : 1) * LANE * em, height: HEADING * em };
@@ -173,16 +174,16 @@ function voterScene(
     isWorking,
     warns: !isWorking && member.follows === null,
     tone: toneOf(member.epoch),
-    lit: isLit(frame, node),
+    highlighted: isHighlighted(frame, node),
     verb: hasVerb ? verbFor(controller.state) : null,
     batches,
     flagAfter: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
     note: hasNote
       ? { words: note, warns: isStuck || cut !== '', rect: { ...log, y: bottom(log), height: 1.5 * em } }
       : null,
-    said: [
+    description: [
       `${nodeName(node)}: ${role}, ${boardText.epoch(member.epoch)}, ${note}`,
-      ...batches.slice(-2).map(({ said }) => said),
+      ...batches.slice(-2).map(({ description }) => description),
     ].join('. '),
   };
 }
@@ -190,10 +191,13 @@ function voterScene(
 /** A quorum's first epoch is 1. */
 const toneOf = (epoch: number) => (epoch + epochTones - 1) % epochTones;
 
-function unreached(board: Board, asker: string): string[] {
+/** The controllers to which this one's connection is cut. */
+function unreached(board: Board, requester: string): string[] {
   return board.controllers
     .map(({ node }) => node)
-    .filter((hub) => hub !== asker && linkState(board, { hub, asker, partition: null }) === 'cut');
+    .filter(
+      (responder) => responder !== requester && linkState(board, { responder, requester, partition: null }) === 'cut',
+    );
 }
 
 /** The controllers that reach no other. */
@@ -208,13 +212,16 @@ function cutOff(board: Board, node: string): string {
   return alone.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
 }
 
-/** A working quorum always has a record or two under way, which is not worth a warning. */
+/** Whether to warn of uncommitted records. A working quorum always has one or two in progress, which is normal. */
 function holdsUncommitted({ quorum, controllers }: Board, { node, follows, uncommitted }: QuorumMemberView): boolean {
   const takesPart = controllers.some((one) => one.active && (one.node === node || one.node === follows));
   return uncommitted > 0 && !(quorum?.state === 'active' && takesPart);
 }
 
-/** Records that change nothing get a cell only where they are all that a controller cannot commit. */
+/**
+ * A cell for each batch that changes metadata. No-op records get one extra cell only if they are all that a controller cannot
+ * commit.
+ */
 function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
   const cells = member.batches.map(
     (batch): Omit<BatchScene, 'rect'> => ({
@@ -223,7 +230,7 @@ function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect
       tone: toneOf(batch.epoch),
       state: recordState(batch),
       doomed: batch.diverges,
-      said: text.batchSaid(batch),
+      description: text.batchSaid(batch),
     }),
   );
   const last = cells.at(-1);
@@ -231,11 +238,17 @@ function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect
   const count = member.uncommitted;
   return [
     ...cells,
-    { ...last, index: last.index + 1, words: [text.idle, `× ${count}`], state: 'above', said: text.uncommitted(count) },
+    {
+      ...last,
+      index: last.index + 1,
+      words: [text.idle, `× ${count}`],
+      state: 'above',
+      description: text.uncommitted(count),
+    },
   ];
 }
 
-/** All logs share their columns, so a copy stands straight below its original. */
+/** Places the cells. All controllers use the same columns, so the copies of a batch line up vertically. */
 function batchesOf(
   board: Board,
   { members }: QuorumView,
@@ -243,11 +256,11 @@ function batchesOf(
   log: Rect,
   em: number,
 ): BatchScene[] {
-  const count = Math.max(1, Math.min(MOST_CELLS, Math.floor(log.width / (CELL_WIDTH * smallText(em)))));
+  const count = Math.max(1, Math.min(MAX_CELLS, Math.floor(log.width / (CELL_WIDTH * smallText(em)))));
   const width = Math.min(log.width / count, 6 * em);
   const height = Math.min(3.6 * em, log.height - 0.2 * em);
   const last = Math.max(0, ...members.map((one) => cellsOf(board, one).at(-1)?.index ?? 0));
-  // As in a partition's log, the row moves on by several cells at once, so that most batches land in free space.
+  // As in a partition's log, the window advances by several cells at once, so that it seldom has to move.
   const stride = Math.max(1, count - 2);
   const first = Math.max(0, Math.ceil((last + 1 - count) / stride) * stride);
   const y = log.y + (log.height - height) / 2;

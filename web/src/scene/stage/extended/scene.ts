@@ -1,16 +1,16 @@
-// The stage of a cluster with a controller quorum, groups or transactions: the plain stage, with room reserved and filled.
+// The scene of a cluster with a controller quorum, groups or transactions. It reserves space in the plain scene and fills it.
 
 import { isInternal } from '../../../model/partition_name';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';
-import type { Cast, Room } from '../layout';
-import { castOf, composeStage, type StageScene } from '../scene';
-import { withWords } from './cells';
+import type { StageContents, StageSize } from '../layout';
+import { composeStage, contentsOf, type StageScene } from '../scene';
+import { withCellWords } from './cells';
 import { type ExtendedClients, extendedClients } from './clients';
-import { GROUP_WIDTH, groupsOnStage, roomForGroups } from './groups';
-import { type MarkScene, marked } from './marks';
-import { isolated, matters, type QuorumScene, quorumScene, roomForQuorum } from './quorum';
-import { coordinationMovers, isCoordination, type WireScene, wiresOf } from './traffic';
+import { GROUP_WIDTH, groupsOnStage, reserveForGroups } from './groups';
+import { type MarkScene, placeMarks } from './marks';
+import { isAboutQuorum, isolated, type QuorumScene, quorumScene, reserveForQuorum } from './quorum';
+import { coordinationMessages, isCoordination, type WireScene, wiresOf } from './traffic';
 
 export interface ExtendedScene extends StageScene, ExtendedClients {
   quorum: QuorumScene | null;
@@ -18,26 +18,26 @@ export interface ExtendedScene extends StageScene, ExtendedClients {
   marks: MarkScene[];
 }
 
-/** In em: producers, the brokers' names and one log; and a consumer that says its isolation level. */
+/** Widths in em: of the producers, broker names and one log together; and of a consumer that shows its isolation level. */
 const PLAIN_WIDTH = 40.5;
 const READER_WIDTH = 10;
 
-/** A caption that names an internal topic brings in its partition. */
+/** Adds the partitions of an internal topic to the focus if the caption names that topic. */
 function withNamedTopics(frame: Frame): Frame {
-  // Beside two other partitions there is no column for it.
+  // With two other partitions on the stage, no column is left for it.
   if (frame.board.partitions.filter(({ name }) => !isInternal(name)).length > 1) return frame;
   const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
   return { ...frame, focus: [...frame.focus, ...named.map(({ name }) => name)] };
 }
 
-export function extendedCast(frame: Frame): Cast {
+export function extendedContents(frame: Frame): StageContents {
   const { board } = frame;
-  const cast = castOf(withNamedTopics(frame));
+  const contents = contentsOf(withNamedTopics(frame));
   const groups = groupsOnStage(board).length;
-  const readers = groups > 0 ? GROUP_WIDTH : cast.hasConsumers ? READER_WIDTH : 0;
-  const isOpen = board.quorum !== undefined && matters(frame);
+  const readers = groups > 0 ? GROUP_WIDTH : contents.hasConsumers ? READER_WIDTH : 0;
+  const isOpen = board.quorum !== undefined && isAboutQuorum(frame);
   return {
-    ...cast,
+    ...contents,
     markLines: Math.max(
       2 * groups,
       board.consumers.length,
@@ -45,32 +45,39 @@ export function extendedCast(frame: Frame): Cast {
     ),
     reserve: (shape, width) => ({
       readers,
-      ...roomForGroups(groups, shape),
-      ...(board.quorum && roomForQuorum(board.controllers.length, isOpen, shape, width - PLAIN_WIDTH - readers)),
+      ...reserveForGroups(groups, shape),
+      ...(board.quorum && reserveForQuorum(board.controllers.length, isOpen, shape, width - PLAIN_WIDTH - readers)),
     }),
   };
 }
 
-/** What is left for the plain stage to say. */
+/** Removes the messages and connection faults that this file draws itself. */
 function withoutCoordination(frame: Frame): Frame {
   const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
-  // An isolated controller says so itself, in place of every broker.
+  // An isolated controller's card says so, which saves a note on every broker.
   const alone = isolated(board);
   const links = board.links.filter(({ from, to }) => !alone.includes(from) && !alone.includes(to));
   return { ...frame, board: { ...board, messages, links } };
 }
 
-export function extendedScene(frame: Frame, room: Room): ExtendedScene {
+export function extendedScene(frame: Frame, available: StageSize): ExtendedScene {
   const { board } = frame;
-  const plain = composeStage(withoutCoordination(withNamedTopics(frame)), room, extendedCast(frame), extendedClients);
+  const plain = composeStage(
+    withoutCoordination(withNamedTopics(frame)),
+    available,
+    extendedContents(frame),
+    extendedClients,
+  );
   const { em } = plain.layout;
   const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, plain.layout, plain.rows);
   const marks: MarkScene[] = [];
   const rows = plain.rows.map((row) => {
-    const replicas = row.replicas.map((panel) => (panel === null ? null : marked(board, withWords(panel, em), em)));
+    const replicas = row.replicas.map((panel) =>
+      panel === null ? null : placeMarks(board, withCellWords(panel, em), em),
+    );
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
-    // One process is one card.
+    // A combined broker and controller share one card.
     const half =
       quorum?.place === 'within' ? quorum.voters.find(({ member }) => member.broker === row.broker.id) : undefined;
     const card = half === undefined ? row.card : { ...row.card, width: right(half.card) + 0.4 * em - row.card.x };
@@ -81,11 +88,11 @@ export function extendedScene(frame: Frame, room: Room): ExtendedScene {
     rows,
     quorum,
     marks,
-    // The last stable offset's flag has the place of these words.
+    // The label of the last stable offset takes the place of "ack waits".
     waits: plain.waits.map((wait) =>
       wait.kind === 'produce' && marks.some(({ kind }) => kind === 'stable') ? { ...wait, label: '' } : wait,
     ),
     wires: wiresOf(board, quorum, em),
-    movers: [...plain.movers, ...coordinationMovers(frame, plain, quorum)],
+    messages: [...plain.messages, ...coordinationMessages(frame, plain, quorum)],
   };
 }

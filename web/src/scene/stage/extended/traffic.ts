@@ -1,17 +1,18 @@
-// The messages of the quorum and of coordinators, and each standby controller's arrow to the one that it fetches from.
+// Lays out the messages of the quorum and of coordinators, and each standby controller's arrow to the controller that it fetches
+// from.
 
 import type { Board, MessageView } from '../../../engine/view';
 import { gistOf, isForCoordinator } from '../../../text/coordination';
 import type { Frame } from '../../frame';
 import { middle, type Point, right } from '../../geometry';
-import { endsOf, isAnswer, linkState } from '../../message';
-import { type Route, route, trimmed } from '../../route';
+import { endpointsOf, isResponse, linkState } from '../../message';
+import { type Route, roundedRoute, trimRoute } from '../../route';
 import type { ArrowScene } from '../arrows';
-import { type MoverScene, moverOf, saidOnce } from '../movers';
+import { dedupeLabels, type MessageScene, messageScene } from '../messages';
 import type { StageScene } from '../scene';
 import type { QuorumScene, VoterScene } from './quorum';
 
-export type WireScene = Pick<ArrowScene, 'key' | 'way' | 'phase' | 'link' | 'thing'>;
+export type WireScene = Pick<ArrowScene, 'key' | 'route' | 'phase' | 'link' | 'thing'>;
 
 /** Whether a message is drawn here, and not by the plain stage. */
 export function isCoordination({ quorum }: Board, message: MessageView): boolean {
@@ -24,10 +25,10 @@ export function isCoordination({ quorum }: Board, message: MessageView): boolean
 const voterOf = (quorum: QuorumScene | null, node: string | null) =>
   quorum?.voters.find(({ member }) => member.node === node);
 
-/** Round the right side of the cards, so that it crosses no log. */
-function between({ lane }: QuorumScene, from: VoterScene, to: VoterScene, em: number): Route {
-  const door = ({ card }: VoterScene) => ({ x: right(card) + 2, y: middle(card).y });
-  return route([door(from), { ...door(from), x: lane }, { ...door(to), x: lane }, door(to)], 0.7 * em);
+/** A route between two controllers. It runs along the right side of the cards, so that it crosses no log. */
+function voterRoute({ lane }: QuorumScene, from: VoterScene, to: VoterScene, em: number): Route {
+  const anchor = ({ card }: VoterScene) => ({ x: right(card) + 2, y: middle(card).y });
+  return roundedRoute([anchor(from), { ...anchor(from), x: lane }, { ...anchor(to), x: lane }, anchor(to)], 0.7 * em);
 }
 
 export function wiresOf(board: Board, quorum: QuorumScene | null, em: number): WireScene[] {
@@ -35,49 +36,51 @@ export function wiresOf(board: Board, quorum: QuorumScene | null, em: number): W
   return quorum.voters.flatMap((from): WireScene[] => {
     const to = voterOf(quorum, from.member.follows);
     if (to === undefined) return [];
-    const [asker, hub] = [from.member.node, to.member.node];
+    const [requester, responder] = [from.member.node, to.member.node];
     return [
       {
-        key: asker,
-        way: between(quorum, from, to, em),
+        key: requester,
+        route: voterRoute(quorum, from, to, em),
         phase: to.controller.active ? 'waiting' : 'resting',
-        link: linkState(board, { asker, hub, partition: null }),
-        thing: { kind: 'connection', from: asker, to: hub },
+        link: linkState(board, { requester, responder, partition: null }),
+        entity: { kind: 'connection', from: requester, to: responder },
       },
     ];
   });
 }
 
-export function coordinationMovers(frame: Frame, scene: StageScene, quorum: QuorumScene | null): MoverScene[] {
+export function coordinationMessages(frame: Frame, scene: StageScene, quorum: QuorumScene | null): MessageScene[] {
   const { board, idleMessages } = frame;
-  const movers = board.messages.flatMap((message): MoverScene[] => {
-    // What is stuck on a cut connection would stand in the picture for as long as the cut lasts.
-    const isRoutine = message.idle || linkState(board, { ...endsOf(message), partition: null }) === 'cut';
-    const way = isCoordination(board, message) && (idleMessages || !isRoutine) ? wayOf(message, scene, quorum) : null;
-    if (way === null) return [];
-    const mover = moverOf(scene, message, null, null, way);
+  const messages = board.messages.flatMap((message): MessageScene[] => {
+    // A message on a cut connection is hidden like an idle one, because it would stay in the picture until the cut ends.
+    const isRoutine = message.idle || linkState(board, { ...endpointsOf(message), partition: null }) === 'cut';
+    const route =
+      isCoordination(board, message) && (idleMessages || !isRoutine) ? routeOf(message, scene, quorum) : null;
+    if (route === null) return [];
+    const sprite = messageScene(scene, message, null, null, route);
     const { words, refuses } = gistOf(message);
     const answer = refuses ? 'error' : message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
-    const glyph = message.idle ? 'pulse' : isAnswer(message) ? answer : 'request';
-    // Every broker fetches each change; words on that would only cover the log.
-    const isObserver = message.kind.startsWith('metadata') && voterOf(quorum, endsOf(message).asker) === undefined;
-    return [{ ...mover, glyph, label: mover.label || (isObserver ? '' : words), hasTrail: !message.idle }];
+    const glyph = message.idle ? 'pulse' : isResponse(message) ? answer : 'request';
+    // Every broker fetches each metadata change, so labels on those messages would only cover the logs.
+    const isObserver =
+      message.kind.startsWith('metadata') && voterOf(quorum, endpointsOf(message).requester) === undefined;
+    return [{ ...sprite, glyph, label: sprite.label || (isObserver ? '' : words), hasTrail: !message.idle }];
   });
-  return saidOnce(movers);
+  return dedupeLabels(messages);
 }
 
-/** None if an end is not on the stage, or if a broker talks to itself. */
-function wayOf(
+/** Null if either end is not on the stage, or if a broker sends the message to itself. */
+function routeOf(
   message: MessageView,
-  { rows, clients, door, layout }: StageScene,
+  { rows, clients, anchor, layout }: StageScene,
   quorum: QuorumScene | null,
 ): Route | null {
-  const { asker, hub } = endsOf(message);
+  const { requester, responder } = endpointsOf(message);
   const { body, em, shape } = layout;
-  const [from, to] = [voterOf(quorum, asker), voterOf(quorum, hub)];
+  const [from, to] = [voterOf(quorum, requester), voterOf(quorum, responder)];
   if (quorum !== null && from !== undefined && to !== undefined)
-    return quorum.place === 'quiet' ? null : between(quorum, from, to, em);
-  const isReader = clients.some(({ node, kind }) => node === asker && kind === 'consumer');
+    return quorum.place === 'quiet' ? null : voterRoute(quorum, from, to, em);
+  const isReader = clients.some(({ node, kind }) => node === requester && kind === 'consumer');
   const isOnTheRight = shape === 'wide' && (isReader || (to !== undefined && layout.aside > 0));
   const x = isOnTheRight ? right(body) + 0.5 * em : Math.max(0.3 * em, body.x - 0.5 * em);
   const endOf = (node: string): Point | null => {
@@ -85,10 +88,10 @@ function wayOf(
     const card = rows.find(({ broker }) => broker.node === node)?.card;
     if (voter !== undefined) return { x: voter.x, y: middle(voter).y };
     if (card !== undefined) return { x: isOnTheRight ? right(body) - 2 * em : card.x + em, y: card.y + 1.4 * em };
-    return clients.some((client) => client.node === node) ? door(node) : null;
+    return clients.some((client) => client.node === node) ? anchor(node) : null;
   };
-  const [start, end] = [endOf(asker), endOf(hub)];
-  return start === null || end === null || asker === hub
+  const [start, end] = [endOf(requester), endOf(responder)];
+  return start === null || end === null || requester === responder
     ? null
-    : trimmed(route([start, { x, y: start.y }, { x, y: end.y }, end], em), 0.8 * em, 0.8 * em);
+    : trimRoute(roundedRoute([start, { x, y: start.y }, { x, y: end.y }, end], em), 0.8 * em, 0.8 * em);
 }

@@ -1,0 +1,120 @@
+// The Your cluster page: a lazily loaded chunk that fills the page below the header. It has its own shadow root and state, and reaches
+// the rest of the page only by opening a story text.
+
+import { html, nothing, render } from 'lit/html.js';
+import { isPlannerLoaded, loadPlanner } from '../engine/planner';
+import type { PlannerInput } from '../engine/planner_service';
+import type { PastedContent } from '../model/intent';
+import type { Store } from '../model/store';
+import { noStorage } from '../model/tab_storage';
+import { sheet } from '../render/sheet';
+import { clusterWords as words } from '../text/cluster';
+import { partLoading } from '../text/trouble';
+import { answers } from './answers';
+import { builder } from './builder';
+import style from './cluster.css?inline';
+import { entry } from './entry';
+import { save, saved } from './inputs';
+import { ClusterModel, type Result } from './model';
+
+export class ClusterPage {
+  readonly #root: ShadowRoot;
+  readonly #model = new ClusterModel(
+    () => this.#draw(),
+    (story) => this.#openOnStage(story, false),
+  );
+  #store: Store | null = null;
+  #saved: PlannerInput | null = null;
+  /** Open the Share dialog once the story has opened, which closes this page. */
+  #shareAfterOpening = false;
+  #drawn: Result | null = null;
+
+  constructor(page: ShadowRoot) {
+    const host = page.querySelector('.cluster-page') as HTMLElement;
+    this.#root = host.attachShadow({ mode: 'open' });
+    this.#root.adoptedStyleSheets = [sheet(style)];
+    // The stage's shortcuts do not apply here.
+    host.addEventListener('keydown', (event) => event.stopPropagation());
+    void loadPlanner();
+  }
+
+  open(store: Store, pasted: PastedContent | true): void {
+    const isFirst = this.#store === null;
+    this.#store = store;
+    if (isFirst && this.#canUseStorage) this.#saved = saved();
+    this.#draw();
+    if (isFirst && pasted !== true && this.#saved !== null) this.#model.set({ undoStack: [this.#saved] });
+    if (pasted !== true) void this.#model.importText(pasted.content);
+    else if (isFirst && this.#saved !== null) this.#model.open(this.#saved);
+    else this.#root.querySelector('textarea')?.focus({ preventScroll: true });
+  }
+
+  close(): void {
+    this.#model.set({ builderOpen: false });
+    if (this.#shareAfterOpening) queueMicrotask(() => this.#store?.send({ want: 'share', open: true }));
+    this.#shareAfterOpening = false;
+  }
+
+  end(): void {
+    this.#model.end();
+  }
+
+  readonly #openOnStage = (text: string, share: boolean): void => {
+    this.#shareAfterOpening = share;
+    this.#store?.send({ want: 'own-story', text, title: words.name });
+  };
+
+  /** An embed leaves nothing in its host's storage. */
+  get #canUseStorage(): boolean {
+    return this.#store !== null && this.#store.storage !== noStorage;
+  }
+
+  #working(): string {
+    if (isPlannerLoaded()) return words.working;
+    // The model reports a failure.
+    loadPlanner().then(
+      () => this.#draw(),
+      () => {},
+    );
+    return partLoading('planner');
+  }
+
+  #draw(): void {
+    const model = this.#model;
+    const { result, draft, isBusy, builderOpen } = model.state;
+    const stageStory = this.#store?.read(({ story }) => (this.#store?.engine.isImported(story) ? story : null)) ?? null;
+    const shown = draft === null ? result : null;
+    // A cluster that was built by clicking has no text.
+    const findLoss = () =>
+      this.#store?.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
+    const hadFocus = this.#root.activeElement !== null;
+    render(
+      html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
+          ${shown === null ? entry(model, stageStory) : answers(model, shown, this.#openOnStage, findLoss)}
+        </section>
+        <div role="status">${isBusy ? html`<p class="working">${this.#working()}</p>` : nothing}</div>
+        <dialog aria-label=${words.edit} @close=${() => model.set({ builderOpen: false, error: null })}>
+          ${builderOpen && result !== null ? builder(model, result) : nothing}
+        </dialog>`,
+      this.#root,
+    );
+    const dialog = this.#root.querySelector('dialog') as HTMLDialogElement;
+    if (!builderOpen) dialog.close();
+    else if (!dialog.open) dialog.showModal();
+    // The control that was pressed may be gone.
+    if (hadFocus && this.#root.activeElement === null)
+      this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
+    if (shown?.question !== this.#drawn?.question) this.#scrollToAnswer();
+    this.#drawn = shown;
+    if (this.#canUseStorage && result !== null && result.input !== this.#saved) {
+      this.#saved = result.input;
+      save(result.input);
+    }
+  }
+
+  #scrollToAnswer(): void {
+    this.#root.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+    this.#root.querySelector('.details')?.scrollTo({ top: 0 });
+    this.#root.querySelector('.grid')?.scrollTo({ left: 0 });
+  }
+}

@@ -1,0 +1,139 @@
+// Keeps the page's address in step with the state: whenever playback pauses, the fragment becomes a link to the moment shown.
+// The code that reads and writes links is loaded on demand.
+
+import type { Engine, EngineHost } from '../engine/engine';
+import { lastAct } from '../model/branch';
+import type { OpenedLink } from '../model/link_content';
+import { showsPastedNames } from '../model/pasted_names';
+import { hasWork } from '../model/saved_work';
+import { initialState, type State } from '../model/state';
+import type { Store } from '../model/store';
+import { noStorage } from '../model/tab_storage';
+import { pageAddress } from '../share/address';
+import { frameWords } from '../text/frame';
+import { type HistoryEntryState, PageHistory } from './page_history';
+
+/** Delay (ms) before the address is updated. Some browsers allow only a hundred changes in half a minute. */
+const WRITE_DELAY_MS = 700;
+
+export interface LinkedElement extends HTMLElement {
+  readonly link: string | null;
+}
+
+interface LinkOnReel {
+  host: EngineHost;
+  opened: OpenedLink;
+}
+
+/** Also true when a story is started over. A link is in the address already, however long it took to open. */
+function beginsAnotherStory(before: State, now: State): boolean {
+  const isStartedOver = now.branch !== before.branch && !now.touched;
+  const isLinkOpening = now.fromLink && !now.touched;
+  return (
+    !isLinkOpening &&
+    (isStartedOver || now.story?.title !== before.story?.title || now.story?.level !== before.story?.level)
+  );
+}
+
+export class AddressSync {
+  readonly #host: LinkedElement;
+  readonly #history: PageHistory;
+  /** The element is opening what its address or attributes say. That makes no new entry in the history. */
+  isOpening = false;
+  #lastState = initialState;
+  /** The position of the user's last action in what was drawn. */
+  #lastAct: number | undefined;
+  #engine: Engine | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** `navigated` is called when the address asks for something else. */
+  constructor(host: LinkedElement, navigated: () => void) {
+    this.#host = host;
+    this.#history = new PageHistory(host, navigated);
+  }
+
+  get remembered(): HistoryEntryState {
+    return this.#history.remembered;
+  }
+
+  end(): void {
+    this.#history.end();
+    this.#cancelWrite();
+  }
+
+  /** Opens a link on its story's reel. Null if the link needs the engine. */
+  async readOnReel(
+    share: typeof import('../share/open'),
+    link: string,
+    reelOf: (story: string) => Promise<EngineHost | null>,
+  ): Promise<LinkOnReel | null> {
+    const linked = await share.linkedStory(link);
+    const story = linked?.hasActs === false ? linked.name : null;
+    const engineHost = story === null ? null : await reelOf(story);
+    if (engineHost === null) return null;
+    const opened = await share.openLink(link, engineHost.engine);
+    return 'trouble' in opened || opened.head.name !== story ? null : { host: engineHost, opened };
+  }
+
+  /** Called with every state that is drawn. */
+  update(state: State, store: Store): void {
+    const before = this.#lastState;
+    const { playing, touched, shown, story, trouble } = state;
+    this.#lastState = state;
+    if (trouble !== before.trouble && trouble?.kind === 'engine-stopped') void this.#makePanicLink(store, trouble);
+    if (!this.#host.hasAttribute('fragment') || this.isOpening || shown === null) {
+      this.#cancelWrite();
+      return;
+    }
+    if (beginsAnotherStory(before, state)) {
+      this.#cancelWrite();
+      this.#history.pushStory(story?.name ?? null, story?.level);
+    }
+    if (store.storage !== noStorage && hasWork(state)) this.#history.identify();
+    if (state.clusterOpen !== before.clusterOpen) this.#history.remember({ clusterOpen: state.clusterOpen });
+
+    // Free play never pauses, so while it plays the address is updated after each action and each new caption.
+    const act = lastAct(shown.timeline);
+    const hasChanged = act?.position !== this.#lastAct || shown.caption?.headline !== before.shown?.caption?.headline;
+    this.#lastAct = act?.position;
+    // Only the engine can make a link, so an act on a reel gets its link at the takeover.
+    const isTakeover = store.engine !== this.#engine;
+    this.#engine = store.engine;
+    // While playing, a pending write is not postponed: quick actions would delay it for ever.
+    if (playing !== null && (!(hasChanged || isTakeover) || this.#timer !== undefined)) return;
+    this.#cancelWrite();
+    // Free play that was only watched keeps the plain address, which opens it playing.
+    const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
+    const differsFromQuery = touched || showsPastedNames(store) || this.#history.needsLinkFor(story?.name ?? null);
+    if (differsFromQuery && (act !== undefined || (playing === null && !isOnlyWatched)))
+      this.#timer = setTimeout(() => void this.#write(store), WRITE_DELAY_MS);
+  }
+
+  /** Puts a link into the address, without an entry of its own in the history. */
+  replaceLink(link: string): void {
+    if (!this.isOpening) this.#history.replaceLink(link);
+  }
+
+  #cancelWrite(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  async #write(store: Store): Promise<void> {
+    this.#timer = undefined;
+    const { branch } = store.state;
+    const share = await import('../share/make').catch(() => null);
+    const link = await share?.makeLink(store);
+    if (!link || store.state.branch !== branch) return;
+    if (showsPastedNames(store)) this.#history.remember({ privateLink: link });
+    else this.replaceLink(link);
+  }
+
+  /** Makes the link that reproduces a crash of the engine. */
+  async #makePanicLink(store: Store, trouble: State['trouble']): Promise<void> {
+    const share = await import('../share/make').catch(() => null);
+    const link = await share?.makeFaultLink(store);
+    if (link && store.state.trouble === trouble && !showsPastedNames(store))
+      store.faultLink = pageAddress(this.#host) + link;
+  }
+}

@@ -1,0 +1,37 @@
+// The questions that the Why panel can ask. crates/explain answers them.
+
+/** Brokers are identified by id. Other processes, partitions, messages and parked requests use their names on the board. */
+export type Question =
+  /** Is the record at this offset committed? */
+  | { kind: 'record'; partition: string; offset: number }
+  /** May this consumer read it? */
+  | { kind: 'readable'; consumer: string; partition: string; offset: number }
+  /** Which result did a producer get for its n-th record? */
+  | { kind: 'acknowledgement'; producer: string; n: number }
+  /** Is a producer's n-th record lost, and if not, where is it stored? */
+  | { kind: 'loss'; producer: string; n: number }
+  /** The leader's high watermark, or that of one replica. */
+  | { kind: 'high-watermark'; partition: string; broker?: number }
+  | { kind: 'leadership'; partition: string }
+  | { kind: 'membership'; partition: string; broker: number }
+  | { kind: 'parked'; key: string }
+  | { kind: 'message'; key: string }
+  /** What does this producer wait for? */
+  | { kind: 'producer'; node: string }
+  | { kind: 'consumer'; node: string }
+  /** Is this broker fenced? */
+  | { kind: 'session'; broker: number }
+  | { kind: 'last-stable-offset'; partition: string }
+  | { kind: 'transaction'; producer: string }
+  | { kind: 'lag'; group: string; partition: string }
+  | { kind: 'rebalance'; group: string }
+  /** What became of this consumer's last commit? */
+  | { kind: 'commit'; consumer: string }
+  /** Is this broker behind in the metadata? */
+  | { kind: 'metadata'; broker: number }
+  | { kind: 'quorum' }
+  | { kind: 'controller'; node: string }
+  /** Why was a request refused in the step that led to this position? */
+  | { kind: 'refusal'; position: number }
+  /** Why was the last request of this process refused? */
+  | { kind: 'last-refusal'; node: string };

@@ -1,0 +1,27 @@
+// Fetches the files that describe shipped stories without the engine: `NAME.reel` for one story (reel.ts), `all.stories` for
+// the list. This is part of the entry script, so it is kept small.
+
+/** The entry script passes this to the main script. If that imported it, the bundler would split off another file. */
+export const reelFiles = {
+  /** The story that is played when none is asked for. */
+  first: 'the_life_of_a_batch',
+  fetch: fetchReelFile,
+};
+
+export type ReelFiles = typeof reelFiles;
+
+/** Fetches and unzips a file beside the script. Gives null if it is missing or cannot be unzipped; never rejects. */
+async function fetchReelFile(file: string): Promise<string | null> {
+  if (!/^\w+\.\w+$/.test(file)) return null;
+  try {
+    // In a variable, so that an embedder's bundler does not try to resolve it.
+    const script = import.meta.url;
+    if (script.startsWith('file:')) return null;
+    // The files are gzipped at build time, so that their size does not depend on the server.
+    const answer = await fetch(new URL(`./stories/${file}`, script));
+    if (!answer.ok || answer.body === null) return null;
+    return await new Response(answer.body.pipeThrough(new DecompressionStream('gzip'))).text();
+  } catch {
+    return null;
+  }
+}

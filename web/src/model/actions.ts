@@ -1,0 +1,297 @@
+// The user's actions: running a story line at the current position, undo and redo, and switching between branches.
+
+import { isStoryError } from '../engine/engine';
+import type { Board, Mark, StoryError } from '../engine/view';
+import { produceLine } from '../text/story_line';
+import type { StoryHead } from './branch';
+import { isSameStory } from './branch';
+import type { Arrival, Branches } from './branches';
+import { nextDraft } from './draft';
+import { firstPlace } from './first_place';
+import { FREE_PLAY_TOPIC, isFreePlay } from './free_play';
+import type { Draft } from './intent';
+import type { Player } from './player';
+import type { Presenter } from './presenter';
+import type { PlayedAct, Run, RunSource } from './run';
+import type { SavedBranch, SavedWork } from './saved_work';
+import { type OpenResult, preparing, type SliceRunner } from './slices';
+import type { Shown } from './state';
+import { openedViews } from './state';
+import { listsOf } from './story_opener';
+import { freeOnFailure, runToEnd, type Work } from './work';
+
+/** A line that was run on a copy, with the place at which the user acted; or its error. */
+type ActResult = { played: PlayedAct; at: Mark } | { error: StoryError | null };
+
+export class Actions {
+  readonly #presenter: Presenter;
+  readonly #player: Player;
+  readonly #branches: Branches;
+  readonly #slices: SliceRunner;
+  /** The slice runner is computing an action. That depends on the current branches, so the next action cancels it. */
+  #isBusy = false;
+
+  constructor(presenter: Presenter, player: Player, branches: Branches, slices: SliceRunner) {
+    this.#presenter = presenter;
+    this.#player = player;
+    this.#branches = branches;
+    this.#slices = slices;
+  }
+
+  /** Sends one record to a partition, with the form's key, value and acks. */
+  sendRecord(name: string, losesAnswer = false): void {
+    const { shown, draft } = this.#presenter.state;
+    const single = this.#singleRecordTo(name);
+    if (single === null || shown === null) return;
+    const leader = shown.board.partitions.find((partition) => partition.name === name)?.leader ?? null;
+    const from = chooseProducer(shown.board, draft.acks);
+    this.produce(single, losesAnswer && leader !== null && from !== null ? `lose b${leader}>${from}\n` : '');
+  }
+
+  /** The line that `sendRecord` would run. */
+  lineToSend(name: string): string | null {
+    const single = this.#singleRecordTo(name);
+    return single && this.#produceLine({ ...this.#presenter.state.draft, ...single });
+  }
+
+  #singleRecordTo(name: string): Partial<Draft> | null {
+    const found = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
+    return found ? { topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' } : null;
+  }
+
+  #produceLine(draft: Draft): string | null {
+    const { shown } = this.#presenter.state;
+    return shown === null || draft.topic === ''
+      ? null
+      : produceLine({ ...draft, from: chooseProducer(shown.board, draft.acks) });
+  }
+
+  /** A consumer without a group reads only what it is assigned. Free play's is assigned the partitions added to its topic. */
+  #assignNewPartitions(topic: string): string {
+    const { shown } = this.#presenter.state;
+    if (shown === null || topic !== FREE_PLAY_TOPIC || !isFreePlay(shown.timeline)) return '';
+    const consumer = shown.board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
+    const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
+    const unread = shown.board.partitions.filter((one) => one.topic === topic && isUnread(one.name));
+    return unread.map(({ name }) => `consume ${name}\n`).join('');
+  }
+
+  /** `before` is story text that runs first. */
+  produce(instead: Partial<Draft> = {}, before = ''): void {
+    const { draft: entered } = this.#presenter.state;
+    const draft = { ...entered, ...instead };
+    const line = this.#produceLine(draft);
+    if (line === null) return;
+    const error = this.act(this.#assignNewPartitions(draft.topic) + before + line);
+    if (error !== null) {
+      this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
+      this.#presenter.ask();
+      return;
+    }
+    this.#presenter.set({ draft: { ...entered, key: nextDraft(draft).key }, draftError: null });
+    this.#player.play('forwards');
+  }
+
+  /** Runs a line at the current position. On an error, returns it and changes nothing. */
+  act(line: string): StoryError | null {
+    if (this.#isBusy) this.#slices.stop();
+    return this.#adoptStyle(runToEnd(this.#tryLine(line)));
+  }
+
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
+  actInSlices(line: string, done: (error: StoryError | null) => void, stopped?: () => void): boolean {
+    return this.#inSlices(this.#tryLine(line), (result) => done(this.#adoptStyle(result)), stopped);
+  }
+
+  #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
+    if (this.#isBusy) this.#slices.stop();
+    const isLong = this.#slices.start(
+      this.#presenter.host,
+      work,
+      (result) => {
+        this.#isBusy = false;
+        done(result);
+      },
+      () => {
+        this.#isBusy = false;
+        stopped?.();
+      },
+    );
+    if (!isLong) return false;
+    this.#isBusy = true;
+    this.#player.pause();
+    return true;
+  }
+
+  *#tryLine(line: string): Work<ActResult> {
+    const { run } = this.#presenter;
+    const { shown } = this.#presenter.state;
+    if (run === null || shown === null) return { error: null };
+    const until = waitBeforeAct(shown);
+    const wait = until === undefined ? '' : `run to ${until}us\n`;
+    try {
+      const played = yield* run.trying(shown.position, wait + line);
+      yield* freeOnFailure(played.copy, [100]);
+      return { played, at: shown };
+    } catch (error) {
+      if (!isStoryError(error)) throw error;
+      return { error };
+    }
+  }
+
+  #adoptStyle(result: ActResult): StoryError | null {
+    if ('error' in result) return result.error;
+    const { played, at } = result;
+    // The user has moved to another position meanwhile.
+    if (this.#presenter.state.shown !== at) this.#player.go(at);
+    const end = this.#branches.forkAndChange((run) => run.adoptStyle(played));
+    // Show a newly created topic on the stage.
+    const topic = this.#presenter.run?.timeline.acts.find(
+      (act) => act.position > at.position && act.newTopic,
+    )?.newTopic;
+    if (topic !== undefined) this.#presenter.set({ openPartition: `${topic}-0` });
+    this.#presenter.furthestPosition = end.position;
+    this.#presenter.replan();
+    this.#presenter.place(end);
+    return null;
+  }
+
+  /** Goes to another run; the one on screen is kept. */
+  returnTo(branch: number): void {
+    this.#switch(branch, () => this.#branches.goTo(branch), true);
+  }
+
+  /** Goes to just before the user's last action. The run with that action is kept as a branch. */
+  undo(): void {
+    if (this.#isBusy) this.#slices.stop();
+    else this.#switch(this.#branches.undoesTo, () => this.#branches.undo());
+  }
+
+  /** Restores the action that was undone last. */
+  redo(): void {
+    this.#switch(this.#presenter.state.undone, () => this.#branches.redo());
+  }
+
+  /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
+  #switch(branch: number | null, go: () => Arrival | null, keepsTime = false): void {
+    const arrive = () => {
+      this.#player.halt();
+      this.#arrive(go());
+    };
+    const to = this.#branches.destination(branch);
+    if (to === null) arrive();
+    else this.#inSlices(preparing(to.run, keepsTime ? to.time : 0), arrive);
+  }
+
+  /**
+   * Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. On an error,
+   * returns it and changes nothing.
+   */
+  rerun(
+    { text, byHand }: RunSource,
+    story: StoryHead,
+    at: 'here' | 'begin',
+    done: (error: StoryError | null) => void,
+  ): void {
+    this.#slices.open(
+      this.#presenter.host,
+      [text, byHand],
+      (opened) => {
+        if ('error' in opened) return done(opened.error);
+        const { run } = opened;
+        this.#player.halt();
+        const time = this.#presenter.state.shown?.time ?? 0;
+        this.#presenter.set({ ...this.#branches.begin(run, story, true), trouble: null });
+        this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
+        done(null);
+      },
+      at === 'here' ? this.#presenter.state.shown?.time : 0,
+    );
+  }
+
+  /** Shows what was saved before a reload. `done` is told whether the engine could play it. */
+  restore({ branches, view }: SavedWork, done: (isRestored: boolean) => void): void {
+    const { text, byHand, at } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+    const { host } = this.#presenter;
+    const show = (opened: OpenResult) => {
+      if ('error' in opened) return done(false);
+      opened.run.reach(at.position);
+      if (opened.run.timeline.end.position < at.position) return done(false);
+      const arrival = this.#branches.restore(branches, opened.run);
+      this.#presenter.set({ ...listsOf(host.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
+      if (view.selected !== null) this.#presenter.set({ tab: 'inspector' });
+      this.#arrive(arrival);
+      done(true);
+    };
+    this.#slices.open(host, [branches.texts[text] ?? '', byHand], show, at.time);
+  }
+
+  #arrive(arrival: Arrival | null): void {
+    if (arrival === null) return;
+    const { place, story } = arrival;
+    const { tab } = this.#presenter.state;
+    const isOther = !isSameStory(story, this.#presenter.state.story);
+    const selection = isOther
+      ? {
+          selected: null,
+          also: [],
+          tab: tab === 'inspector' ? 'happened' : tab,
+          openPartition: null,
+          draftError: null,
+          ...openedViews(this.#presenter.state),
+        }
+      : {};
+    this.#presenter.set({
+      story,
+      ...selection,
+      playing: null,
+      passing: null,
+      stopped: null,
+      menu: null,
+      touched: true,
+    });
+    this.#presenter.replan();
+    this.#presenter.place(place);
+    this.#presenter.speak();
+  }
+
+  /** Opens the produce form for one partition. */
+  produceTo(name: string): void {
+    const partition = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
+    if (partition === undefined) return;
+    this.#presenter.set({
+      draft: { ...this.#presenter.state.draft, topic: partition.topic, partition: partition.partition },
+      openPartition: name,
+      sideOpen: true,
+      tab: 'produce',
+      menu: null,
+    });
+    this.#presenter.ask();
+  }
+}
+
+/**
+ * In the slow motion of free play, and after a wait in a challenge, the last step can lie well before the time on screen. An act
+ * then waits until that time.
+ */
+export function waitBeforeAct({ live, lesson, time, board, timeline }: Shown): number | undefined {
+  return (live || lesson === 'challenge') && time >= board.time + 1
+    ? Math.floor(time) - timeline.begin.time
+    : undefined;
+}
+
+/** The position at this time in another run, clamped to that run. */
+function timeIn(run: Run, time: number): Mark {
+  run.reachTime(time);
+  const { begin, end } = run.timeline;
+  const at = Math.min(Math.max(begin.time, time), end.time);
+  return { position: run.positionAt(at, begin.position, end.position), time: at };
+}
+
+/** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */
+function chooseProducer({ producers }: Board, acks: string): string | null {
+  const running = producers.filter(({ state }) => state === undefined);
+  const open = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
+  const plain = running.filter(({ transaction }) => transaction === undefined);
+  return (open ?? plain.find((producer) => producer.acks === acks) ?? plain[0])?.node ?? null;
+}

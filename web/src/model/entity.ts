@@ -1,0 +1,21 @@
+// An entity is anything on the board that can be selected and inspected.
+
+export type Entity =
+  | { kind: 'broker'; id: number }
+  | { kind: 'controller'; node: string }
+  | { kind: 'replica'; partition: string; broker: number }
+  | { kind: 'record'; partition: string; broker: number; offset: number }
+  | { kind: 'message'; key: string }
+  | { kind: 'parked'; key: string }
+  | { kind: 'producer'; node: string }
+  | { kind: 'consumer'; node: string }
+  | { kind: 'group'; name: string }
+  | { kind: 'partition'; name: string }
+  /** Between two processes, or with `to` null all connections of `from`. */
+  | { kind: 'connection'; from: string; to: string | null };
+
+export function sameEntity(a: Entity | null, b: Entity | null): boolean {
+  if (a === null || b === null) return a === b;
+  const fields = Object.entries(a);
+  return fields.every(([name, value]) => (b as unknown as Record<string, unknown>)[name] === value);
+}

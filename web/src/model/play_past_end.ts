@@ -1,0 +1,55 @@
+// Playing past the end of the run. At event pace a copy of the run searches for the next moment; if there is none within six
+// minutes, playing stops and reports the pending timers. At steady pace time just goes on.
+
+import type { NextTimer } from '../engine/explain';
+import type { Mark, ScheduledEvent } from '../engine/view';
+import { groupsOf, mayShowAfter } from './grouping';
+import type { Run } from './run';
+
+/** Playing stopped at the end of the run. */
+export interface IdleStop {
+  /** Model time at which it stopped. */
+  at: number;
+  /** How far the search went (µs). Null if the run is at its limit or nothing is scheduled. */
+  looked: number | null;
+  /** The earliest pending timer of each kind. */
+  scheduled: readonly ScheduledEvent[];
+  next: NextTimer | null;
+}
+
+/** Steady pace extends the run by this much wall time at once, and by at least this much model time. */
+const STEADY_SLICE_MS = 50;
+const MIN_STEADY_SLICE_MICROS = 1_000_000;
+
+/** Extends the run by one slice at steady pace. False if it cannot go on. */
+export function extendAtSteadyPace(run: Run, rate: number): boolean {
+  return run.playOn(Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000)) || run.playOn(run.lookAheadFor);
+}
+
+/** Searches one more slice for the next moment. */
+export function searchNextMoment(run: Run, openRow: string | null): 'found' | 'not-yet' | 'nothing' {
+  const { end } = run.timeline;
+  const ahead = run.lookAhead();
+  if (ahead === null) {
+    run.forgetAhead();
+    return 'nothing';
+  }
+  // Grouping reads the whole run, so skip it for slices that have only heartbeats and idle fetches.
+  if (!mayShowAfter(ahead, end.position)) return 'not-yet';
+  const groups = groupsOf(ahead, ahead.end, openRow);
+  if ((groups.at(-1)?.place.position ?? 0) <= end.position) return 'not-yet';
+  run.keepAhead();
+  return 'found';
+}
+
+export function describeStop(run: Run, place: Mark): IdleStop {
+  const timers = run.scheduledAfter(place);
+  return { at: place.time, looked: timers.next === null || run.isOver ? null : run.lookAheadFor, ...timers };
+}
+
+/** Plays on to a time, and gives the place there. */
+export function extendTo(run: Run, time: number): Mark {
+  while (run.timeline.end.time < time && run.playOn(time - run.timeline.end.time));
+  const { begin, end } = run.timeline;
+  return { position: run.positionAt(time, begin.position, end.position), time: Math.min(time, end.time) };
+}

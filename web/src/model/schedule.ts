@@ -1,0 +1,117 @@
+// A schedule maps wall time to places in the run and back, as a chain of linear segments. Playback moves along it in either
+// direction, and the scrubber and the lanes are drawn along it.
+
+import type { Mark } from '../engine/view';
+import type { MomentGroup } from './grouping';
+import { firstWhere } from './sorted';
+
+export type SegmentMode =
+  /** Model time passes: messages travel. */
+  | 'travel'
+  /** Time stands still, so that a moment can be read. */
+  | 'hold'
+  /** A long idle wait, shortened and labelled. */
+  | 'fold';
+
+export interface Segment {
+  mode: SegmentMode;
+  from: Mark;
+  to: Mark;
+  /** The highest position within the segment. The engine finds the exact one from the time. */
+  most: number;
+  /** The moments that a hold shows as one. */
+  group?: MomentGroup;
+  /** ms of wall time from the start of the schedule. */
+  starts: number;
+  ends: number;
+}
+
+export interface PlaybackSchedule {
+  segments: readonly Segment[];
+  length: number;
+}
+
+/** The point of a schedule at a wall time: a model time, and the range of positions that it may belong to. */
+export interface SchedulePoint {
+  time: number;
+  /** The engine finds the exact position within these bounds from the time. They are equal on a hold. */
+  least: number;
+  most: number;
+  segment: Segment;
+}
+
+export class ScheduleBuilder {
+  readonly #segments: Segment[] = [];
+  #place: Mark;
+  #wall = 0;
+
+  constructor(begin: Mark) {
+    this.#place = begin;
+  }
+
+  get place(): Mark {
+    return this.#place;
+  }
+
+  /** What happens at the very end of a segment belongs to the next one, hence the default of `most`. */
+  go(mode: SegmentMode, to: Mark, wall: number, most = Math.max(this.#place.position, to.position - 1)): void {
+    if (wall > 0)
+      this.#segments.push({ mode, from: this.#place, to, most, starts: this.#wall, ends: this.#wall + wall });
+    this.#wall += Math.max(0, wall);
+    this.#place = to;
+  }
+
+  /** Adds a pause at a moment. */
+  hold(group: MomentGroup, wall: number): void {
+    if (wall <= 0) return;
+    const { place } = group;
+    const segment: Segment = {
+      mode: 'hold',
+      from: place,
+      to: place,
+      most: place.position,
+      starts: this.#wall,
+      ends: this.#wall + wall,
+    };
+    this.#segments.push(group.count > 1 ? { ...segment, group } : segment);
+    this.#wall += wall;
+    this.#place = place;
+  }
+
+  build(): PlaybackSchedule {
+    return { segments: this.#segments, length: this.#wall };
+  }
+}
+
+export function placeAt(schedule: PlaybackSchedule, wall: number): SchedulePoint | undefined {
+  const segment = schedule.segments[Math.max(0, firstWhere(schedule.segments, ({ starts }) => starts > wall) - 1)];
+  if (segment === undefined) return undefined;
+  const fraction = Math.min(1, Math.max(0, (wall - segment.starts) / (segment.ends - segment.starts)));
+  const time = segment.from.time + fraction * (segment.to.time - segment.from.time);
+  if (fraction === 1 && segment.to.position > segment.most)
+    return { time, least: segment.to.position, most: segment.to.position, segment };
+  return { time, least: segment.from.position, most: segment.most, segment };
+}
+
+/** The wall time at which a place is reached, or with `last` the time at which it is left. */
+export function wallOf({ segments, length }: PlaybackSchedule, place: Mark, last = false): number {
+  // Segments are sorted by both start and end.
+  const i = last
+    ? firstWhere(segments, ({ from }) => isAfter(from, place)) - 1
+    : firstWhere(segments, ({ to }) => !isAfter(place, to));
+  const segment = segments[i];
+  if (segment === undefined) return last ? 0 : length;
+  return wallWithin(segment, place, last);
+}
+
+function wallWithin(segment: Segment, place: Mark, last: boolean): number {
+  if (segment.mode === 'hold') return last ? segment.ends : segment.starts;
+  const span = segment.to.time - segment.from.time;
+  const fraction = span === 0 ? Number(isAfter(place, segment.from)) : (place.time - segment.from.time) / span;
+  return segment.starts + Math.min(1, Math.max(0, fraction)) * (segment.ends - segment.starts);
+}
+
+/** Compares by time, then by position. */
+function isAfter(a: Mark, b: Mark): boolean {
+  return a.time > b.time || (a.time === b.time && a.position > b.position);
+}

@@ -1,0 +1,33 @@
+// The notes shown while a wait is skipped, and when playback stops because nothing happens.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Send } from '../model/intent';
+import type { State } from '../model/state';
+import { frameWords } from '../text/frame';
+import { say } from '../text/messages';
+import { crowd, folded, stoppedWords } from '../text/time';
+
+/** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story step. */
+export function playbackNote({ passing, playing, shown, pace }: State): string {
+  if (passing?.fold != null) return folded(passing.fold, playing === 'backwards');
+  if (passing?.crowd != null) return crowd(passing.crowd);
+  if (shown === null) return '';
+  if (shown.live) return pace.kind === 'event' ? frameWords.slowed : '';
+  const { captions } = shown.timeline;
+  const step = captions.findLastIndex(({ position }) => position <= shown.position) + 1;
+  return step === 0 || shown.narration !== null ? '' : frameWords.stepOf(step, captions.length);
+}
+
+/** Says why playback stopped, and offers the next timer, preferably one that is not routine. */
+export function stoppedNote({ stopped, lanesOpen }: State, send: Send): TemplateResult | typeof nothing {
+  if (stopped === null) return nothing;
+  const { next, looked } = stopped;
+  if (next === null) return html`<p class="note">${stoppedWords.nothingAtAll}</p>`;
+  if (looked === null) return html`<p class="note">${stoppedWords.atItsEnd}</p>`;
+  if (!lanesOpen) return html`<p class="note stopped">${frameWords.settled}</p>`;
+  return html`<div class="note stopped">
+    <p>${frameWords.settled}</p>
+    <p>${frameWords.nextTimer} <strong>${say(next.due)}</strong>. <span class="quiet">${say(next.effect)}</span>
+      <button type="button" class="quiet-button" @click=${() => send({ want: 'go-ahead', time: next.time })}>${stoppedWords.goThere}</button></p>
+  </div>`;
+}

@@ -1,0 +1,33 @@
+// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
+
+import { language } from '../text/language';
+
+const narrow = /[iIjlt.,;:'|!()[\] f·]/;
+const wide = /[mwMW@%—…★☆✓✕]/;
+const tall = /[A-Z0-9]/;
+
+const emsOf = (letter: string) =>
+  narrow.test(letter) ? 0.32 : wide.test(letter) ? 0.92 : tall.test(letter) ? 0.66 : 0.56;
+const latin1 = Array.from({ length: 256 }, (_, code) => emsOf(String.fromCharCode(code)));
+
+/** Width in px at the given font size. */
+export function textWidth(text: string, size: number, { bold = false, mono = false } = {}): number {
+  let ems = 0;
+  for (const letter of text) {
+    if (letter >= '\u2e80') ems += 1.05;
+    else if (mono) ems += 0.61;
+    else ems += latin1[letter.charCodeAt(0)] ?? emsOf(letter);
+  }
+  return ems * size * (bold ? 1.05 : 1);
+}
+
+/** How many lines the text takes when it wraps at spaces, and after Chinese characters. */
+export function lineCount(text: string, width: number, size: number): number {
+  let [lines, line] = [1, ''];
+  for (const word of text.split(language ? / |(?<=[\u2e80-\uffef])/ : ' ')) {
+    const longer = `${line} ${word}`.trim();
+    if (line === '' || textWidth(longer, size) <= width) line = longer;
+    else [lines, line] = [lines + 1, word];
+  }
+  return lines;
+}
