@@ -8,11 +8,11 @@ use std::sync::Arc;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
-use crate::facts::{StoryContext, holds, node};
+use crate::facts::{StoryContext, can_apply, holds};
 use crate::language::command::{Command, Line};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::lesson::{Goal, GoalKind, Lines, Move};
-use crate::language::value::{At, NodeName};
+use crate::language::value::At;
 use crate::runner::Mark;
 
 #[derive(Clone, Debug, Default)]
@@ -178,7 +178,7 @@ impl Attempt {
         let ending = self.ending.filter(|(from, _)| *from < position);
         let is_over = ending.and_then(|(_, to)| to).is_some_and(|to| to <= position);
         let available = self.challenge.moves.iter().enumerate().map(|(index, allowed)| {
-            ending.is_none() && !self.is_used_up(index, position) && applies(&allowed.line.command, cluster)
+            ending.is_none() && !self.is_used_up(index, position) && applies(&allowed.line, cluster)
         });
         let counted_to = solved_at.map_or(position, |solved| solved.position);
         Verdict {
@@ -203,18 +203,9 @@ fn is_same_move(allowed: &Line, line: &Line) -> bool {
 }
 
 /// Whether the processes that a move names are in a state in which it does something.
-fn applies(command: &Command, cluster: &Cluster) -> bool {
-    let all = |names: &[NodeName], is_up: bool, is_paused: Option<bool>| {
-        names.iter().all(|name| {
-            let slot = node(cluster, name).and_then(|id| cluster.slot(id));
-            slot.is_some_and(|slot| slot.process.is_some() == is_up && is_paused.is_none_or(|is| is == slot.paused))
-        })
-    };
-    match command {
-        Command::Crash(names) | Command::Stop(names) => all(names, true, None),
-        Command::Start(names) => all(names, false, None),
-        Command::Pause(names) => all(names, true, Some(false)),
-        Command::Resume(names) => all(names, true, Some(true)),
-        _ => true,
-    }
+fn applies(line: &Line, cluster: &Cluster) -> bool {
+    use Command::{Crash, Pause, Resume, Start, Stop};
+    let (Crash(names) | Stop(names) | Start(names) | Pause(names) | Resume(names)) = &line.command else { return true };
+    let applicable = names.iter().filter(|name| can_apply(&line.command, name, cluster)).count();
+    if line.racks.is_empty() { applicable == names.len() } else { applicable > 0 }
 }

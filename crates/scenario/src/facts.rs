@@ -1,5 +1,6 @@
 //! Evaluates conditions: resolves a story's names to ids and reads each subject's facts from the current state.
 
+mod capacity;
 mod group;
 mod ledger;
 mod raft;
@@ -24,6 +25,7 @@ pub use simulation::names::{node_name, partition_name, role, send_error};
 use simulation::queries::Role;
 use simulation::world::World;
 
+use crate::language::command::Command;
 use crate::language::condition::{Condition, ExpectedValue, FactKind, FactValue, Subject};
 use crate::language::formula::Formula;
 use crate::language::value::{NodeName, PartitionName};
@@ -37,6 +39,16 @@ pub fn node(cluster: &Cluster, name: &NodeName) -> Option<NodeId> {
         NodeName::Role(name) => cluster.controller_named(name).map(NodeId::Controller),
         NodeName::Client(name) => cluster.client_named(name).map(NodeId::Client),
     }
+}
+
+/// Whether a process is in a state in which a command such as `crash` or `start` does something.
+pub(crate) fn can_apply(command: &Command, name: &NodeName, cluster: &Cluster) -> bool {
+    node(cluster, name).and_then(|id| cluster.slot(id)).is_some_and(|slot| match command {
+        Command::Start(_) => slot.process.is_none(),
+        Command::Pause(_) => slot.process.is_some() && !slot.paused,
+        Command::Resume(_) => slot.process.is_some() && slot.paused,
+        _ => slot.process.is_some(),
+    })
 }
 
 /// Resolves a partition's name. If its topic has been deleted, this is the last topic that had the name.
@@ -66,8 +78,8 @@ pub struct NamedRequest {
     pub at: Position,
     /// Identifies the response; `None` if the tool sent no request.
     pub tag: Option<u32>,
-    /// The tool's output, if it refused to send the request.
-    pub refused: Option<Printout>,
+    /// The tool's output, if it does not follow from the response: the tool refused to send the request, or sent several.
+    pub printout: Option<Printout>,
 }
 
 impl StoryContext {
@@ -126,7 +138,11 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
             partition(cluster, of).and_then(|partition| replica_fact(cluster, BrokerId(*broker), partition, name))
         }
         Subject::Partition(of) => partition(cluster, of).and_then(|partition| partition_fact(cluster, partition, name)),
-        Subject::Server(server) => node(cluster, server).and_then(|id| server_fact(cluster, id, name)),
+        Subject::Server(server) => node(cluster, server)
+            .and_then(|id| capacity::of_broker(world, id, name).or_else(|| server_fact(cluster, id, name))),
+        Subject::Producer(producer) if name.ends_with("latency") => {
+            cluster.client_named(producer).and_then(|id| capacity::latency(world, id, name, context.begin_time))
+        }
         Subject::Producer(producer) => cluster
             .client_named(producer)
             .map(|id| ledger::of_producer(history, id, name).unwrap_or_else(|| producer_fact(world, id, name))),
@@ -182,6 +198,8 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     match name {
         "leo" => return log.map(|log| offset(log.log_end_offset())),
         "log" => return log.map(|log| keys(log.batches(), log.log_start_offset())),
+        "size" => return log.map(|log| capacity::bytes(log.size_in_bytes())),
+        "backlog" => return Some(capacity::bytes(cluster.backlog(broker, partition))),
         "log-start" => return log.map(|log| offset(log.log_start_offset())),
         "flushed" => return log.map(|log| offset(log.recovery_point())),
         "epochs" => {
@@ -262,9 +280,18 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
             LeaderRecoveryState::Recovering => "recovering".into(),
             LeaderRecoveryState::Recovered => "recovered".into(),
         }),
-        "leo" | "hw" | "log" | "read-committed" | "last-stable-offset" | "last-stable-offset-held-by" => {
-            replica_fact(cluster, cluster.acting_leader(partition)?.0, partition, name)?
+        "reassigning" => {
+            let is_idle = registration.adding_replicas.is_empty() && registration.removing_replicas.is_empty();
+            FactValue::Text((!is_idle).to_string())
         }
+        "leo"
+        | "hw"
+        | "log"
+        | "log-start"
+        | "size"
+        | "read-committed"
+        | "last-stable-offset"
+        | "last-stable-offset-held-by" => replica_fact(cluster, cluster.acting_leader(partition)?.0, partition, name)?,
         _ => return None,
     })
 }

@@ -6,7 +6,7 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::Millis;
-use replication::log::record::{Payload, Record};
+use replication::log::record::Record;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch};
 use replication::message::Request;
 use replication::message::delete_records::DeleteRecordsRequest;
@@ -98,7 +98,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
 fn batch(world: &World, sender: ClientId, records: &Records, timestamp: i64) -> RecordBatch {
     let sent = world.truth.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
     let records = (sent..).zip(records.texts()).map(|(n, (key, value))| {
-        Record::new(RecordId { producer: sender, n }, timestamp, Payload::new(key.as_deref(), value.as_deref()))
+        Record::new(RecordId { producer: sender, n }, timestamp, records.payload(key.as_deref(), value.as_deref()))
     });
     RecordBatch::of(records.collect())
 }

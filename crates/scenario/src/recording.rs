@@ -53,6 +53,7 @@ impl OutputWriter {
         let text = &executed.line.text;
         match &executed.line.command {
             Command::Say { headline, .. } => self.add(executed.from.time, &format!("  -- {headline}")),
+            Command::VerifyReassignment { .. } => {}
             _ if executed.line.group.acts() && executed.line.tool.is_none() => {
                 self.add(executed.from.time, &format!("> {text}"))
             }
@@ -103,6 +104,13 @@ fn happening(cluster: &Cluster, step: &Step) -> String {
             format!("a message between {} and {} is lost", name(connection.from), name(connection.to))
         }
         StepKind::TimerFired { node, timer, .. } => format!("{}: timer {timer:?}", name(*node)),
+        StepKind::Transferred { connection, direction } => {
+            let (from, to) = match direction {
+                Direction::Request => (connection.from, connection.to),
+                Direction::Response => (connection.to, connection.from),
+            };
+            format!("{} has sent the last byte of a message to {}", name(from), name(to))
+        }
         StepKind::TimerOverdue { node, timer } => format!("{}: timer {timer:?} is overdue", name(*node)),
         StepKind::Deferred { node } => format!("{} gets what waited for it", name(*node)),
         StepKind::FeedRecord { client } => format!("the application of {} sends", name(NodeId::Client(*client))),

@@ -15,6 +15,7 @@ mod kafka_tool;
 mod lesson;
 mod processes;
 mod raft;
+mod reassignment;
 mod requests;
 pub mod txn;
 mod waiting;

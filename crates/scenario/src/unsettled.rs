@@ -46,6 +46,7 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::SessionRuns(broker) => format!("the session of {broker} has not expired yet"),
         NotSettled::NoActiveController => "the controllers have not elected a leader".into(),
         NotSettled::QuorumMember(node, what) => format!("{} {what}", node_name(cluster, node)),
+        NotSettled::Recovering(broker) => format!("{broker} is recovering its logs"),
         NotSettled::NotUnfenced(broker) => format!("{broker} is still fenced"),
         NotSettled::MetadataBehind { broker, applied, end } => {
             format!("{broker} has applied metadata up to {applied} of {end}")

@@ -1,5 +1,7 @@
 //! Completions at the end of a story's text, from the registry of commands and the names that the lines above declare.
 
+use replication::base::set::Set;
+
 use super::argument_of;
 use crate::language::declared::{Client, Declarations};
 use crate::language::line;
@@ -74,7 +76,10 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
 fn values(kind: Kind, above: &str) -> Vec<String> {
     use Kind::*;
     let mut all = Vec::from_iter(kind.choices().iter().map(ToString::to_string));
-    if !matches!(kind, Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Entity | Focus) {
+    if !matches!(
+        kind,
+        Side | Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Entity | Focus
+    ) {
         return all;
     }
     let declared = declared_by(above);
@@ -82,11 +87,14 @@ fn values(kind: Kind, above: &str) -> Vec<String> {
     for (index, id) in declared.brokers().iter().enumerate() {
         if kind == Links {
             all.extend(declared.brokers()[index + 1..].iter().map(|other| format!("b{id}-b{other}")));
-        } else if is_any || matches!(kind, Broker | Server | Process) {
+        } else if is_any || matches!(kind, Broker | Server | Process | Side) {
             all.push(format!("b{id}"));
         }
     }
-    if is_any || matches!(kind, Server | Process) {
+    if matches!(kind, Broker | Server | Process | Side) {
+        all.extend(Set::from_iter(declared.racks.values()).iter().map(|rack| format!("rack={rack}")));
+    }
+    if is_any || matches!(kind, Server | Process | Side) {
         all.extend(declared.controllers().iter().map(|id| format!("c{id}")));
     }
     for (topic, partitions) in &declared.topics {

@@ -9,7 +9,7 @@ use crate::language::declared::Declarations;
 use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank, tokens};
 use crate::language::value::Kind;
-use crate::language::{line, split};
+use crate::language::{line, racks, split};
 use crate::story::{split_recorded, text_lines};
 
 /// The first line of a story whose names are replaced. Links hold it, so its wording must stay.
@@ -47,6 +47,8 @@ enum Role {
     NewPartition,
     Topic,
     Rack,
+    /// Processes or a connection, with racks among them: `rack=a,c1`, `b1-rack=a`.
+    RackTarget,
     Group,
     /// A topic, a group, a process or a partition.
     Entity,
@@ -73,6 +75,10 @@ fn parse(text: &str, declared: &mut Declarations) -> Vec<Vec<(Token, Role)>> {
         } else if let Some((spec, arguments)) = command {
             let mut parsed = vec![(plain(spec.name), Role::Command)];
             for (index, word) in arguments.iter().enumerate() {
+                if racks::is_accepted_by(spec) && racks::is_named_in(word) {
+                    parsed.push((plain(&word.whole()), Role::RackTarget));
+                    continue;
+                }
                 let arg = argument_of(spec, &arguments[..index], word.key.as_deref());
                 let name = word.key.as_deref().or(arg.map(|arg| arg.name)).unwrap_or_default();
                 parsed.push((word.clone(), role(spec.name, name, arg.map(|arg| arg.kind))));
@@ -133,6 +139,7 @@ impl Names {
         let written = line.iter().map(|(word, role)| {
             let text = match role {
                 Role::Command => word.text.clone(),
+                Role::RackTarget => self.in_rack_target(&word.text),
                 Role::Group => self.groups.get("group", &word.text).unwrap_or_default(),
                 _ => self.in_text(&word.text, *role),
             };
@@ -141,6 +148,26 @@ impl Names {
             Token { key, text, ..word.clone() }.written()
         });
         Vec::from_iter(written).join(" ")
+    }
+
+    /// Replaces the rack after each `rack=`, `rack:` or comma. A rack's name may contain dashes, so the longest one wins.
+    fn in_rack_target(&self, text: &str) -> String {
+        let (mut result, mut rest) = (String::new(), text);
+        while let Some(index) = rest.find(['=', ':', ',']) {
+            result.push_str(&rest[..=index]);
+            rest = &rest[index + 1..];
+            let is_next = |name: &str| {
+                rest.split_at_checked(name.len()).is_some_and(|(start, after)| {
+                    start.eq_ignore_ascii_case(name) && (after.is_empty() || after.starts_with([',', '-', '>', ':']))
+                })
+            };
+            let known = self.racks.0.iter().filter(|(name, _)| is_next(name));
+            if let Some((name, number)) = known.max_by_key(|(name, _)| (name.len(), rest.starts_with(*name))) {
+                result += &format!("rack{number}");
+                rest = &rest[name.len()..];
+            }
+        }
+        result + rest
     }
 
     /// Replaces each run of the characters that names consist of.

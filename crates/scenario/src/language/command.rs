@@ -15,7 +15,7 @@ use simulation::raft::Setup;
 use simulation::restore::GivenTopic;
 use tools::CommandLine;
 
-use replication::log::record::numbered;
+use replication::log::record::{Payload, numbered};
 
 use super::condition::Condition;
 use super::formula::Formula;
@@ -87,6 +87,8 @@ pub struct Line {
     pub command: Command,
     /// Set if the line calls one of Kafka's tools. `command` is then the story command that does the same.
     pub tool: Option<Arc<CommandLine>>,
+    /// The racks that the line names. `command` has their brokers; those to which it cannot apply are skipped.
+    pub racks: Vec<String>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -163,6 +165,27 @@ pub enum Command {
     SlowDisk {
         brokers: Vec<NodeName>,
         per_append: u64,
+    },
+    /// Sets the rate of the network, the disk or both, in bytes per second; `None` removes the limit.
+    Bandwidth {
+        brokers: Vec<BrokerId>,
+        rate: Option<u64>,
+        network: bool,
+        disk: bool,
+    },
+    /// Sets the size of the disk; `None` removes the limit.
+    Capacity {
+        brokers: Vec<BrokerId>,
+        bytes: Option<u64>,
+    },
+    /// Cuts every connection between the two sides.
+    Split([Vec<NodeName>; 2]),
+    /// One command for each broker or connection of a rack.
+    Each(Vec<Command>),
+    /// kafka-reassign-partitions --verify, where it may clear throttles. No replicas means the partition's current target.
+    VerifyReassignment {
+        plan: Vec<(PartitionName, Vec<i32>)>,
+        preserve_throttles: bool,
     },
     Isolate(Vec<NodeName>),
     Cut(LinksName),
@@ -246,6 +269,8 @@ pub struct AdminRequest {
     pub name: Option<String>,
     /// `--additional` of kafka-reassign-partitions: without it the tool refuses to start a second reassignment.
     pub additional: bool,
+    /// `--throttle` of kafka-reassign-partitions, in bytes per second.
+    pub throttle: Option<u64>,
 }
 
 /// The cluster and its static configuration.
@@ -293,9 +318,20 @@ pub struct Records {
     pub first: i64,
     /// Numbers are padded with zeros to this width.
     pub digits: u8,
+    /// The size of each value in bytes, if it is not that of its text.
+    pub size: Option<u64>,
 }
 
 impl Records {
+    /// The payload of a record with this key and value.
+    pub fn payload(&self, key: Option<&str>, value: Option<&str>) -> Payload {
+        let payload = Payload::new(key, value);
+        match self.size {
+            Some(size) => payload.with_value_size(size as u32),
+            None => payload,
+        }
+    }
+
     /// Key and value of each record.
     pub fn texts(&self) -> impl Iterator<Item = (Option<String>, Option<String>)> {
         (self.first..self.first + self.count).map(|n| {

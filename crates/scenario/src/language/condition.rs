@@ -8,6 +8,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::set::Set;
 use std::fmt;
 
+use super::amount::bytes_per_second;
 use super::declared::{Client, Declarations};
 use super::error::{Code, StoryError, choices};
 use super::raft::QUORUM;
@@ -54,6 +55,8 @@ pub enum FactKind {
     Number,
     /// A length of time, or a range such as `30s..45s`.
     Time,
+    /// Bytes or bytes per second, a range such as `1MB..2MB`, or `none`.
+    Bytes,
     /// A word or text.
     Text,
     /// Broker ids separated by commas, in any order; empty for none.
@@ -121,6 +124,8 @@ static REPLICA: &[FactSpec] = &[
     ),
     fact("read-committed", FactKind::Text, "the records of `log` that a read_committed consumer receives"),
     fact("contains", FactKind::Text, "holds if `log` has this key"),
+    fact("size", FactKind::Bytes, "the size of its log"),
+    fact("backlog", FactKind::Bytes, "the part of the leader's log that it has not copied yet"),
 ];
 static PARTITION: &[FactSpec] = &[
     fact("leader", FactKind::Broker, "in the controller's metadata"),
@@ -149,6 +154,9 @@ static PARTITION: &[FactSpec] = &[
     fact("read-committed", FactKind::Text, "the records of `log` that a read_committed consumer receives"),
     fact("contains", FactKind::Text, "holds if `log` has this key"),
     fact("isr-size", FactKind::Number, "the number of replicas in the ISR"),
+    fact("log-start", FactKind::Number, "log start offset of the leader"),
+    fact("size", FactKind::Bytes, "the size of the leader's log"),
+    word_fact("reassigning", &["true", "false"], "true while a reassignment is running, else false"),
 ];
 static SERVER: &[FactSpec] = &[
     word_fact(
@@ -162,6 +170,18 @@ static SERVER: &[FactSpec] = &[
         "log directories renamed for deletion, sorted: orders-0-delete,orders-1-stray; or none",
     ),
     fact("restarts", FactKind::Number, "the number of times it has been restarted"),
+    word_fact(
+        "disk",
+        &["ok", "recovering", "full"],
+        "of a broker: recovering while it checks its logs after an unclean stop, full if it has halted for lack of space, else ok",
+    ),
+    fact(
+        "disk-used",
+        FactKind::Bytes,
+        "the size of a broker's logs, and of deleted files that have not been removed yet",
+    ),
+    fact("leader-throttle", FactKind::Bytes, "a broker's leader.replication.throttled.rate, or none"),
+    fact("follower-throttle", FactKind::Bytes, "a broker's follower.replication.throttled.rate, or none"),
     // Metrics of brokers.
     fact("UnderReplicatedPartitions", FactKind::Number, "partitions it leads that have replicas outside the ISR"),
     fact("UnderMinIsrPartitionCount", FactKind::Number, "partitions it leads whose ISR is below min.insync.replicas"),
@@ -215,6 +235,12 @@ static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
     fact("failed", FactKind::Number, "records failed permanently so far"),
+    fact("latency", FactKind::Time, "from send() to the acknowledgement, of the newest acknowledged record"),
+    fact(
+        "max-latency",
+        FactKind::Time,
+        "the longest that a record sent since `begin` has waited for its result, or is still waiting",
+    ),
     fact("lost", FactKind::Number, "acknowledged records that the partition has lost"),
     fact("duplicated", FactKind::Number, "records that are in the leader's log more than once"),
     word_fact(
@@ -538,6 +564,16 @@ impl ExpectedValue {
                 range
                     .map(|(a, b)| ExpectedValue::Times(a, b))
                     .ok_or_else(|| bad("expected a time or a range such as 30s..45s"))
+            }
+            FactKind::Bytes if lower == "none" => Ok(ExpectedValue::Text(lower)),
+            FactKind::Bytes => {
+                let amount = |text: &str| i64::try_from(bytes_per_second(text)?).ok();
+                let (from, to) = text.split_once("..").unwrap_or((text, text));
+                let to = if to.is_empty() { Some(i64::MAX) } else { amount(to) };
+                let range = amount(from).zip(to).filter(|(from, to)| from <= to);
+                range
+                    .map(|(from, to)| ExpectedValue::Numbers(from, to))
+                    .ok_or_else(|| bad("expected a size such as 500KB, or a range such as 1MB..2MB"))
             }
             FactKind::Text if fact.words.is_empty() => Ok(ExpectedValue::Text(text.into())),
             FactKind::Text => {

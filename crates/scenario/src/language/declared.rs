@@ -42,6 +42,10 @@ pub struct DeclaredCluster {
 pub struct Declarations {
     pub cluster: Option<DeclaredCluster>,
     pub quorum: Option<Box<DeclaredQuorum>>,
+    /// The rack of each broker that has one.
+    pub racks: Map<i32, String>,
+    /// Some line has set a replication throttle, so verifying a reassignment may change the cluster.
+    pub has_throttles: bool,
     /// Topics with their number of partitions.
     pub topics: Map<String, i32>,
     /// What `given` lines have described, until `restore` takes it.
@@ -94,6 +98,10 @@ impl Declarations {
             "cluster" => {
                 let named = line.split([' ', '=', ',']).filter_map(|id| id.parse().ok());
                 let brokers = (1..=limits::BROKERS as i32).chain(named).collect::<Set<_>>().into_iter().collect();
+                let racks = line.split_whitespace().filter_map(|word| word.strip_prefix("racks="));
+                for (id, rack) in (1..).zip(racks.flat_map(|racks| racks.split(','))) {
+                    self.racks.entry(id).or_insert_with(|| rack.into());
+                }
                 if line.contains("controller") && self.cluster.is_none() {
                     let (controllers, config) = (Vec::clone(&brokers), Default::default());
                     self.quorum = Some(Box::new(DeclaredQuorum {

@@ -51,6 +51,7 @@ codes! {
     NoCluster = "no-cluster" "{} needs a cluster",
     ClusterTwice = "cluster-twice" "a second {}",
     UnknownBroker = "unknown-broker" "unknown broker {}",
+    UnknownRack = "unknown-rack" "unknown rack {}",
     UnknownNode = "unknown-node" "unknown process {}",
     UnknownTopic = "unknown-topic" "unknown topic {}",
     UnknownPartition = "unknown-partition" "unknown partition {}",

@@ -2,7 +2,9 @@
 
 use std::fmt::Write;
 
-use replication::base::config::{BrokerConfig, ConsumerConfig, ControllerConfig, ProducerConfig, Setting, TopicConfig};
+use replication::base::config::{
+    BrokerConfig, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig, Setting, TopicConfig,
+};
 use replication::base::rule::Rule;
 use replication::base::set::Set;
 
@@ -75,10 +77,9 @@ fn command(out: &mut String, spec: &Spec) {
     out.push('\n');
     // A positional argument without help text gets a bullet only if its name in the usage line does not say what is
     // allowed.
-    let words = spec
-        .words
-        .iter()
-        .filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Entity | Kind::Focus));
+    let words = spec.words.iter().filter(|arg| {
+        !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Side | Kind::Entity | Kind::Focus)
+    });
     let words = words.map(|arg| argument(&arg.name.to_ascii_uppercase(), arg));
     let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
@@ -115,9 +116,10 @@ fn argument(written: &str, arg: &Arg) -> String {
     }
 }
 
-static SCOPES: [(&str, &[Setting]); 5] = [
+static SCOPES: [(&str, &[Setting]); 6] = [
     ("topic", TopicConfig::SETTINGS),
     ("broker", BrokerConfig::SETTINGS),
+    ("running broker", DynamicBrokerConfig::SETTINGS),
     ("controller", ControllerConfig::SETTINGS),
     ("producer", ProducerConfig::SETTINGS),
     ("consumer", ConsumerConfig::SETTINGS),
@@ -186,7 +188,7 @@ fn conditions(out: &mut String) {
         "\n## Facts\n\n\
          `expect` and `run until` take a subject and facts about it. A replica's facts are what that broker believes; a\n\
          partition's are the controller's record and the leader's offsets. The two can disagree.\n\n\
-         Numbers and times can be ranges: `3..5`, `30s..45s`, or `3..` for at least 3. Brokers are ids in any order, `1,2,3`, or `none`.\n\n\
+         Numbers, times and bytes can be ranges: `3..5`, `30s..45s`, `1MB..2MB`, or `3..` for at least 3. Brokers are ids in any order, `1,2,3`, or `none`.\n\n\
          `expect`, `answer` and `goal` can join conditions with `not`, `and` and `or`, which bind in that order:\n\
          `expect not orders-0 contains=order-1 or shop lost=0 and shop failed=0`. The lab skips such an `expect`.\n",
     );
@@ -199,6 +201,7 @@ fn conditions(out: &mut String) {
             let form = match fact.kind {
                 FactKind::Number => "number",
                 FactKind::Time => "time",
+                FactKind::Bytes => "bytes",
                 FactKind::Text => "text",
                 FactKind::Brokers => "brokers",
                 FactKind::Broker => "broker",

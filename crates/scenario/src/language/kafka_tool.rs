@@ -15,6 +15,7 @@ use super::error::{Code, StoryError};
 use super::parse::plain_line;
 use super::raft::DeclaredQuorum;
 use super::token::is_blank;
+use crate::printed::Tool;
 
 /// Returns `None` if the line does not call one of Kafka's tools.
 pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Option<Result<Line, StoryError>> {
@@ -44,11 +45,15 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
         ));
     }
     let effect = tool.check(declared).map_err(|mistake| error(mistake, at, tool.program()))?;
+    let has_throttles = declared.has_throttles;
     let mut parse = |equivalent: &str| match plain_line(at.0, equivalent, declared) {
         Ok(line) => Ok(line.expect("a tool writes no empty line")),
         Err(error) => Err(StoryError { column: at.1, ..error }),
     };
     let (group, lab, command) = match effect {
+        Effect::Query(Some(Tool::ReassignmentVerify(plan))) if has_throttles => {
+            (Group::Administration, Lab::Runs, Command::VerifyReassignment { plan, preserve_throttles: false })
+        }
         Effect::Query(Some(query)) => (Group::Checking, Lab::Runs, Command::Print(query)),
         Effect::Query(None) => (Group::Checking, Lab::Skips, Command::KafkaTool),
         Effect::Change(Some(equivalent)) => parse(&equivalent).map(|line| (line.group, line.lab, line.command))?,
@@ -66,7 +71,7 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
             (Group::Clients, lab, command)
         }
     };
-    Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)) })
+    Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)), racks: Vec::new() })
 }
 
 fn error(mistake: CommandError, at: (u32, u32), found: &str) -> StoryError {

@@ -24,6 +24,10 @@ pub const PARTITIONS_TOGETHER: i64 = 2_000;
 pub const CLIENTS: usize = 64;
 /// Records of one `produce`.
 pub const RECORDS_AT_ONCE: i64 = 10_000;
+/// Bytes of one record's value.
+pub const RECORD_BYTES: u64 = replication::log::record::MAX_VALUE_BYTES as u64;
+/// Bytes of a disk, and bytes per second of a rate.
+pub const BYTES: u64 = 1_000_000_000_000_000;
 /// Records per second of a producer.
 pub const RATE: i64 = 10_000;
 /// Records of a whole run.

@@ -5,6 +5,7 @@
 //! the argument, and the command's `spec` builds the `Command`. `declared` tracks the names that the story has introduced.
 //! `grammar` generates the story reference.
 
+pub mod amount;
 pub mod command;
 pub mod condition;
 pub mod declared;
@@ -16,6 +17,7 @@ mod kafka_tool;
 pub mod lesson;
 pub mod limits;
 mod parse;
+pub(crate) mod racks;
 pub mod raft;
 mod refusable;
 pub mod registry;

@@ -11,7 +11,7 @@ use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::{At, quoted};
-use super::{kafka_tool, limits};
+use super::{kafka_tool, limits, racks};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
@@ -44,17 +44,28 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     if spec.name == "expect" && Formula::is_compound(&words[1..]) {
         let command = Command::ExpectCompound(Formula::read(&words[1..], at, declared)?);
         let text = words[1..].iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written());
-        return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None }));
+        return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None, racks: Vec::new() }));
     }
-    let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused };
-    read(&mut args, number, &arguments).map_err(|error| match suggest_second_word(&words) {
-        // `run untill …` was taken for `run` with a wrong time.
-        Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
-            StoryError { expected: meant, ..error }
-        }
-        _ => error,
-    })?;
-    let command = (spec.build)(&mut args)?;
+    let racks::Expansion { argument_lists, racks } = racks::expand(spec, &arguments, number, declared)?;
+    let (mut commands, names_rack) = (Vec::new(), !racks.is_empty());
+    for list in &argument_lists {
+        let mut args =
+            Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused, names_rack };
+        read(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
+            // `run untill …` was taken for `run` with a wrong time.
+            Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
+                StoryError { expected: meant, ..error }
+            }
+            _ => error,
+        })?;
+        commands.push((spec.build)(&mut args)?);
+    }
+    let command = if commands.len() == 1 { commands.remove(0) } else { Command::Each(commands) };
+    let sets_throttle = |key: &str| key == "throttle" || key.contains(".throttled.");
+    declared.has_throttles |= arguments.iter().any(|word| word.key.as_deref().is_some_and(sets_throttle));
+    // `reassign verify` only prints, unless it has throttles to clear.
+    let clears_throttles = matches!(command, Command::VerifyReassignment { preserve_throttles: false, .. });
+    let group = if clears_throttles { Group::Administration } else { spec.group };
     let end = words.last().map_or(1, |word| word.end);
     let typed: String = text.chars().take(end as usize - 1).skip(first.column as usize - 1).collect();
     // Traces and the page show the line. It keeps its layout unless something in it was corrected.
@@ -66,14 +77,15 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     } else {
         arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
     };
-    Ok(Some(Line { at, text, group: spec.group, lab: spec.lab, command, tool: None }))
+    Ok(Some(Line { at, text, group, lab: spec.lab, command, tool: None, racks }))
 }
 
 /// Reads a subject and its facts, as `expect` does. There is at least one word.
 pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declarations) -> Result<Condition, StoryError> {
     let command = find("expect", None).expect("it is a command");
     let (at, words) = ((number, words[0].column), corrected(command, words, declared));
-    let mut args = Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false };
+    let mut args =
+        Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false, names_rack: false };
     read(&mut args, number, &words)?;
     args.condition()
 }
@@ -116,7 +128,14 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
 fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
     let spec = args.command;
     let mut positional = spec.words.iter().peekable();
-    for word in words {
+    let last_positional = words.iter().rposition(|word| word.key.is_none());
+    for (index, word) in words.iter().enumerate() {
+        // In `bandwidth b1 b2 10MB/s`, the last word belongs to the argument that follows the repeated one.
+        if Some(index) == last_positional && positional.len() > 1 {
+            positional.next_if(|arg| {
+                args.values.iter().any(|(given, ..)| *given == arg.name) && arg.presence == Presence::Repeated
+            });
+        }
         let at = (number, word.column);
         let text_at = (number, word.text_column);
         let (arg, at) = match &word.key {

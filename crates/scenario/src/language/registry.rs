@@ -4,6 +4,7 @@
 
 mod admin;
 mod arguments;
+mod capacity;
 mod challenges;
 mod checks;
 mod clients;
@@ -34,6 +35,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         clients::COMMANDS,
         requests::COMMANDS,
         processes::COMMANDS,
+        capacity::COMMANDS,
         given::COMMANDS,
         connections::COMMANDS,
         admin::COMMANDS,
@@ -68,9 +70,15 @@ mod tests {
     fn names_are_distinct_and_arguments_stand_in_order() {
         for (place, spec) in COMMANDS.iter().enumerate() {
             assert!(COMMANDS[..place].iter().all(|other| other.name != spec.name), "{}", spec.name);
-            let optional = spec.words.iter().skip_while(|arg| arg.presence == Presence::Required);
+            let optional = spec.words.iter().skip_while(|arg| arg.presence != Presence::Optional);
             assert!(optional.clone().all(|arg| arg.presence != Presence::Required), "{}", spec.name);
-            assert!(spec.words.iter().rev().skip(1).all(|arg| arg.presence != Presence::Repeated), "{}", spec.name);
+            // The parser can tell where a repeated argument ends only if at most one required word follows it.
+            let after_repeated = spec.words.iter().skip_while(|arg| arg.presence != Presence::Repeated).skip(1);
+            assert!(
+                matches!(Vec::from_iter(after_repeated.map(|arg| arg.presence))[..], [] | [Presence::Required]),
+                "{}",
+                spec.name
+            );
         }
     }
 

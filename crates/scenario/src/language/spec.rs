@@ -18,6 +18,7 @@ pub enum MenuTarget {
     /// A member of a quorum.
     Controller,
     Broker,
+    Rack,
     Connection,
     Partition,
     Topic,
@@ -32,6 +33,7 @@ impl MenuTarget {
         match self {
             MenuTarget::Controller => "controller",
             MenuTarget::Broker => "broker",
+            MenuTarget::Rack => "rack",
             MenuTarget::Connection => "connection",
             MenuTarget::Partition => "partition",
             MenuTarget::Topic => "topic",
@@ -137,6 +139,8 @@ pub struct Args<'a> {
     pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.
     pub may_be_refused: bool,
+    /// The line names a rack, which has been replaced with its brokers.
+    pub names_rack: bool,
 }
 
 impl Args<'_> {
@@ -194,6 +198,8 @@ accessors! {
     links: Links => LinksName,
     duration: Duration => u64,
     number: Number => i64,
+    amount: Amount => Option<u64>,
+    side: Side => Vec<NodeName>,
     headers: Headers => Vec<(String, String)>,
     acks: Acks => Acks,
     isolation: Isolation => Isolation,

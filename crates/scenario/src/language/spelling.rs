@@ -5,8 +5,10 @@
 
 use replication::base::config;
 
+use super::amount::bytes_per_second;
 use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
 use super::declared::Declarations;
+use super::racks;
 use super::spec::{Extra, Presence, Spec};
 use super::token::{Token, is_invisible};
 use super::value::{Kind, duration};
@@ -38,6 +40,7 @@ enum Expected {
 /// Every key that the command takes.
 fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
     let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, argument(arg.name, arg.kind))).collect();
+    keys.extend(racks::is_accepted_by(spec).then_some(("rack", Expected::Fact)));
     match spec.extra {
         Extra::Settings(registries) => keys.extend(registries.iter().copied().flatten().map(|setting| {
             (setting.name, if setting.kind == config::Kind::Text { Expected::FreeText } else { Expected::Setting })
@@ -119,15 +122,21 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
     words
 }
 
-/// Whether a blank stands inside a value: `5 s`, `30 s..45 s`, `1, 2, 3`.
+/// Whether a blank stands inside a value: `5 s`, `30 s..45 s`, `10 MB/s`, `1, 2, 3`.
 fn continues(value: &str, next: &str, expected: Expected) -> bool {
-    let is_unit = || {
+    let is_unit = |parse: fn(&str) -> Option<u64>| {
         let unit = next.split("..").next().unwrap_or(next);
-        unit.starts_with(char::is_alphabetic) && duration(&format!("1{}", keyword(unit))).is_some()
+        value.ends_with(|c: char| c.is_ascii_digit())
+            && unit.starts_with(char::is_alphabetic)
+            && parse(&format!("1{}", keyword(unit))).is_some()
     };
+    // `bandwidth` and `capacity` have their amount where a further broker could be.
+    let may_be_amount = matches!(expected, Expected::Argument(Kind::Amount(_)) | Expected::Fact)
+        || expected == Expected::Argument(Kind::Broker) && value.starts_with(|c: char| c.is_ascii_digit());
     let may_be_time = matches!(expected, Expected::Argument(Kind::Duration) | Expected::Fact);
     (expected != Expected::FreeText && value.ends_with(','))
-        || (may_be_time && value.ends_with(|c: char| c.is_ascii_digit()) && is_unit())
+        || (may_be_time && is_unit(duration))
+        || (may_be_amount && is_unit(bytes_per_second))
 }
 
 fn value(typed: String, expected: Expected, declared: &Declarations) -> String {

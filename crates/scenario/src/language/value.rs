@@ -9,9 +9,11 @@ use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
-pub use simulation::names::{PURPOSES, print_duration, purpose_name};
+pub use simulation::names::{PURPOSES, print_bytes, print_duration, purpose_name};
 pub use tools::printed::PartitionName;
 
+use super::amount::Amount;
+pub use super::amount::bytes;
 use super::declared::{Client, Declarations};
 use super::error::{Code, StoryError, choices};
 use super::limits;
@@ -92,6 +94,9 @@ pub enum Kind {
     Name,
     NewLabel,
     Links,
+    /// Processes separated by commas: one side of a split.
+    Side,
+    Amount(Amount),
     /// A process, a topic or a partition.
     Entity,
     /// An entity or a sign. A name of the story wins over a sign of the same name.
@@ -112,7 +117,9 @@ pub enum Kind {
     Replicas,
     /// Ids of brokers or controllers that need not exist yet; may be empty.
     Ids,
-    /// Names separated by commas.
+    /// The name of one rack.
+    Rack,
+    /// Names of racks, separated by commas.
     Racks,
     StartPosition,
     OffsetSpec,
@@ -130,6 +137,9 @@ pub enum Value {
     Sign(Sign),
     Partition(PartitionName),
     Links(LinksName),
+    Side(Vec<NodeName>),
+    /// Bytes, or bytes per second; `None` for `off`.
+    Amount(Option<u64>),
     /// In µs.
     Duration(u64),
     Number(i64),
@@ -177,6 +187,11 @@ impl Kind {
             Kind::Assignment => "replicas per partition, the preferred leader first, such as 1,2,3/2,3,1".into(),
             Kind::Replicas => "broker ids, such as 2,3,4".into(),
             Kind::Ids => "ids separated by commas, such as 2,3,4".into(),
+            Kind::Side => {
+                "brokers, racks, controllers and clients, separated by commas, such as b1,b2 or rack=a,c1".into()
+            }
+            Kind::Amount(amount) => amount.describe(),
+            Kind::Rack => "a name of letters, digits, dots, dashes and underscores".into(),
             Kind::Racks => "a rack per broker, such as a,b,c".into(),
             Kind::StartPosition => "an offset, earliest, latest or saved".into(),
             Kind::OffsetSpec => "latest, earliest, max-timestamp or a timestamp in ms".into(),
@@ -258,7 +273,10 @@ impl Kind {
             Kind::Assignment => assignment(text, at, declared),
             Kind::Ids if text.is_empty() => Ok(Value::Replicas(Vec::new())),
             Kind::Replicas | Kind::Ids => replicas(text, self, at, declared).map(Value::Replicas),
-            Kind::Racks => {
+            Kind::Amount(amount) => amount.read(text, at),
+            Kind::Side => side(text, at, declared),
+            Kind::Rack if text.contains(',') => Err(StoryError { expected: "expected one rack".into(), ..bad() }),
+            Kind::Rack | Kind::Racks => {
                 let racks: Vec<String> = text.split(',').map(String::from).collect();
                 match racks
                     .iter()
@@ -427,6 +445,20 @@ fn record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryErr
     Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
+fn side(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+    let member = |name: &str| {
+        node(name, declared)
+            .ok_or_else(|| StoryError::new(Code::UnknownNode, at, quoted(name), known_processes(declared)))
+    };
+    text.split(',').map(member).collect::<Result<_, _>>().map(Value::Side)
+}
+
+fn known_processes(declared: &Declarations) -> String {
+    let brokers = declared.brokers().iter().map(|id| format!("b{id}"));
+    let controllers = declared.controllers().iter().map(|id| format!("c{id}"));
+    format!("the processes are {}", choices(brokers.chain(controllers).chain(declared.clients.keys().cloned())))
+}
+
 fn links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, StoryError> {
     if text == "all" {
         return Ok(LinksName::All);
@@ -449,15 +481,9 @@ fn links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, Story
         let (from, to) = (node(&ends[..place], declared)?, node(&ends[place + 1..], declared)?);
         (from != to).then_some(LinkName { from, to, purpose, both_ways: c == '-' })
     });
-    found.map(LinksName::One).ok_or_else(|| {
-        let processes = declared
-            .brokers()
-            .iter()
-            .map(|id| format!("b{id}"))
-            .chain(declared.controllers().iter().map(|id| format!("c{id}")));
-        let clients = declared.clients.keys().cloned();
-        unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; the processes are {}", choices(processes.chain(clients))))
-    })
+    found
+        .map(LinksName::One)
+        .ok_or_else(|| unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; {}", known_processes(declared))))
 }
 
 fn count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError> {

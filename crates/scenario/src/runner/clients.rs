@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use replication::base::id::{ClientId, RecordId};
 use replication::base::time::Micros;
-use replication::log::record::{Header, Payload};
+use replication::log::record::Header;
 use replication::message::application::{Command as ClientCommand, RecordToSend, StartPosition};
 use simulation::act::{ClientKind, Operation};
 use simulation::feed::Feed;
@@ -78,7 +78,7 @@ impl Runner {
             .iter()
             .map(|(key, value)| Header { key: key.as_str().into(), value: value.as_str().into() });
         let first = RecordId { producer: id, n: self.history.world().cluster.sent_by(id) };
-        let payload = Payload::new(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
+        let payload = records.payload(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
         let payload = Arc::new(payload.numbered_from(first, records.first, records.digits));
         if let Some(every) = produce.every {
             let (next, left) = (records.first, records.count as u64);

@@ -1,6 +1,7 @@
 //! Resolves the connections that a line names, and acts on them.
 
 use replication::base::id::NodeId;
+use replication::base::set::Set;
 use simulation::act::{Act, Links, Operation};
 use simulation::event::StepKind;
 
@@ -23,6 +24,29 @@ impl Runner {
             }
         }
         Ok(())
+    }
+
+    /// Cuts every connection between two groups. A process that roles or combined nodes put on both sides stays on the
+    /// first.
+    pub(super) fn split(&mut self, sides: &[Vec<NodeName>; 2], at: At) -> Outcome {
+        let mut groups = [Set::new(), Set::new()];
+        for (group, names) in groups.iter_mut().zip(sides) {
+            for name in names {
+                group.extend(self.nodes_in_process(self.node(name, at)?));
+            }
+        }
+        let [side, mut other] = groups;
+        other.retain(|node| !side.contains(node));
+        if other.is_empty() {
+            return Err(StoryError::new(
+                Code::NotPossible,
+                at,
+                "split the network",
+                "all named processes are on one side",
+            ));
+        }
+        let mut pairs = side.iter().flat_map(|from| other.iter().map(|to| Links::both(*from, *to)));
+        pairs.try_for_each(|links| self.operate(Operation::Cut(links), at))
     }
 
     /// Lets held messages through, one after the other, each on its way before the next.

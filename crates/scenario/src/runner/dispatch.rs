@@ -5,6 +5,7 @@ use replication::base::offset::Offset;
 use replication::base::time::Micros;
 use replication::message::application::Command as ClientCommand;
 use simulation::act::{ClientKind, Operation};
+use simulation::bandwidth::Device;
 use simulation::raft::DiskFault;
 
 use super::Runner;
@@ -94,14 +95,28 @@ impl Runner {
             Command::ExpectPrinted { lines, among_others } => self.expect_printed(lines, *among_others, at),
             Command::Print(tool) => return Ok(Some(self.print(tool).output)),
             Command::TraceAll | Command::KafkaTool => Ok(()),
-            Command::Crash(names) => self.on_nodes(names, at, &Operation::Crash),
-            Command::Stop(names) => self.on_nodes(names, at, &Operation::Stop),
+            Command::Each(commands) => self.for_each_member(commands, line),
+            Command::Split(sides) => self.split(sides, at),
+            Command::VerifyReassignment { plan, preserve_throttles } => {
+                return self.verify_reassignment(plan, *preserve_throttles, at).map(Some);
+            }
+            Command::Bandwidth { brokers, rate, network, disk } => {
+                let device = (network != disk).then_some(if *network { Device::Network } else { Device::Disk });
+                brokers
+                    .iter()
+                    .try_for_each(|&broker| self.operate(Operation::Bandwidth { broker, device, rate: *rate }, at))
+            }
+            Command::Capacity { brokers, bytes } => {
+                brokers.iter().try_for_each(|&broker| self.operate(Operation::Capacity { broker, bytes: *bytes }, at))
+            }
+            Command::Crash(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Crash),
+            Command::Stop(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Stop),
             Command::Start(names) => {
-                self.on_nodes(names, at, &Operation::Start)?;
+                self.on_nodes(&self.targets(names, line), at, &Operation::Start)?;
                 names.iter().try_for_each(|name| self.resume_reading(name, at))
             }
-            Command::Pause(names) => self.on_nodes(names, at, &Operation::Pause),
-            Command::Resume(names) => self.on_nodes(names, at, &Operation::Resume),
+            Command::Pause(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Pause),
+            Command::Resume(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Resume),
             Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::PowerLoss)),
             Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::Lost)),
             Command::SlowDisk { brokers, per_append } => {
@@ -113,7 +128,7 @@ impl Runner {
                 self.operate(Operation::Retention { broker, partition, below: Offset(*below) }, at)
             }
             Command::Roll { brokers, wait, max } => {
-                brokers.iter().try_for_each(|name| self.restart(name, *wait, *max, at))
+                self.targets(brokers, line).iter().try_for_each(|name| self.restart(name, *wait, *max, at))
             }
             Command::Configure { process, settings } => self.configure(process, settings, at),
             Command::Rule { rule, on } => self.operate(Operation::SwitchRule { rule: *rule, on: *on }, at),

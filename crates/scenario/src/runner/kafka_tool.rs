@@ -26,14 +26,9 @@ impl Runner {
         }
     }
 
-    /// Returns what the line prints. Our own remarks are comments in it.
+    /// Returns what the line prints.
     pub(super) fn tool_line(&mut self, line: &Line, tool: &CommandLine) -> Result<String, StoryError> {
         let (output, last_action) = self.host_tool(tool, &[], line.at)?;
-        let printed = output.chunks.iter().map(|chunk| match chunk.stream {
-            Stream::Note => format!("# {}\n", chunk.text),
-            _ => chunk.text.clone(),
-        });
-        let mut printed = String::from_iter(printed);
         if output.status != 0 && self.begin.is_none() && line.group.acts() {
             let reason = output.stderr() + &output.notes();
             let reason = reason.lines().find(|line| !line.starts_with("WARNING")).unwrap_or_default();
@@ -43,11 +38,10 @@ impl Runner {
         if let Some(action) = last_action {
             self.queue_run_to(action.time + SECOND, None)?;
         }
-        printed.extend((!printed.is_empty() && !printed.ends_with('\n')).then_some('\n'));
-        Ok(printed)
+        Ok(printed_text(&output))
     }
 
-    fn host_tool(
+    pub(super) fn host_tool(
         &mut self,
         tool: &CommandLine,
         files: &[(&str, &str)],
@@ -58,6 +52,16 @@ impl Runner {
         let output = tool.run(&mut host, files);
         host.limit.map_or(Ok((output, host.last_action)), Err)
     }
+}
+
+/// A tool's output as a story prints it. The model's own remarks become comments.
+pub(super) fn printed_text(output: &Output) -> String {
+    let mut text = String::from_iter(output.chunks.iter().map(|chunk| match chunk.stream {
+        Stream::Note => format!("# {}\n", chunk.text),
+        _ => chunk.text.clone(),
+    }));
+    text.extend((!text.is_empty() && !text.ends_with('\n')).then_some('\n'));
+    text
 }
 
 struct ToolHost<'a> {

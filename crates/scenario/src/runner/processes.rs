@@ -6,7 +6,8 @@ use simulation::act::Operation;
 
 use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
-use crate::language::command::{ClusterLine, RollWait};
+use crate::facts::can_apply;
+use crate::language::command::{ClusterLine, Command, Line, RollWait};
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, NodeName};
 
@@ -43,6 +44,30 @@ impl Runner {
         // Roles are resolved first, because the operations may change them.
         let nodes: Vec<NodeId> = names.iter().map(|name| self.node(name, at)).collect::<Result<_, _>>()?;
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
+    }
+
+    /// The processes that a line acts on. Of a rack, those that are already in the wanted state are left out. If that is
+    /// all of them they are kept, so that the line fails with the reason.
+    pub(super) fn targets(&self, names: &[NodeName], line: &Line) -> Vec<NodeName> {
+        let applies = |name: &&NodeName| can_apply(&line.command, name, &self.history.world().cluster);
+        match !line.racks.is_empty() && names.iter().any(|name| applies(&name)) {
+            true => names.iter().filter(applies).cloned().collect(),
+            false => names.to_vec(),
+        }
+    }
+
+    /// Runs the commands for the members of a rack. It fails only if none of them is possible.
+    pub(super) fn for_each_member(&mut self, commands: &[Command], line: &Line) -> Outcome {
+        let mut errors = Vec::new();
+        let mut member = Line { command: Command::Given, ..line.clone() };
+        for command in commands {
+            member.command = command.clone();
+            match self.command(&member) {
+                Err(error) if error.code != Code::NotPossible => return Err(error),
+                result => errors.extend(result.err()),
+            }
+        }
+        if errors.len() == commands.len() { Err(errors.remove(0)) } else { Ok(()) }
     }
 
     /// The nodes that run in the same process: the node itself and, with combined roles, its broker or controller.

@@ -32,7 +32,13 @@ impl Runner {
                     false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(on_disk) }),
                 };
                 self.administer(
-                    &AdminRequest { request, action: "change the voters", name: name.clone(), additional: true },
+                    &AdminRequest {
+                        request,
+                        action: "change the voters",
+                        name: name.clone(),
+                        additional: true,
+                        throttle: None,
+                    },
                     at,
                 )?;
             }

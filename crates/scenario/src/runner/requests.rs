@@ -36,6 +36,9 @@ impl Runner {
     /// Sends a request to the controller. Before `begin` it waits for the answer, and an unnamed request must succeed.
     pub(super) fn administer(&mut self, admin: &AdminRequest, at: At) -> Outcome {
         let AdminRequest { request, action, name, .. } = admin;
+        if let (Some(rate), Request::AlterPartitionReassignments(plan)) = (admin.throttle, request) {
+            return self.reassign_with_throttle(admin, plan, rate, at);
+        }
         if let Some(printout) = self.refused_by_tool(admin) {
             if name.is_none() {
                 let reason = printout.output.lines().next().unwrap_or_default();
@@ -72,11 +75,11 @@ impl Runner {
     pub fn print(&mut self, tool: &Tool) -> Printout {
         let named = &self.context;
         let answer = |name: &str| named.request(name).and_then(|request| request.tag);
-        let refused = match tool {
-            Tool::Answer(name) => named.request(name).and_then(|request| request.refused.clone()),
+        let stored = match tool {
+            Tool::Answer(name) => named.request(name).and_then(|request| request.printout.clone()),
             _ => None,
         };
-        refused.unwrap_or_else(|| print(&mut self.history, tool, answer))
+        stored.unwrap_or_else(|| print(&mut self.history, tool, answer))
     }
 
     fn admin(&mut self, at: At) -> Result<ClientId, StoryError> {
@@ -103,9 +106,9 @@ impl Runner {
         Ok(tag)
     }
 
-    pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
+    pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, printout: Option<Printout>) {
         let at = self.history.position();
-        let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, refused });
+        let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, printout });
         self.context.requests.extend(named);
     }
 }

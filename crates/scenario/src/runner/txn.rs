@@ -99,6 +99,10 @@ pub fn copy_calls(
             let id = RecordId { producer, n: cluster.sent_by(producer) + records.len() as u32 };
             let payload =
                 Payload::new(read.key().as_deref(), read.value().as_deref()).with_headers(read.headers().to_vec());
+            let payload = match read.payload.value_size() {
+                Some(size) => payload.with_value_size(size),
+                None => payload,
+            };
             records.push(RecordToSend { id, payload: payload.into(), partition: Some(source.partition % partitions) });
         }
     }

@@ -28,12 +28,12 @@ fn act(session: &mut Session, lines: &[&str]) {
     }
 }
 
-fn runs(session: &Session, broker: i32) -> bool {
+fn is_running(session: &Session, broker: i32) -> bool {
     let cluster = &session.history().world().cluster;
     cluster.slots[&NodeId::Broker(BrokerId(broker))].process.is_some()
 }
 
-fn value(session: &Session, client: &str, name: &str) -> String {
+fn client_setting(session: &Session, client: &str, name: &str) -> String {
     let cluster = &session.history().world().cluster;
     let id = cluster.client_named(client).expect("the story starts it");
     let config = &cluster.slots[&NodeId::Client(id)].config.process;
@@ -49,10 +49,10 @@ fn value(session: &Session, client: &str, name: &str) -> String {
 fn one_line_ends_several_processes_and_is_one_act() {
     let mut session = open();
     act(&mut session, &["crash b1 b3"]);
-    assert_eq!([1, 2, 3, 4].map(|id| runs(&session, id)), [false, true, false, true]);
+    assert_eq!([1, 2, 3, 4].map(|id| is_running(&session, id)), [false, true, false, true]);
     assert_eq!(session.acts().filter(|done| done.is_user_action).count(), 1);
     act(&mut session, &["start b1 b3", "run until b3 state=running max=60s"]);
-    assert_eq!([1, 2, 3, 4].map(|id| runs(&session, id)), [true; 4]);
+    assert_eq!([1, 2, 3, 4].map(|id| is_running(&session, id)), [true; 4]);
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn a_line_that_fails_for_one_process_changes_nothing() {
     let error = session.act(end.position, "crash b2 b1").expect_err("b1 is down already");
     assert_eq!(error.code, Code::NotPossible);
     assert_eq!(session.end(), end);
-    assert!(runs(&session, 2));
+    assert!(is_running(&session, 2));
 }
 
 #[test]
@@ -89,8 +89,8 @@ fn a_running_client_gets_other_settings() {
         &mut session,
         &["config producer app linger.ms=200", "config consumer reader isolation.level=read_committed client.rack=a"],
     );
-    assert_eq!(value(&session, "app", "linger.ms"), "200");
-    assert_eq!(value(&session, "reader", "isolation.level"), "read_committed");
+    assert_eq!(client_setting(&session, "app", "linger.ms"), "200");
+    assert_eq!(client_setting(&session, "reader", "isolation.level"), "read_committed");
     // A batch now waits its 200 ms for more records.
     act(
         &mut session,
@@ -103,7 +103,7 @@ fn a_running_client_gets_other_settings() {
     );
     let text = session.text();
     let again = Session::open(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    assert_eq!(value(&again, "app", "linger.ms"), "200");
+    assert_eq!(client_setting(&again, "app", "linger.ms"), "200");
 }
 
 /// All are acknowledged, and none is lost. What was in flight when the leader moved is sent again, and without idempotence it

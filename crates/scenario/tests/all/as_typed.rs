@@ -1,4 +1,5 @@
-//! Stories as people type and save them read like clean ones; a wrong word gets the nearest right one.
+//! The parser accepts stories as people type and save them (capitals, curly quotes, CRLF), and suggests a correction for
+//! a mistyped word.
 
 use scenario::catalog::STORIES;
 use scenario::language::command::Command;
@@ -28,12 +29,12 @@ fn each_word(text: &str, change: impl Fn(&str) -> String) -> String {
     outside_quotes(text, |words| words.split(' ').map(&change).collect::<Vec<_>>().join(" "))
 }
 
-fn curly(line: &str) -> String {
+fn with_curly_quotes(line: &str) -> String {
     let marks = ["", "“"].into_iter().chain(["”", "“"].into_iter().cycle());
     if line.contains('\\') { line.into() } else { marks.zip(line.split('"')).flat_map(<[&str; 2]>::from).collect() }
 }
 
-fn unit_apart(word: &str) -> String {
+fn with_space_before_unit(word: &str) -> String {
     let number = word.strip_suffix("ms").or(word.strip_suffix('s'));
     let number = number.filter(|number| number.ends_with(|c: char| c.is_ascii_digit()));
     number.map_or(word.into(), |number| format!("{number} {}", &word[number.len()..]))
@@ -60,10 +61,10 @@ fn every_shipped_story_reads_the_same_in_every_saved_form() {
             ("indented", each_line(text, |line| format!("\t{line}"))),
             ("tabs", outside_quotes(text, |words| words.replace(' ', "\t"))),
             ("non-breaking blanks", outside_quotes(text, |words| words.replace(' ', "\u{a0}"))),
-            ("curly quotes", each_line(text, curly)),
+            ("curly quotes", each_line(text, with_curly_quotes)),
             ("en dashes", outside_quotes(text, en_dashes)),
             ("em dash for the separator", text.replace("\n---\n", "\n—\n")),
-            ("5 s", each_word(text, unit_apart)),
+            ("5 s", each_word(text, with_space_before_unit)),
             ("blanks around =", outside_quotes(text, |words| words.replace('=', " = "))),
             (
                 "keys in capitals",

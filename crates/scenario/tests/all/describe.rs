@@ -6,8 +6,8 @@ use scenario::story::Story;
 
 const SET_UP: &str = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n";
 
-/// The lines of the partition, after this has happened.
-fn check(lines: &str, expected: &str) {
+/// Runs `lines` after the set-up, and compares the partition's row of the output with `expected`.
+fn check_partition_line(lines: &str, expected: &str) {
     let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap();
     let runner = run(&story).unwrap_or_else(|error| panic!("{error}"));
     let printed = describe(&runner.history.world().cluster, &DescribeOptions::of("t"));
@@ -17,12 +17,12 @@ fn check(lines: &str, expected: &str) {
 
 #[test]
 fn a_partition_is_one_line_with_tabs() {
-    check("", "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: ");
-    check(
+    check_partition_line("", "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: ");
+    check_partition_line(
         "stop b3\nsettle\nstop b2\nsettle",
         "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\tElr: 2\tLastKnownElr: ",
     );
-    check(
+    check_partition_line(
         "stop b3\nsettle\nstop b2\nsettle\nstop b1\nsettle",
         "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1,2,3\tIsr: \tElr: 1,2\tLastKnownElr: 1",
     );

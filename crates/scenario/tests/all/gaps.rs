@@ -9,7 +9,7 @@ use simulation::exemption::{is_exempt, was_ever_exempt};
 use simulation::gaps::Gaps;
 use simulation::group::members_of;
 
-fn played(name: &str, more_lines: &str) -> Runner {
+fn run_story_file(name: &str, more_lines: &str) -> Runner {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}.story"));
     let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{name}: {error}")) + more_lines;
     run(&Story::parse(&text).unwrap()).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -42,7 +42,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
         }),
     ];
     for (name, is_open) in stories {
-        let mut history = played(name, "").history;
+        let mut history = run_story_file(name, "").history;
         let mut was_reached = false;
         history.each_step(0, history.end(), &mut |_, world| {
             was_reached |= world.truth.partitions.values().any(|ghost| is_open(ghost.gaps));
@@ -56,7 +56,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
 fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
     let name = "scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr";
     for (more_lines, expected) in [("", true), ("release all\nsettle\n", false)] {
-        let history = played(name, more_lines).history;
+        let history = run_story_file(name, more_lines).history;
         let partition = history.world().cluster.partition_named("t", 0).unwrap();
         assert!(was_ever_exempt(history.world(), partition));
         assert_eq!(is_exempt(history.world(), partition), expected);
@@ -67,7 +67,7 @@ fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
 fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
     let name = "scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log";
     for (more_lines, expected) in [("run 60s\n", true), ("lose-disk b2\nstart b2\nrun 60s\n", false)] {
-        let mut history = played(name, more_lines).history;
+        let mut history = run_story_file(name, more_lines).history;
         let partition = history.world().cluster.partition_named("__consumer_offsets", 0).unwrap();
         assert_eq!(is_exempt(history.world(), partition), expected);
         assert_eq!(history.check(), []);
@@ -76,7 +76,7 @@ fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
 
 #[test]
 fn reused_offsets_leave_two_members_with_one_partition() {
-    let history = played("scenario/cases/reused_offsets_leave_two_members_with_one_partition", "").history;
+    let history = run_story_file("scenario/cases/reused_offsets_leave_two_members_with_one_partition", "").history;
     let cluster = &history.world().cluster;
     let shard = cluster.group_shard(cluster.partition_named("__consumer_offsets", 0).unwrap()).unwrap();
     let members = members_of(&shard.latest.groups["g"].membership);
@@ -87,22 +87,24 @@ fn reused_offsets_leave_two_members_with_one_partition() {
 #[test]
 fn a_transaction_that_is_not_reopened_is_reported() {
     let name = "lab/stories/a_replica_whose_producers_have_expired_does_not_reopen_a_transaction";
-    let violations = played(name, "").history.check();
+    let violations = run_story_file(name, "").history.check();
     assert_eq!(violations.first().map(|(_, violation)| violation.invariant), Some("I-27"));
 }
 
 #[test]
 fn a_consumer_ahead_of_the_high_watermark_spins() {
     let name = "scenario/cases/a_consumer_ahead_of_the_high_watermark_fetches_without_a_pause";
-    let steps_of_a_second =
-        |before: &str| played(name, &format!("{before}run 1s\n")).history.end() - played(name, before).history.end();
+    let steps_of_a_second = |before: &str| {
+        run_story_file(name, &format!("{before}run 1s\n")).history.end() - run_story_file(name, before).history.end()
+    };
     assert!(steps_of_a_second("") > 1_000);
     assert!(steps_of_a_second("release all\nsettle\n") < 100);
 }
 
 #[test]
 fn a_stale_checkpoint_is_no_exemption_until_it_is_loaded() {
-    let mut history = played("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", "").history;
+    let mut history =
+        run_story_file("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", "").history;
     let partition = history.world().cluster.partition_named("t", 0).unwrap();
     let mut states = Vec::new();
     history.each_step(0, history.end(), &mut |_, world| states.push(is_exempt(world, partition)));

@@ -1,4 +1,5 @@
-//! What stories about groups are refused with, and rows of kafka-consumer-groups that hold a made-up member id.
+//! Tests of consumer groups that a story cannot express: error messages, and rows of kafka-consumer-groups that contain a
+//! generated member id.
 
 use scenario::runner::{Runner, run};
 use scenario::story::Story;

@@ -19,6 +19,7 @@ consumer reporting
 label here
 say start \"Three copies, one leader.\"
 ";
+/// The number of the line after the set-up.
 const FIRST: u32 = 7;
 
 fn error(text: &str) -> (Code, u32, u32, String) {
@@ -28,6 +29,7 @@ fn error(text: &str) -> (Code, u32, u32, String) {
 
 #[test]
 fn every_mistake_has_its_code_and_place() {
+    // A line that follows the set-up, its error code, and the error's column.
     let table: &[(&str, Code, u32)] = &[
         ("say a \"b", Code::UnclosedQuote, 7),
         ("say a \u{7}", Code::ControlCharacter, 7),
@@ -55,6 +57,7 @@ fn every_mistake_has_its_code_and_place() {
         ("kafka-acls.sh --list", Code::NotModelled, 1),
         ("cluster brokers=3", Code::ClusterTwice, 1),
         ("crash b9", Code::UnknownBroker, 7),
+        ("crash rack=a", Code::UnknownRack, 7),
         ("lose-disk order-service", Code::UnknownBroker, 11),
         ("topic x assignment=1,4", Code::UnknownBroker, 20),
         ("expect b9.orders.placed-0 leo=1", Code::UnknownBroker, 8),
@@ -100,6 +103,7 @@ fn every_mistake_has_its_code_and_place() {
         let found = error(&format!("{SET_UP}{line}"));
         assert_eq!((found.0, found.1, found.2), (*code, FIRST, *column), "{line}: {}", found.3);
     }
+    // A whole story, its error code, and the error's line and column.
     let whole: &[(&str, Code, u32, u32)] = &[
         ("# nothing\n", Code::NoCluster, 1, 1),
         ("\nrun 1s", Code::NoCluster, 2, 1),
@@ -143,7 +147,7 @@ fn messages_say_what_was_expected() {
             "expect orders.placed-0 lag=1",
             "line 7, column 24: this subject has no fact lag; the facts of orders.placed-0 are leader, epoch, partition-epoch, \
              isr, elr, last-known-elr, replicas, adding, removing, leo, hw, last-stable-offset, last-stable-offset-held-by, \
-             log, recovery, read-committed, contains, isr-size",
+             log, recovery, read-committed, contains, isr-size, log-start, size, reassigning",
         ),
         (
             "crash",

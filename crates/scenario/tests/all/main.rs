@@ -18,6 +18,7 @@ mod not_modelled;
 mod printed;
 mod questions;
 mod quorum;
+mod racks;
 mod rate;
 mod rules;
 mod session;

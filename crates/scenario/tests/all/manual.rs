@@ -3,7 +3,7 @@
 use scenario::language::grammar;
 use scenario::session::Session;
 
-fn check(story: &str) {
+fn check_runs(story: &str) {
     Session::open(story).unwrap_or_else(|error| panic!("{error}\n{story}"));
 }
 
@@ -12,13 +12,13 @@ fn the_examples_run() {
     let page = grammar::page();
     let examples = Vec::from_iter(page.split("```highwater\n").skip(1));
     assert_eq!(examples.len(), 2);
-    examples.iter().for_each(|example| check(example.split_once("```").unwrap().0));
+    examples.iter().for_each(|example| check_runs(example.split_once("```").unwrap().0));
 }
 
 #[test]
 fn stop_start_and_run_until_return_alike_before_and_after_begin() {
     for begin in ["", "begin"] {
-        check(&format!(
+        check_runs(&format!(
             "cluster brokers=2
             topic t assignment=1,2
             {begin}
@@ -35,5 +35,5 @@ fn stop_start_and_run_until_return_alike_before_and_after_begin() {
 
 #[test]
 fn topic_waits_only_before_begin() {
-    check("cluster brokers=1\ntopic t\nexpect b1.t-0 role=leader\nbegin\ntopic u\nexpect c1 GlobalTopicCount=1");
+    check_runs("cluster brokers=1\ntopic t\nexpect b1.t-0 role=leader\nbegin\ntopic u\nexpect c1 GlobalTopicCount=1");
 }

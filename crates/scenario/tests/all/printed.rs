@@ -12,14 +12,14 @@ fn check(story: &str) {
     run(&story).map(drop).unwrap_or_else(|error| panic!("{error}"));
 }
 
-/// The code of the mistake that this story makes.
-fn mistake(story: &str) -> Code {
+/// The code of the error with which this story's run fails.
+fn error_code(story: &str) -> Code {
     let story = Story::parse(story).unwrap_or_else(|error| panic!("{error}"));
     run(&story).map(drop).expect_err("it is wrong").code
 }
 
 /// Three partitions: t-0 whole, t-1 with one replica of two in sync, t-2 without a leader.
-const TROUBLED: &str = "
+const DEGRADED_CLUSTER: &str = "
 cluster brokers=3
 topic t assignment=1,2/1,3/3,2 min.insync.replicas=1
 topic u assignment=1
@@ -42,7 +42,7 @@ fn a_filter_prints_the_lines_of_the_partitions_it_is_about_and_no_topic() {
     let forgotten = r#""\tTopic: t\tPartition: 2\tLeader: none\tReplicas: 3,2\tIsr: \tElr: \tLastKnownElr: ""#;
     let only = r#""\tTopic: u\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\tElr: \tLastKnownElr: ""#;
     check(&format!(
-        "{TROUBLED}
+        "{DEGRADED_CLUSTER}
 describe only=under-replicated-partitions
 expect printed {zero} {one} {two}
 describe only=unavailable-partitions
@@ -571,14 +571,14 @@ fn expect_printed_compares_the_whole_output_exactly() {
         "get-offsets t\nexpect printed t:0:0 t:1:0",
         "get-offsets t\nexpect printed \"\"",
     ] {
-        assert_eq!(mistake(&format!("{world}{wrong}")), Code::ExpectationFailed, "{wrong}");
+        assert_eq!(error_code(&format!("{world}{wrong}")), Code::ExpectationFailed, "{wrong}");
     }
-    assert_eq!(mistake(&format!("{world}expect printed x")), Code::NotPossible);
+    assert_eq!(error_code(&format!("{world}expect printed x")), Code::NotPossible);
 }
 
 #[test]
 fn only_a_named_request_may_fail_during_set_up() {
     let world = "cluster brokers=1\ntopic t assignment=1\n";
-    assert_eq!(mistake(&format!("{world}create-partitions t 1")), Code::NotPossible);
+    assert_eq!(error_code(&format!("{world}create-partitions t 1")), Code::NotPossible);
     check(&format!("{world}create-partitions t 1 as=no\nexpect no error=INVALID_PARTITIONS"));
 }

@@ -17,7 +17,7 @@ run until t-0 leader=2
 reveal
 run 1s"#;
 
-fn checked(text: &str) -> Result<(), StoryError> {
+fn open_and_check(text: &str) -> Result<(), StoryError> {
     Session::open(text)?;
     check(&Story::parse(text)?)
 }
@@ -31,9 +31,9 @@ fn a_question_has_its_places_and_takes_no_step() {
     let question = asking.questions()[0].clone();
     assert_eq!(question.at.position, asking.begin().position + 1);
     assert_eq!(question.reveal.unwrap().time + 1_000_000, asking.end().time);
-    assert_eq!(checked(STORY), Ok(()));
+    assert_eq!(open_and_check(STORY), Ok(()));
     assert_eq!(
-        checked(&format!("\u{feff}{}", STORY.replace('\n', "\r\n").replace("answer wrong", "Answer Wrong"))),
+        open_and_check(&format!("\u{feff}{}", STORY.replace('\n', "\r\n").replace("answer wrong", "Answer Wrong"))),
         Ok(())
     );
 }
@@ -77,7 +77,7 @@ fn a_faulty_question_is_reported_with_place_and_cause() {
         ("ask next \"Who leads next?\"", "", Code::NotPossible, (6, 1), "between `ask` and `reveal`"),
         ("begin", "", Code::NotPossible, (5, 1), "after `begin`"),
     ] {
-        let error = checked(&STORY.replacen(old, new, 1)).expect_err(new);
+        let error = open_and_check(&STORY.replacen(old, new, 1)).expect_err(new);
         assert_eq!((error.code, (error.line, error.column)), (code, at), "{error}");
         assert!(error.message().contains(words), "{error}");
     }

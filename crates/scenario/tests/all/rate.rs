@@ -23,7 +23,7 @@ fn check(lines: &str) {
     scenario::runner::run(&story).unwrap_or_else(|error| panic!("{error}\n{text}"));
 }
 
-fn refused(lines: &str) -> Code {
+fn error_code(lines: &str) -> Code {
     let story = Story::parse(&format!("{STORY}{lines}")).unwrap_or_else(|error| panic!("{error}"));
     scenario::runner::run(&story).expect_err("it is not possible").code
 }
@@ -72,7 +72,7 @@ fn other_records_of_the_producer_are_sent_in_between() {
 
 #[test]
 fn an_application_that_sends_nothing_by_itself_has_no_rate() {
-    assert_eq!(refused("settle\nrate app 10"), Code::NotPossible);
+    assert_eq!(error_code("settle\nrate app 10"), Code::NotPossible);
 }
 
 #[test]

@@ -13,144 +13,146 @@ use scenario::language::value::print_duration;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 
+/// A shipped story that switches rules off, and what that is expected to cause.
 struct Mutation {
-    /// What is switched on again for the comparison. A story may switch off more: an older rule that a newer one covers.
+    /// The rules that are switched on again for the comparison. A story may switch off more: an older rule that a newer
+    /// one covers.
     rules: &'static [&'static str],
     story: &'static str,
-    shows: Shows,
+    effect: Effect,
 }
 
-enum Shows {
+enum Effect {
     /// The invariants that are violated.
-    Findings(&'static [&'static str]),
+    Violations(&'static [&'static str]),
     /// After all faults have ended, a live replica does not rejoin the ISR. With the rule it does.
     NeverRejoins,
 }
 
-use Shows::{Findings, NeverRejoins};
+use Effect::{NeverRejoins, Violations};
 
 const MUTATIONS: &[Mutation] = &[
     Mutation {
         rules: &["truncation-by-epoch"],
         story: "without_truncation_by_epoch_a_follower_throws_away_committed_records",
-        shows: Findings(&["I-10", "I-12"]),
+        effect: Violations(&["I-10", "I-12"]),
     },
     // I-08 says nothing about what an unclean election leaves behind, and the fork needs one; I-07 does.
     Mutation {
         rules: &["divergence-names-epoch"],
         story: "without_the_epoch_in_the_answer_a_fork_stays_in_the_logs",
-        shows: Findings(&["I-07"]),
+        effect: Violations(&["I-07"]),
     },
     Mutation {
         rules: &["fetch-fenced-by-leader-epoch"],
         story: "without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates",
-        shows: Findings(&["I-10", "I-12"]),
+        effect: Violations(&["I-10", "I-12"]),
     },
     Mutation {
         rules: &["joins-from-epoch-start"],
         story: "without_the_epoch_start_test_a_lagging_replica_joins_the_isr",
-        shows: Findings(&["I-13", "I-12"]),
+        effect: Violations(&["I-13", "I-12"]),
     },
     Mutation {
         rules: &["joins-from-high-watermark"],
         story: "without_the_high_watermark_test_a_lagging_replica_joins_the_isr",
-        shows: Findings(&["I-13", "I-12"]),
+        effect: Violations(&["I-13", "I-12"]),
     },
     Mutation {
         rules: &["unknown-follower-holds-high-watermark"],
         story: "without_waiting_for_unknown_followers_a_new_leader_commits_alone",
-        shows: Findings(&["I-11", "I-12"]),
+        effect: Violations(&["I-11", "I-12"]),
     },
     Mutation {
         rules: &["leaving-member-holds-high-watermark"],
         story: "without_the_leaving_member_a_shrink_commits_too_early",
-        shows: Findings(&["I-11", "I-12"]),
+        effect: Violations(&["I-11", "I-12"]),
     },
     Mutation {
         rules: &["joining-member-holds-high-watermark"],
         story: "without_the_joining_member_an_expansion_commits_too_early",
-        shows: Findings(&["I-11", "I-12"]),
+        effect: Violations(&["I-11", "I-12"]),
     },
     Mutation {
         rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"],
         story: "without_broker_epochs_a_restarted_broker_joins_on_old_merits",
-        shows: Findings(&["I-17", "I-12"]),
+        effect: Violations(&["I-17", "I-12"]),
     },
     Mutation {
         rules: &["new-epoch-restarts-fetching"],
         story: "without_a_fresh_start_in_each_epoch_a_follower_is_refused_for_ever",
-        shows: NeverRejoins,
+        effect: NeverRejoins,
     },
     Mutation {
         rules: &["answer-is-for-present-offset"],
         story: "without_comparing_offsets_a_late_answer_leaves_a_hole",
-        shows: Findings(&["I-01"]),
+        effect: Violations(&["I-01"]),
     },
     // Records of the old epoch are cut again by the next fetch, so that I-07 and I-08 see nothing; an old answer that says
     // where to cut takes committed records.
     Mutation {
         rules: &["answer-is-for-present-epoch"],
         story: "without_comparing_epochs_a_late_answer_cuts_committed_records",
-        shows: Findings(&["I-10", "I-13", "I-12"]),
+        effect: Violations(&["I-10", "I-13", "I-12"]),
     },
     Mutation {
         rules: &["min-isr-holds-high-watermark"],
         story: "without_the_frozen_high_watermark_a_record_is_committed_on_one_replica",
-        shows: Findings(&["I-13", "I-12"]),
+        effect: Violations(&["I-13", "I-12"]),
     },
     Mutation {
         rules: &["unclean-shutdown-leaves-elr"],
         story: "without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads",
-        shows: Findings(&["I-13", "I-12"]),
+        effect: Violations(&["I-13", "I-12"]),
     },
     Mutation {
         rules: &["full-isr-empties-elr"],
         story: "without_emptying_the_elr_a_stale_replica_leads",
-        shows: Findings(&["I-03", "I-13"]),
+        effect: Violations(&["I-03", "I-13"]),
     },
     Mutation {
         rules: &["truncation-forgets-empty-epochs"],
         story: "without_forgetting_empty_epochs_a_follower_diverges_for_ever",
-        shows: NeverRejoins,
+        effect: NeverRejoins,
     },
     Mutation {
         rules: &["last-known-leader-is-active"],
         story: "without_the_test_of_the_last_known_leader_a_fenced_broker_leads",
-        shows: Findings(&["I-05"]),
+        effect: Violations(&["I-05"]),
     },
     Mutation {
         rules: &["unclean-election-needs-consent"],
         story: "without_consent_an_unclean_election_loses_committed_records",
-        shows: Findings(&["I-12"]),
+        effect: Violations(&["I-12"]),
     },
     Mutation {
         rules: &["old-session-ends-first", "new-incarnation-leaves-isr"],
         story: "without_the_end_of_the_old_session_one_epoch_has_two_histories",
-        shows: Findings(&["I-07"]),
+        effect: Violations(&["I-07"]),
     },
     Mutation {
         rules: &["refused-proposal-stays-pending"],
         story: "without_a_pending_proposal_a_leader_believes_in_an_isr_that_never_was",
-        shows: Findings(&["I-11"]),
+        effect: Violations(&["I-11"]),
     },
     Mutation {
         rules: &["consumers-read-committed"],
         story: "without_the_high_watermark_for_readers_a_consumer_reads_what_goes_again",
-        shows: Findings(&["I-25"]),
+        effect: Violations(&["I-25"]),
     },
     Mutation {
         rules: &["duplicates-are-recognised"],
         story: "without_recognising_copies_a_lost_answer_makes_two_records",
-        shows: Findings(&["I-23"]),
+        effect: Violations(&["I-23"]),
     },
     Mutation {
         rules: &["sequences-have-no-gaps"],
         story: "without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it",
-        shows: Findings(&["I-23", "I-24"]),
+        effect: Violations(&["I-23", "I-24"]),
     },
 ];
 
-fn played(name: &str, text: &str) -> (Story, Runner) {
+fn run_story(name: &str, text: &str) -> (Story, Runner) {
     let story = Story::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
     let runner = run(&story).unwrap_or_else(|error| panic!("{name}: {error}"));
     (story, runner)
@@ -166,10 +168,10 @@ fn found_codes(runner: &Runner) -> BTreeSet<&'static str> {
 }
 
 /// The errors of a story that declares no expected findings.
-fn left_when_nothing_is_expected(mutation: &Mutation) -> BTreeSet<&'static str> {
+fn unexpected_violations(mutation: &Mutation) -> BTreeSet<&'static str> {
     let lines = text_of(mutation).lines();
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("expect finding")).collect();
-    let (story, mut runner) = played(mutation.story, &lines.join("\n"));
+    let (story, mut runner) = run_story(mutation.story, &lines.join("\n"));
     let left = unexpected(&story, &mut runner.history);
     left.iter().map(|(_, violation)| violation.invariant).collect()
 }
@@ -178,15 +180,15 @@ fn left_when_nothing_is_expected(mutation: &Mutation) -> BTreeSet<&'static str> 
 fn without_its_rule_each_story_violates_an_invariant() {
     let mut table = String::new();
     for mutation in MUTATIONS {
-        let (story, mut runner) = played(mutation.story, text_of(mutation));
+        let (story, mut runner) = run_story(mutation.story, text_of(mutation));
         let left = unexpected(&story, &mut runner.history);
         assert!(left.is_empty(), "{}: {left:?}", mutation.story);
-        assert_eq!(left_when_nothing_is_expected(mutation), found_codes(&runner));
+        assert_eq!(unexpected_violations(mutation), found_codes(&runner));
         let begin = runner.begin.expect("it begins");
         let found = runner.history.track().violations().to_vec();
         let codes = found_codes(&runner);
-        let what = match mutation.shows {
-            Findings(expected) => {
+        let what = match mutation.effect {
+            Violations(expected) => {
                 let all = expected.iter().all(|code| codes.contains(code));
                 assert!(all, "{}: {codes:?}", mutation.story);
                 let (position, first) = &found[0];
@@ -219,7 +221,7 @@ fn with_the_rule(mutation: &Mutation) -> String {
     };
     let lines: Vec<&str> = text_of(mutation).lines().filter(kept).collect();
     let mut text = lines.join("\n");
-    if matches!(mutation.shows, NeverRejoins) {
+    if matches!(mutation.effect, NeverRejoins) {
         text.push_str("\nsettle\nexpect orders.placed-0 isr=1,2,3");
     }
     text
@@ -228,7 +230,7 @@ fn with_the_rule(mutation: &Mutation) -> String {
 #[test]
 fn with_its_rule_each_story_violates_nothing() {
     for mutation in MUTATIONS {
-        let (_, mut runner) = played(mutation.story, &with_the_rule(mutation));
+        let (_, mut runner) = run_story(mutation.story, &with_the_rule(mutation));
         let mut found = runner.history.track().violations().to_vec();
         found.extend(runner.history.check());
         let world = runner.history.world();

@@ -1,4 +1,4 @@
-//! Every story does what it expects, twice the same, keeps every invariant, and happens as it was recorded.
+//! Every shipped story meets its expectations, is deterministic, keeps the invariants and matches its recorded output.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -16,18 +16,18 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")
 }
 
-fn played(name: &str, text: &str) -> (Story, Runner) {
+fn run_story(name: &str, text: &str) -> (Story, Runner) {
     let story = Story::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
     let runner = run(&story).unwrap_or_else(|error| panic!("{name}: {error}"));
     (story, runner)
 }
 
 #[test]
-fn every_story_does_what_it_expects_and_twice_the_same() {
+fn every_story_meets_its_expectations_and_is_deterministic() {
     for story in STORIES {
         let digest = |runner: &Runner| (runner.mark(), runner.history.world().state_digest());
-        let first = digest(&played(story.name, story.text).1);
-        let second = digest(&played(story.name, story.text).1);
+        let first = digest(&run_story(story.name, story.text).1);
+        let second = digest(&run_story(story.name, story.text).1);
         assert_eq!(first, second, "{}", story.name);
     }
 }
@@ -38,7 +38,7 @@ fn an_outcome_does_not_depend_on_times() {
     let story = find("high_watermark_waits_for_the_slowest_in_sync_replica").unwrap();
     let digests = |seed: u32| {
         let text = story.text.replace("cluster brokers=3", &format!("cluster brokers=3 seed={seed}"));
-        let (_, runner) = played(story.name, &text);
+        let (_, runner) = run_story(story.name, &text);
         let world = runner.history.world();
         (world.state_digest(), world.outcome_digest())
     };
@@ -46,14 +46,14 @@ fn an_outcome_does_not_depend_on_times() {
     assert_ne!(first.0, second.0);
     assert_eq!(first.1, second.1);
     let other = find("a_slow_disk_makes_a_follower_lag").unwrap();
-    assert_ne!(played(other.name, other.text).1.history.world().outcome_digest(), first.1);
+    assert_ne!(run_story(other.name, other.text).1.history.world().outcome_digest(), first.1);
 }
 
 #[test]
 fn every_story_keeps_the_invariants() {
     let mut seen = ReachedSituations::default();
     for story in STORIES {
-        let (parsed, mut runner) = played(story.name, story.text);
+        let (parsed, mut runner) = run_story(story.name, story.text);
         let found = unexpected(&parsed, &mut runner.history);
         let end = runner.history.end();
         runner.history.each_step(0, end, &mut |_, world| seen.record(world));
@@ -68,10 +68,10 @@ fn every_story_keeps_the_invariants() {
 }
 
 #[test]
-fn every_story_happens_as_recorded() {
+fn every_story_matches_its_recorded_output() {
     for listed in STORIES {
         let text = fs::read_to_string(folder().join(format!("{}.story", listed.name))).unwrap();
-        let (story, mut runner) = played(listed.name, &text);
+        let (story, mut runner) = run_story(listed.name, &text);
         let happened = recording(&mut runner, story.traces_all());
         let recorded = story.recorded.unwrap_or_default();
         let difference = recorded.lines().zip(happened.lines()).position(|(recorded, happened)| recorded != happened);
@@ -105,9 +105,9 @@ fn every_story_is_listed_and_says_what_it_shows() {
 
 /// A headline of at most 12 words, at most two sentences of why; no exclamation marks.
 #[test]
-fn captions_keep_to_the_voice() {
+fn captions_are_short_and_calm() {
     for story in STORIES {
-        for caption in played(story.name, story.text).1.captions {
+        for caption in run_story(story.name, story.text).1.captions {
             let what = format!("{}: {}", story.name, caption.id);
             assert!(caption.headline.split_whitespace().count() <= 12, "{what}: {}", caption.headline);
             assert!(caption.text.matches(". ").count() <= 2, "{what}: {}", caption.text);

@@ -21,12 +21,12 @@ fn open(text: &str) -> Session {
 }
 
 fn open_with(text: &str, user_actions: &str) -> Result<Session, StoryError> {
-    let wanted = OpenOptions { user_actions, ..OpenOptions::default() };
-    Session::open_with(text, wanted)
+    let options = OpenOptions { user_actions, ..OpenOptions::default() };
+    Session::open_with(text, options)
 }
 
 /// Reopens the story with the session's user actions, checks that the run is the same, and returns the new session.
-fn check_again(story: &str, session: &mut Session) -> Session {
+fn check_reopens(story: &str, session: &mut Session) -> Session {
     let user_actions = session.user_actions();
     let mut again = open_with(story, &user_actions).unwrap_or_else(|error| panic!("{error}\n{user_actions}"));
     let last = session.acts().last().expect("something was done").to;
@@ -66,7 +66,7 @@ fn an_action_at_any_position_is_reproduced() {
         session.run_on(40_000);
         let later = session.end().position;
         session.act(later, "produce t k2 acks=1").unwrap();
-        check_again(STORY, &mut session);
+        check_reopens(STORY, &mut session);
     }
 }
 
@@ -91,7 +91,7 @@ fn an_action_long_after_the_story_ends_is_reproduced() {
     session.run_on(2_000_000);
     let end = session.end().position;
     session.act(end - 3, "start b1").unwrap();
-    check_again(STORY, &mut session);
+    check_reopens(STORY, &mut session);
 }
 
 #[test]
@@ -99,9 +99,9 @@ fn a_reopened_session_accepts_more_actions() {
     let mut session = open(STORY);
     let middle = (session.begin().position + session.end().position) / 2;
     session.act(middle, "crash b3").unwrap();
-    let mut again = check_again(STORY, &mut session);
+    let mut again = check_reopens(STORY, &mut session);
     again.act(middle - 1, "crash b2").unwrap();
-    check_again(STORY, &mut again);
+    check_reopens(STORY, &mut again);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_shipped_story_is_acted_in_at_its_captions() {
     for position in places {
         let mut session = open(story);
         session.act(position, "crash b3").unwrap();
-        check_again(story, &mut session);
+        check_reopens(story, &mut session);
     }
 }
 
@@ -150,8 +150,8 @@ fn a_huge_step_count_stops_at_the_run_limit() {
 
 #[test]
 fn a_session_can_open_at_a_time_after_the_story_ends() {
-    let wanted = OpenOptions { until: 5_000_000, ..OpenOptions::default() };
-    let mut session = Session::open_with(STORY, wanted).unwrap();
+    let options = OpenOptions { until: 5_000_000, ..OpenOptions::default() };
+    let mut session = Session::open_with(STORY, options).unwrap();
     let mut played = open(STORY);
     played.run_on(5_000_000 - 600_000);
     assert_eq!(session.end(), played.end());
@@ -164,8 +164,8 @@ fn an_untrusted_run_stops_at_the_work_limit() {
     let large = "cluster brokers=32\ntopic t partitions=64 replication-factor=3\nbegin\nrun 30s";
     let small = "cluster brokers=3\nbegin\nrun 30s";
     let within = |text, most| {
-        let wanted = OpenOptions { work_limit: Some(most), ..OpenOptions::default() };
-        Session::open_with(text, wanted).map(|_| ()).map_err(|error| error.code)
+        let options = OpenOptions { work_limit: Some(most), ..OpenOptions::default() };
+        Session::open_with(text, options).map(|_| ()).map_err(|error| error.code)
     };
     let steps = open(small).end().position;
     assert_eq!(within(small, steps), Ok(()), "a step of a small cluster is one unit");
@@ -188,7 +188,7 @@ fn only_user_actions_count_towards_the_limit_in_a_shipped_story() {
     let granted = OpenOptions { work_limit: Some(100), is_shipped: true, ..OpenOptions::default() };
     assert!(open(story).end().position > 100);
     assert!(Session::open_with(story, granted).is_ok());
-    let code = |text: &str, wanted| Session::open_with(text, wanted).map(|_| ()).map_err(|error| error.code);
+    let code = |text: &str, options| Session::open_with(text, options).map(|_| ()).map_err(|error| error.code);
     assert_eq!(code(story, OpenOptions { is_shipped: false, ..granted }), Err(Code::TooMuchWork));
     let user_actions = "run to 100ms steps=1\ncrash b3\nrun 60s";
     let done = OpenOptions { user_actions, ..granted };

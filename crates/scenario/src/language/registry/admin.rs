@@ -5,7 +5,9 @@ use replication::message::admin::{ElectLeadersRequest, ElectionType, NamedPartit
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
 
 use super::arguments::{ANSWER_NAME, PARTITION_ARG, ask_controller, broker_ids, plan, unwrap_required};
+use crate::language::amount::Amount;
 use crate::language::command::{Group, Lab};
+use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required};
 use crate::language::value::{Kind, PartitionName};
 
@@ -20,6 +22,12 @@ const ADDITIONAL: Arg = optional(
 );
 const FACTOR_CHANGE: Arg =
     optional("allow-replication-factor-change", Kind::Bool, "whether the number of replicas may change; default: true");
+
+const THROTTLE: Arg = optional(
+    "throttle",
+    Kind::Amount(Amount { least: 1, most: limits::BYTES, is_rate: true, may_be_off: false }),
+    "limits the copying, like --throttle, until `reassign verify` clears it; repeat the line to change it",
+);
 
 const ELECT: Spec = Spec {
     name: "elect",
@@ -59,11 +67,11 @@ const REASSIGN: Spec = Spec {
     name: "reassign",
     group: Group::Administration,
     words: &[PARTITION_ARG],
-    keys: &[REPLICAS, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    keys: &[REPLICAS, THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Changes which brokers hold the partition. As with kafka-reassign-partitions --execute, added replicas copy \
-           the log before removed ones are deleted. With as= it also refuses a target broker that is down, as the tool \
-           does; without as= it behaves like the Admin client, which accepts one.",
+           the log before removed ones are deleted. With as= or throttle= it also refuses a target broker that is down, as the tool \
+           does; otherwise it behaves like the Admin client, which accepts one.",
     example: "reassign orders-0 replicas=2,3",
     menu: &[(MenuTarget::Partition, "Move to other brokers")],
     lab: Lab::Runs,
@@ -79,7 +87,7 @@ const REASSIGN_PLAN: Spec = Spec {
     name: "reassign plan",
     group: Group::Administration,
     words: &[],
-    keys: &[ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    keys: &[THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Plan,
     help: "Reassigns several partitions in one request.",
     example: "reassign plan orders-0=2,3 orders-1=3,1",
@@ -100,7 +108,7 @@ const REASSIGN_CANCEL: Spec = Spec {
     words: &[repeated("partition", Kind::Partition, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "Returns to the previous replicas. It is kafka-reassign-partitions --cancel.",
+    help: "Returns to the previous replicas. It is kafka-reassign-partitions --cancel --preserve-throttles.",
     example: "reassign cancel orders-0",
     menu: &[(MenuTarget::Partition, "Cancel the move")],
     lab: Lab::Runs,

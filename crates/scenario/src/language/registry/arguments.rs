@@ -6,6 +6,7 @@ use replication::base::id::BrokerId;
 use replication::client::producer::config_rules::{self, ConfigException};
 use replication::message::Request;
 
+use crate::language::amount::Amount;
 use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
@@ -26,6 +27,12 @@ pub const RECORD_COUNT: Arg = optional(
     "how many records; `{n}` in key and value is each one's number; default: 1",
 );
 pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; default: 0");
+
+pub const RECORD_SIZE: Arg = optional(
+    "size",
+    Kind::Amount(Amount { least: 1, most: limits::RECORD_BYTES, is_rate: false, may_be_off: false }),
+    "the size of each value; the bytes are counted but not stored; default: the length of its text",
+);
 
 /// Unwraps a required argument, which the parser has already checked.
 pub fn unwrap_required<T>(value: Option<T>) -> T {
@@ -50,7 +57,7 @@ pub fn apply_settings(
 pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> BuildResult {
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     let additional = args.bool("additional").unwrap_or(true);
-    Ok(Command::Admin(AdminRequest { request, action, name, additional }))
+    Ok(Command::Admin(AdminRequest { request, action, name, additional, throttle: args.amount("throttle").flatten() }))
 }
 
 pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
@@ -98,9 +105,10 @@ pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
 
 /// Reads the key, value, headers and count of the records that a line sends.
 pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
-    let key = args.text("key");
+    let (key, size) = (args.text("key"), args.amount("size").flatten());
     let records = Records {
-        value: args.text("value").or_else(|| key.clone()),
+        value: args.text("value").or_else(|| key.clone()).or_else(|| size.map(|_| String::new())),
+        size,
         key,
         headers: args.headers("headers").unwrap_or_default(),
         count: args.number("count").unwrap_or(1),
@@ -172,6 +180,7 @@ fn setting_kind(kind: SettingKind) -> String {
         }
         SettingKind::GroupProtocol => "expected classic or consumer".into(),
         SettingKind::MigrationPolicy => "expected bidirectional, upgrade, downgrade or disabled".into(),
+        SettingKind::Replicas => "expected pairs of partition and broker such as 0:1,0:2, or *".into(),
         SettingKind::Text => "expected a text".into(),
     }
 }

@@ -6,7 +6,8 @@ use replication::base::coordinator::CoordinatorType;
 use replication::message::application::StartPosition;
 
 use super::arguments::{
-    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, apply_settings, conflict, records, resolve_producer, unwrap_required,
+    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, apply_settings, conflict, records, resolve_producer,
+    unwrap_required,
 };
 use super::groups::no_group_id;
 use crate::language::command::{ClientRef, Command, Group, Lab, Produce};
@@ -116,6 +117,7 @@ const PRODUCE: Spec = Spec {
             "if it differs from the producer's setting, a second producer named like shop-acks-1 sends the records",
         ),
         optional("enable.idempotence", Kind::Bool, "applies to a producer that this line starts"),
+        RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
         optional("digits", count(1, 18), "pads `{n}` with leading zeros to this width"),
@@ -163,7 +165,7 @@ const RATE: Spec = Spec {
     help: "Changes how many records it sends per second. It applies to a running `produce … rate=`.",
     example: "rate shop 50",
     menu: &[(MenuTarget::Producer, "Change its rate")],
-    lab: Lab::Refuses("records per second are real time, which is not compared"),
+    lab: Lab::Refuses("the lab's steady writer keeps its rate until it has sent count= records"),
     build: rate,
 };
 

@@ -81,6 +81,8 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     check_broker(&broker).map_err(|found| conflict(args, found))?;
+    let with_rack = brokers.iter().copied().zip(racks.iter().cloned());
+    args.declared.racks = with_rack.filter(|(_, rack)| !rack.is_empty()).collect();
     let num_partitions = controller.num_partitions;
     args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {
@@ -115,7 +117,7 @@ const ADD_BROKER: Spec = Spec {
     name: "add-broker",
     group: Group::Processes,
     words: &[optional("id", Kind::Text, "such as b4 or 1004; default: one above the highest")],
-    keys: &[optional("rack", Kind::Racks, "the broker's rack")],
+    keys: &[optional("rack", Kind::Rack, "the broker's rack")],
     extra: Extra::Nothing,
     help: "Starts an empty broker. It has the cluster's settings, and gets replicas only from new partitions and \
            reassignments.",
@@ -134,9 +136,6 @@ fn add_broker(args: &mut Args<'_>) -> BuildResult {
         _ => (args.declared.brokers().iter().max().map_or(1, |highest| highest.saturating_add(1)), args.at),
     };
     let rack = match args.take("rack") {
-        Some((Value::Racks(racks), at)) if racks.len() > 1 => {
-            return Err(StoryError::new(Code::BadValue, at, racks.join(","), "expected one rack"));
-        }
         Some((Value::Racks(mut racks), _)) => racks.pop().filter(|rack| !rack.is_empty()),
         _ => None,
     };
@@ -151,5 +150,6 @@ fn add_broker(args: &mut Args<'_>) -> BuildResult {
         return Err(StoryError::new(Code::OutOfBounds, at, format!("b{id}"), expected));
     }
     cluster.brokers.push(id);
+    args.declared.racks.extend(rack.clone().map(|rack| (id, rack)));
     Ok(Command::AddBroker { id: BrokerId(id), config: Box::new(BrokerConfig { rack, ..cluster.broker.clone() }) })
 }

@@ -2,10 +2,11 @@
 
 use super::arguments::{SERVERS, nodes, run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
-use crate::language::value::Kind;
+use crate::language::value::{Kind, LinksName, NodeName};
 
-pub static COMMANDS: &[Spec] = &[ISOLATE, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
+pub static COMMANDS: &[Spec] = &[ISOLATE, SPLIT, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
 
 const LINKS: &[Arg] = &[required("connection", Kind::Links, "")];
 
@@ -15,12 +16,47 @@ const ISOLATE: Spec = Spec {
     words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Cuts it off from all brokers and controllers. Clients still reach it.",
+    help: "Cuts it off from all brokers and controllers. Clients still reach it. If the line names a rack, the \
+           isolated brokers still reach each other.",
     example: "isolate b1",
-    menu: &[(MenuTarget::Broker, "Isolate"), (MenuTarget::Controller, "Isolate")],
+    menu: &[(MenuTarget::Broker, "Isolate"), (MenuTarget::Rack, "Isolate"), (MenuTarget::Controller, "Isolate")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Isolate(nodes(args, "process"))),
+    build: isolate,
 };
+
+fn isolate(args: &mut Args<'_>) -> BuildResult {
+    let isolated = nodes(args, "process");
+    if !args.names_rack {
+        return Ok(Command::Isolate(isolated));
+    }
+    let brokers = args.declared.brokers().iter().map(|id| NodeName::Broker(*id));
+    let servers = brokers.chain(args.declared.controllers().iter().map(|id| NodeName::Controller(*id)));
+    let others = servers.filter(|name| !isolated.contains(name)).collect();
+    Ok(Command::Split([isolated, others]))
+}
+
+const SPLIT: Spec = Spec {
+    name: "split",
+    group: Group::Connections,
+    words: &[required("side", Kind::Side, ""), required("other", Kind::Side, "")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Cuts every connection between two groups of processes. A process that is in neither group reaches both.",
+    example: "split b1,b2 b3,c1",
+    menu: &[(MenuTarget::Cluster, "Split the network")],
+    lab: Lab::Runs,
+    build: split,
+};
+
+fn split(args: &mut Args<'_>) -> BuildResult {
+    let [side, other] = ["side", "other"].map(|name| unwrap_required(args.side(name)));
+    match side.iter().find(|name| other.contains(name)) {
+        Some(name) => {
+            Err(StoryError::new(Code::NotPossible, args.at, "split the network", format!("{name} is on both sides")))
+        }
+        None => Ok(Command::Split([side, other])),
+    }
+}
 
 const CUT: Spec = Spec {
     name: "cut",
@@ -39,14 +75,18 @@ const CUT: Spec = Spec {
 const HEAL: Spec = Spec {
     name: "heal",
     group: Group::Connections,
-    words: LINKS,
+    words: &[optional("connection", Kind::Links, "default: all")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Removes cuts and added latency. It undoes `cut`, `isolate` and `slow`.",
+    help: "Removes cuts and added latency. It undoes `cut`, `isolate`, `split` and `slow`.",
     example: "heal all",
-    menu: &[(MenuTarget::Connection, "Heal")],
+    menu: &[
+        (MenuTarget::Connection, "Heal"),
+        (MenuTarget::Rack, "Heal"),
+        (MenuTarget::Cluster, "Heal all connections"),
+    ],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Heal(unwrap_required(args.links("connection")))),
+    build: |args| Ok(Command::Heal(args.links("connection").unwrap_or(LinksName::All))),
 };
 
 const SLOW: Spec = Spec {

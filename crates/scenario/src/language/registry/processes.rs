@@ -19,6 +19,7 @@ const CRASH: Spec = Spec {
     example: "crash b1",
     menu: &[
         (MenuTarget::Broker, "Crash (kill -9)"),
+        (MenuTarget::Rack, "Crash (kill -9)"),
         (MenuTarget::Controller, "Crash (kill -9)"),
         (MenuTarget::Producer, "Crash (kill -9)"),
         (MenuTarget::Consumer, "Crash (kill -9)"),
@@ -36,7 +37,11 @@ const STOP: Spec = Spec {
     help: "Hands over leadership, then exits. This is the controlled shutdown after SIGTERM; the command returns at \
            once.",
     example: "stop b1",
-    menu: &[(MenuTarget::Broker, "Stop (controlled)"), (MenuTarget::Controller, "Stop (controlled)")],
+    menu: &[
+        (MenuTarget::Broker, "Stop (controlled)"),
+        (MenuTarget::Rack, "Stop (controlled)"),
+        (MenuTarget::Controller, "Stop (controlled)"),
+    ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Stop(nodes(args, "process"))),
 };
@@ -51,6 +56,7 @@ const START: Spec = Spec {
     example: "start b1",
     menu: &[
         (MenuTarget::Broker, "Start"),
+        (MenuTarget::Rack, "Start"),
         (MenuTarget::Controller, "Start"),
         (MenuTarget::Producer, "Start"),
         (MenuTarget::Consumer, "Start"),
@@ -74,7 +80,11 @@ const ROLL: Spec = Spec {
     extra: Extra::Nothing,
     help: "Stops, starts, and waits until it is back. Several brokers or controllers are restarted one after another.",
     example: "roll b1 b2 b3",
-    menu: &[(MenuTarget::Broker, "Restart (controlled)"), (MenuTarget::Controller, "Restart (controlled)")],
+    menu: &[
+        (MenuTarget::Broker, "Restart (controlled)"),
+        (MenuTarget::Rack, "Restart (controlled)"),
+        (MenuTarget::Controller, "Restart (controlled)"),
+    ],
     lab: Lab::Runs,
     build: roll,
 };
@@ -100,6 +110,7 @@ const PAUSE: Spec = Spec {
     example: "pause b1",
     menu: &[
         (MenuTarget::Broker, "Pause (long GC)"),
+        (MenuTarget::Rack, "Pause (long GC)"),
         (MenuTarget::Controller, "Pause (long GC)"),
         (MenuTarget::Producer, "Pause (long GC)"),
         (MenuTarget::Consumer, "Pause (long GC)"),
@@ -118,6 +129,7 @@ const RESUME: Spec = Spec {
     example: "resume b1",
     menu: &[
         (MenuTarget::Broker, "Resume"),
+        (MenuTarget::Rack, "Resume"),
         (MenuTarget::Controller, "Resume"),
         (MenuTarget::Producer, "Resume"),
         (MenuTarget::Consumer, "Resume"),
@@ -134,7 +146,11 @@ const POWER_LOSS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Crashes and loses unflushed records.",
     example: "power-loss b1 b2",
-    menu: &[(MenuTarget::Broker, "Power loss"), (MenuTarget::Controller, "Power loss")],
+    menu: &[
+        (MenuTarget::Broker, "Power loss"),
+        (MenuTarget::Rack, "Power loss"),
+        (MenuTarget::Controller, "Power loss"),
+    ],
     lab: Lab::Refuses("a process can be killed, but what the page cache holds survives it"),
     build: |args| Ok(Command::PowerLoss(nodes(args, "process"))),
 };

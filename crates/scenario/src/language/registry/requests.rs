@@ -4,7 +4,9 @@ use replication::base::config::{Acks, Isolation};
 use replication::base::id::ProducerIdAndEpoch;
 use replication::log::record_batch::{EndTransactionMarker, TransactionResult};
 
-use super::arguments::{PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, records, request_name, unwrap_required};
+use super::arguments::{
+    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, records, request_name, unwrap_required,
+};
 use crate::language::command::{Command, Group, Lab, ProducerSequence, RawRequest};
 use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
@@ -37,6 +39,7 @@ const REQUEST_PRODUCE: Spec = Spec {
         optional("acks", Kind::Text, "0, 1, all, or any other number; default: all"),
         optional("key", Kind::Text, ""),
         optional("value", Kind::Text, "default: the key's text"),
+        RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
         optional("timeout", Kind::Duration, "how long the broker may park it; default: 30s"),

@@ -1,7 +1,8 @@
 //! Changing settings and safety rules while the cluster runs.
 
 use replication::base::config::{
-    BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, ProducerConfig, TopicConfig,
+    BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
+    TopicConfig,
 };
 use replication::base::rule::Rule;
 use replication::message::Request;
@@ -15,7 +16,8 @@ use crate::language::error::{Code, StoryError, choices};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, required};
 use crate::language::value::{Kind, NodeName, Value, quoted};
 
-pub static COMMANDS: &[Spec] = &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
+pub static COMMANDS: &[Spec] =
+    &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_BROKER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
 
 const SERVER: &[Arg] = &[required("process", Kind::Server, "")];
 
@@ -42,13 +44,30 @@ const CONFIG_CLUSTER: Spec = Spec {
     group: Group::Administration,
     words: &[],
     keys: &[ANSWER_NAME],
-    extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Changes the defaults for all topics. They go through the controller; an empty value restores Kafka's \
+    extra: Extra::Settings(&[TopicConfig::SETTINGS, DynamicBrokerConfig::SETTINGS]),
+    help: "Changes the defaults for all topics and brokers. They go through the controller; an empty value restores Kafka's \
            default.",
     example: "config cluster unclean.leader.election.enable=true",
     menu: &[(MenuTarget::Cluster, "Settings")],
     lab: Lab::Runs,
     build: |args| alter_configs(args, ConfigResource::Cluster),
+};
+
+const CONFIG_BROKER: Spec = Spec {
+    name: "config broker",
+    group: Group::Administration,
+    words: &[required("broker", Kind::Broker, "")],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS]),
+    help: "Changes the replication throttles of one running broker. They apply only to the replicas that a topic's settings \
+           list; an empty value removes one.",
+    example: "config broker b1 leader.replication.throttled.rate=1000000",
+    menu: &[(MenuTarget::Broker, "Replication throttle")],
+    lab: Lab::Runs,
+    build: |args| {
+        let broker = unwrap_required(args.broker("broker"));
+        alter_configs(args, ConfigResource::Broker(broker))
+    },
 };
 
 const CONFIG_PROCESS: Spec = Spec {
@@ -193,7 +212,11 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
 
 /// An empty value deletes the setting.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
-    apply_settings(args, |name, text| if text.is_empty() { Ok(()) } else { TopicConfig::default().set(name, text) })?;
+    apply_settings(args, |name, text| match DynamicBrokerConfig::default().set(name, text) {
+        _ if text.is_empty() => Ok(()),
+        Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set(name, text),
+        result => result,
+    })?;
     let settings = given_settings(args)?.into_iter();
     let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();
     ask_controller(args, "change the settings", Request::AlterConfigs(AlterConfigsRequest { resource, configs }))

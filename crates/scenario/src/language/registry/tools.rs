@@ -206,19 +206,32 @@ fn reassign_generate(args: &mut Args<'_>) -> BuildResult {
 const REASSIGN_VERIFY: Spec = Spec {
     name: "reassign verify",
     group: Group::Checking,
-    words: &[],
-    keys: &[],
+    words: &[optional(
+        "partition",
+        Kind::Partition,
+        "instead of a plan: this partition, with the replicas that it is moving to or has",
+    )],
+    keys: &[optional("preserve-throttles", Kind::Bool, "if true, it only prints; default: false")],
     extra: Extra::Plan,
-    help: "Prints what kafka-reassign-partitions --verify prints about a plan.",
+    help: "Reports on a plan, and clears its throttles if no reassignment is running. It is kafka-reassign-partitions --verify.",
     example: "reassign verify orders-0=2,3",
-    menu: &[],
+    menu: &[(MenuTarget::Partition, "Verify the move")],
     lab: Lab::Runs,
-    build: |args| {
-        // The tool reports on partitions and brokers that do not exist, too.
-        args.may_be_refused = true;
-        Ok(Command::Print(Tool::ReassignmentVerify(plan(args)?)))
-    },
+    build: reassign_verify,
 };
+
+fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
+    // The tool reports on partitions and brokers that do not exist, too.
+    args.may_be_refused = true;
+    let preserve_throttles = args.bool("preserve-throttles") == Some(true);
+    let partition = args.partition("partition");
+    let mut plan = if partition.is_some() && args.extra.is_empty() { Vec::new() } else { plan(args)? };
+    if partition.is_none() && !preserve_throttles && !args.declared.has_throttles {
+        return Ok(Command::Print(Tool::ReassignmentVerify(plan)));
+    }
+    plan.extend(partition.map(|name| (name, Vec::new())));
+    Ok(Command::VerifyReassignment { plan, preserve_throttles })
+}
 
 const PRINT: Spec = Spec {
     name: "print",

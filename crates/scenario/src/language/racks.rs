@@ -1,0 +1,139 @@
+//! Racks as targets: `crash rack=a`, `cut rack=a-rack=b`, `split rack=a,c1 rack=b`.
+//!
+//! The parser replaces each rack with its brokers before it reads the arguments, so no command has to know about racks.
+
+use replication::base::set::Set;
+
+use super::command::Group;
+use super::declared::Declarations;
+use super::error::{Code, StoryError, choices};
+use super::spec::{Presence, Spec};
+use super::token::Token;
+use super::value::{At, Kind, PURPOSES, node, quoted};
+
+/// A line's arguments with brokers in place of racks.
+pub(super) struct Expansion {
+    /// Usually one list. A rack in place of a single broker or connection gives one list for each.
+    pub argument_lists: Vec<Vec<Token>>,
+    /// The racks that the line named.
+    pub racks: Vec<String>,
+}
+
+/// What follows `rack=`, or `rack:` as `highwater plan` spells it.
+pub(crate) fn strip_prefix(text: &str) -> Option<&str> {
+    let (prefix, name) = text.split_at_checked("rack=".len())?;
+    (prefix.eq_ignore_ascii_case("rack=") || prefix.eq_ignore_ascii_case("rack:")).then_some(name)
+}
+
+/// Whether the command's first argument may be a rack.
+pub(crate) fn is_accepted_by(spec: &Spec) -> bool {
+    match spec.words.first().map(|arg| arg.kind) {
+        Some(Kind::Broker | Kind::Server | Kind::Process | Kind::Links | Kind::Side) => spec.group != Group::Clients,
+        kind => kind == Some(Kind::Focus),
+    }
+}
+
+/// Whether a word names a rack, at its start or after a separator.
+pub(crate) fn is_named_in(word: &Token) -> bool {
+    word.whole().split([',', '-', '>']).any(|part| strip_prefix(part).is_some())
+}
+
+pub(super) fn expand(
+    spec: &Spec,
+    words: &[Token],
+    line: u32,
+    declared: &Declarations,
+) -> Result<Expansion, StoryError> {
+    let mut expansion = Expansion { argument_lists: vec![Vec::new()], racks: Vec::new() };
+    for word in words {
+        let lists = &mut expansion.argument_lists;
+        if !is_accepted_by(spec) || !is_named_in(word) {
+            lists.iter_mut().for_each(|list| list.push(word.clone()));
+            continue;
+        }
+        let (arg, text) = (spec.words[0], word.whole());
+        let mut resolver = Resolver { declared, at: (line, word.column), racks: &mut expansion.racks };
+        let mut names = match arg.kind {
+            Kind::Links => resolver.connections(&text)?,
+            Kind::Side => vec![resolver.processes(&text)?.join(",")],
+            _ => resolver.processes(&text)?,
+        };
+        if arg.kind == Kind::Focus {
+            names.push("racks".into());
+        }
+        let tokens = names.into_iter().map(|text| Token { key: None, text, ..word.clone() });
+        if arg.presence == Presence::Repeated {
+            lists[0].extend(tokens);
+        } else {
+            *lists = tokens.map(|token| [&lists[0][..], &[token]].concat()).collect();
+        }
+    }
+    Ok(expansion)
+}
+
+struct Resolver<'a> {
+    declared: &'a Declarations,
+    at: At,
+    racks: &'a mut Vec<String>,
+}
+
+impl Resolver<'_> {
+    /// The brokers of a rack. Letter case matters only if two racks differ in nothing else.
+    fn brokers(&mut self, name: &str) -> Result<Vec<String>, StoryError> {
+        let racks = &self.declared.racks;
+        let exact = racks.values().find(|rack| *rack == name);
+        let Some(rack) = exact.or_else(|| racks.values().find(|rack| rack.eq_ignore_ascii_case(name))) else {
+            let expected = match racks.is_empty() {
+                true => "no broker has a rack; add racks=a,b,c to the cluster line".into(),
+                false => format!("the racks are {}", choices(Set::from_iter(racks.values()))),
+            };
+            return Err(StoryError::new(Code::UnknownRack, self.at, quoted(name), expected));
+        };
+        if !self.racks.contains(rack) {
+            self.racks.push(rack.clone());
+        }
+        Ok(racks.iter().filter(|(_, own)| *own == rack).map(|(id, _)| format!("b{id}")).collect())
+    }
+
+    /// A list such as `rack=a,c1`. After a rack, a name that is no process is another rack: `rack=a,b`.
+    fn processes(&mut self, list: &str) -> Result<Vec<String>, StoryError> {
+        let (mut names, mut is_after_rack) = (Vec::new(), false);
+        for item in list.split(',') {
+            let rack = strip_prefix(item).or((is_after_rack && node(item, self.declared).is_none()).then_some(item));
+            is_after_rack = rack.is_some();
+            for name in rack.map_or_else(|| Ok(vec![item.into()]), |rack| self.brokers(rack))? {
+                if !names.contains(&name) {
+                    names.push(name);
+                }
+            }
+        }
+        Ok(names)
+    }
+
+    /// Every connection between two ends of which at least one is a rack, or the brokers of a rack that stands alone.
+    fn connections(&mut self, text: &str) -> Result<Vec<String>, StoryError> {
+        let is_purpose = |index: &usize| PURPOSES.iter().any(|(name, _)| *name == &text[index + 1..]);
+        let (ends, purpose) = text.split_at(text.rfind(':').filter(is_purpose).unwrap_or(text.len()));
+        // Names may contain dashes, so the separator is the one that has a rack or a process on both sides.
+        let is_end = |end: &str| strip_prefix(end).is_some() || node(end, self.declared).is_some();
+        let separator = ends.match_indices(['-', '>']).find(|(at, _)| is_end(&ends[..*at]) && is_end(&ends[at + 1..]));
+        let Some((at, separator)) = separator else {
+            return Ok(self.processes(ends)?.into_iter().map(|name| name + purpose).collect());
+        };
+        let (senders, receivers) = (self.processes(&ends[..at])?, self.processes(&ends[at + 1..])?);
+        let mut connections = Vec::new();
+        for from in &senders {
+            let others = receivers.iter().filter(|to| *to != from);
+            connections.extend(others.map(|to| format!("{from}{separator}{to}{purpose}")));
+        }
+        if connections.is_empty() {
+            return Err(StoryError::new(
+                Code::UnknownConnection,
+                self.at,
+                quoted(text),
+                "both ends are the same broker",
+            ));
+        }
+        Ok(connections)
+    }
+}

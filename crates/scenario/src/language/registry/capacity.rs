@@ -1,0 +1,56 @@
+//! The bandwidth and the disk space of brokers.
+
+use replication::base::id::BrokerId;
+
+use super::arguments::unwrap_required;
+use crate::language::amount::Amount;
+use crate::language::command::{Command, Group, Lab};
+use crate::language::limits;
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required};
+use crate::language::value::Kind;
+
+pub static COMMANDS: &[Spec] = &[BANDWIDTH, CAPACITY];
+
+const BROKERS: Arg = repeated("broker", Kind::Broker, "");
+const LIMIT: Amount = Amount { least: 1, most: limits::BYTES, is_rate: false, may_be_off: true };
+
+const BANDWIDTH: Spec = Spec {
+    name: "bandwidth",
+    group: Group::Processes,
+    words: &[
+        BROKERS,
+        required("rate", Kind::Amount(Amount { least: 1_000, is_rate: true, ..LIMIT }), "bytes per second"),
+    ],
+    keys: &[optional("only", Kind::Word(&["network", "disk"]), "default: both")],
+    extra: Extra::Nothing,
+    help: "Limits how fast a broker's network and disk move records. Producers, replication and consumers share the rate.",
+    example: "bandwidth b1 10MB/s",
+    menu: &[(MenuTarget::Broker, "Limit its bandwidth"), (MenuTarget::Rack, "Limit its bandwidth")],
+    lab: Lab::Refuses("the lab cannot limit the speed of a network or a disk"),
+    build: bandwidth,
+};
+
+fn bandwidth(args: &mut Args<'_>) -> BuildResult {
+    let only = args.text("only");
+    let applies_to = |part: &str| only.as_deref().is_none_or(|only| only == part);
+    let (brokers, rate) = (brokers(args), unwrap_required(args.amount("rate")));
+    Ok(Command::Bandwidth { brokers, rate, network: applies_to("network"), disk: applies_to("disk") })
+}
+
+const CAPACITY: Spec = Spec {
+    name: "capacity",
+    group: Group::Processes,
+    words: &[BROKERS, required("size", Kind::Amount(LIMIT), "the space for all its logs")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Sets the size of a broker's disk. The first append that does not fit halts the broker, with its records intact. \
+           Enlarge the disk before you start it again.",
+    example: "capacity b1 100MB",
+    menu: &[(MenuTarget::Broker, "Set its disk size"), (MenuTarget::Rack, "Set its disk size")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Capacity { brokers: brokers(args), bytes: unwrap_required(args.amount("size")) }),
+};
+
+fn brokers(args: &mut Args<'_>) -> Vec<BrokerId> {
+    std::iter::from_fn(|| args.broker("broker")).collect()
+}
