@@ -37,6 +37,8 @@ pub enum Effect {
     Explain(Why),
     /// The process exits.
     Exit,
+    /// The process ends without a clean shutdown, like `Runtime.halt`.
+    Halt,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -77,6 +79,10 @@ impl Outbox {
 
     pub fn exit(&mut self) {
         self.effects.push(Effect::Exit);
+    }
+
+    pub fn halt(&mut self) {
+        self.effects.push(Effect::Halt);
     }
 
     /// An outbox that reuses a list's allocation.

@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_of_whole_chunks_is_as_long_as_it_is() {
+    fn length_and_indexing_are_right_at_a_chunk_boundary() {
         let mut list = Chunks::default();
         assert!(list.is_empty() && list.get(0).is_none());
         (0..128).for_each(|n| list.push(n));

@@ -9,8 +9,10 @@
 
 use std::sync::Arc;
 
+use super::id::BrokerId;
 use super::iso_duration;
 use super::rule::Rules;
+use super::throttled_replicas::ThrottledReplicas;
 use super::time::Millis;
 
 /// The owner of a dynamic setting.
@@ -19,6 +21,7 @@ pub enum ConfigResource {
     Topic(Arc<str>),
     /// The cluster-wide default of all brokers (resource name "").
     Cluster,
+    Broker(BrokerId),
 }
 
 /// The type of a setting, with its inclusive bounds.
@@ -39,6 +42,8 @@ pub enum Kind {
     OffsetReset,
     GroupProtocol,
     MigrationPolicy,
+    /// `*`, or pairs of partition and broker id: `0:1,0:2`.
+    Replicas,
     /// Free text, e.g. a rack name.
     Text,
 }
@@ -113,6 +118,15 @@ impl Value for Option<String> {
     }
     fn print(&self) -> String {
         self.clone().unwrap_or_default()
+    }
+}
+
+impl Value for ThrottledReplicas {
+    fn parse(text: &str, _: Kind) -> Option<Self> {
+        ThrottledReplicas::from_text(text)
+    }
+    fn print(&self) -> String {
+        self.to_text()
     }
 }
 
@@ -312,6 +326,14 @@ const COUNT: Kind = Kind::Int { least: 1, most: i32::MAX as i64 };
 /// Kafka has no upper bound; this one keeps a run playable.
 const INTERNAL_PARTITIONS: Kind = Kind::Int { least: 1, most: 1_000 };
 const COUNT_OR_ZERO: Kind = Kind::Int { least: 0, most: i32::MAX as i64 };
+const BYTE_RATE: Kind = Kind::Int { least: 0, most: i64::MAX };
+
+/// The default of `retention.ms` and `segment.ms`. No run lasts that long.
+pub const WEEK: Millis = Millis(604_800_000);
+pub const LEADER_THROTTLED_RATE: &str = "leader.replication.throttled.rate";
+pub const FOLLOWER_THROTTLED_RATE: &str = "follower.replication.throttled.rate";
+pub const LEADER_THROTTLED_REPLICAS: &str = "leader.replication.throttled.replicas";
+pub const FOLLOWER_THROTTLED_REPLICAS: &str = "follower.replication.throttled.replicas";
 
 settings! {
     /// Static configuration of a broker process.
@@ -332,7 +354,10 @@ settings! {
         high_watermark_checkpoint_interval: Millis = "5000" "replica.high.watermark.checkpoint.interval.ms" MS, "Time between writes of the high watermark to disk.";
         flush_offset_checkpoint_interval: Millis = "60000" "log.flush.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the recovery point to disk.";
         start_offset_checkpoint_interval: Millis = "60000" "log.flush.start.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the log start offset to disk; a crash brings back what was deleted since.";
-        log_delete_delay: Millis = "60000" "log.segment.delete.delay.ms" MS_OR_ZERO, "How long the renamed log of a deleted replica stays on disk.";
+        log_delete_delay: Millis = "60000" "log.segment.delete.delay.ms" MS_OR_ZERO, "How long a deleted segment, or the log of a deleted replica, stays on disk.";
+        retention_check_interval: Millis = "300000" "log.retention.check.interval.ms" MS, "Time between checks for segments that retention can delete.";
+        quota_window_num: i32 = "11" "replication.quota.window.num" COUNT, "Samples over which a replication throttle averages the rate.";
+        quota_window_seconds: i32 = "1" "replication.quota.window.size.seconds" COUNT, "Length of one sample of a replication throttle, in seconds.";
         initial_task_delay: Millis = "30000" "log.initial.task.delay.ms" MS_OR_ZERO, "First run of the background log tasks after start.";
         producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless it has an open transaction.";
         producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between checks for expired producer ids.";
@@ -422,6 +447,24 @@ settings! {
         unclean_leader_election: bool = "false" "unclean.leader.election.enable" Kind::Bool, "Whether a replica outside the ISR and ELR may lead when no member is alive.";
         max_message_bytes: i32 = "1048588" "max.message.bytes" COUNT_OR_ZERO, "Largest record batch the leader accepts, in bytes.";
         flush_messages: i64 = "9223372036854775807" "flush.messages" Kind::Int { least: 1, most: i64::MAX }, "The log is flushed to disk after this many records.";
+        retention_bytes: i64 = "-1" "retention.bytes" Kind::Int { least: -1, most: i64::MAX }, "A replica deletes its oldest segments as long as this many bytes remain; -1 for no limit.";
+        retention_ms: Millis = "604800000" "retention.ms" Kind::Millis { least: -1, most: i64::MAX }, "A segment is deleted when its newest record is older than this; -1 for no limit.";
+        segment_bytes: i32 = "1073741824" "segment.bytes" Kind::Int { least: 1 << 20, most: i32::MAX as i64 }, "Largest size of a segment, the unit that retention deletes.";
+        segment_ms: Millis = "604800000" "segment.ms" MS, "A record that is this much newer than the first of its segment starts a new segment.";
+        leader_throttled_replicas: ThrottledReplicas = "" "leader.replication.throttled.replicas" Kind::Replicas,
+            "Replicas whose traffic as leaders counts towards leader.replication.throttled.rate: partition:broker pairs such as 0:1,0:2, or * for all.";
+        follower_throttled_replicas: ThrottledReplicas = "" "follower.replication.throttled.replicas" Kind::Replicas,
+            "Replicas whose traffic as followers counts towards follower.replication.throttled.rate: partition:broker pairs such as 0:4, or * for all.";
+    }
+}
+
+settings! {
+    /// Settings of a broker that are stored in the metadata log, for that broker or as the cluster-wide default.
+    DynamicBrokerConfig {
+        leader_throttled_rate: i64 = "9223372036854775807" "leader.replication.throttled.rate" BYTE_RATE,
+            "Bytes per second that a broker sends from its throttled replicas; only followers outside the ISR are held back.";
+        follower_throttled_rate: i64 = "9223372036854775807" "follower.replication.throttled.rate" BYTE_RATE,
+            "Bytes per second that a broker fetches for its throttled replicas; only lagging ones are held back.";
     }
 }
 
@@ -492,12 +535,40 @@ settings! {
     }
 }
 
-/// The name of the broker setting that is the default for a topic setting. Source: ServerTopicConfigSynonyms.
+/// Topic settings whose default has another name at the broker. Source: ServerTopicConfigSynonyms.
+const SYNONYMS: [(&str, &str); 6] = [
+    ("max.message.bytes", "message.max.bytes"),
+    ("flush.messages", "log.flush.interval.messages"),
+    ("retention.bytes", "log.retention.bytes"),
+    ("retention.ms", "log.retention.ms"),
+    ("segment.bytes", "log.segment.bytes"),
+    ("segment.ms", "log.roll.ms"),
+];
+
+/// The name of the broker setting that is the default for a topic setting.
 pub fn broker_setting_name(topic_setting: &str) -> &str {
-    match topic_setting {
-        "max.message.bytes" => "message.max.bytes",
-        "flush.messages" => "log.flush.interval.messages",
-        same => same,
+    SYNONYMS.iter().find(|(topic, _)| *topic == topic_setting).map_or(topic_setting, |(_, broker)| broker)
+}
+
+/// The inverse of `broker_setting_name`.
+pub fn topic_setting_name(broker_setting: &str) -> &str {
+    SYNONYMS.iter().find(|(_, broker)| *broker == broker_setting).map_or(broker_setting, |(topic, _)| topic)
+}
+
+/// False for the topic settings that can be set only on a topic.
+pub fn has_cluster_default(topic_setting: &str) -> bool {
+    ![LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].contains(&topic_setting)
+}
+
+impl TopicConfig {
+    /// Whether retention can delete records within a run.
+    pub fn has_retention_limit(&self) -> bool {
+        self.retention_bytes >= 0 || (Millis(0)..WEEK).contains(&self.retention_ms)
+    }
+
+    /// Whether segments roll sooner than by default.
+    pub fn has_segment_limit(&self) -> bool {
+        self.segment_bytes < 1 << 30 || self.segment_ms < WEEK
     }
 }
 

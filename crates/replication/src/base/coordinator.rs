@@ -12,8 +12,8 @@ use super::id::java_hash;
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTION_STATE_TOPIC: &str = "__transaction_state";
 
-/// Kafka creates both topics with these settings. Tools print them; nothing here compacts a log or rolls a segment.
-pub const INERT_TOPIC_SETTINGS: [&str; 3] = ["cleanup.policy", "compression.type", "segment.bytes"];
+/// Kafka creates both topics with these settings. Tools print them; nothing here compacts or compresses a log.
+pub const INERT_TOPIC_SETTINGS: [&str; 2] = ["cleanup.policy", "compression.type"];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum CoordinatorType {

@@ -21,6 +21,7 @@ pub mod raft;
 pub mod rule;
 pub mod set;
 pub mod sort;
+pub mod throttled_replicas;
 pub mod time;
 pub mod timer;
 pub mod txn;

@@ -137,7 +137,7 @@ mod tests {
 
     /// Compares with a `BTreeSet` over a fixed pseudo-random sequence of operations.
     #[test]
-    fn behaves_as_a_tree() {
+    fn matches_the_standard_collection() {
         let mut state = 1_u64;
         let mut draw = |below: u64| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

@@ -92,6 +92,12 @@ pub enum Timer {
     GroupPoll,
     Raft(RaftTimer),
     Txn(TxnTimer),
+    /// `log.retention.check.interval.ms`.
+    LogRetention,
+    /// Removes the files of deleted segments. `log.segment.delete.delay.ms`.
+    SegmentDeletion,
+    /// A broker has scanned its logs after an unclean stop.
+    LogRecovery,
 }
 
 /// The key of a parked request in the broker's purgatory.

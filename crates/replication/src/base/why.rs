@@ -226,6 +226,44 @@ pub enum Why {
     Txn(Box<TxnEvent>),
     /// Something happened in the group of this name.
     Group(Arc<str>, Box<GroupEvent>),
+    /// An append of `needed` bytes does not fit on the disk, so the broker halts. Source: LogManager.handleLogDirFailure.
+    DiskFull {
+        partition: TopicPartition,
+        needed: u64,
+        used: u64,
+        capacity: u64,
+    },
+    /// Retention has deleted a replica's oldest segments. Source: UnifiedLog.deleteOldSegments.
+    SegmentsDeleted {
+        partition: TopicPartition,
+        segments: u32,
+        bytes: u64,
+        log_start_offset: Offset,
+        because: DeletionCause,
+    },
+    /// On a topic with a retention limit, a follower whose log ended at `from` empties it and continues at the leader's
+    /// log start offset. Source: AbstractFetcherThread.fetchOffsetAndTruncate.
+    FollowerRestarted {
+        partition: TopicPartition,
+        from: Offset,
+        to: Offset,
+    },
+    /// After an unclean stop, a broker whose disk has a rate begins to scan its logs. Source: LogLoader.recoverLog.
+    LogRecoveryStarted {
+        bytes: u64,
+    },
+    LogRecoveryEnded,
+}
+
+/// Why a segment is deleted, in the order in which Kafka checks.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum DeletionCause {
+    /// All its records are below the log start offset, which DeleteRecords or the leader has raised.
+    LogStart,
+    /// `retention.bytes`.
+    Size,
+    /// `retention.ms`.
+    Time,
 }
 
 /// Why a batch or marker conflicts with the leader's producer state.

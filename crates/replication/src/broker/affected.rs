@@ -35,7 +35,10 @@ impl Broker {
             {
                 false
             }
-            Input::Timer(timer) => !matches!(timer, Timer::InitialRegistration | Timer::ControlledShutdown),
+            Input::Timer(timer) => !matches!(
+                timer,
+                Timer::InitialRegistration | Timer::ControlledShutdown | Timer::LogRetention | Timer::LogRecovery
+            ),
             Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,
         };

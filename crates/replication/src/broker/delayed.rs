@@ -355,7 +355,7 @@ impl Broker {
     }
 
     /// The bytes that this partition would add to the response. `None` completes the fetch at once: the read would
-    /// fail, the offset is beyond the end, or the reader's log has diverged.
+    /// fail, the offset is beyond the end or in an older segment, or the reader's log has diverged.
     fn available_bytes(
         &self,
         context: &Context<'_>,
@@ -378,8 +378,18 @@ impl Broker {
         {
             return None;
         }
-        if requested.fetch_offset >= end {
+        let is_throttled = || match request.reader {
+            Reader::Replica { broker, .. } if self.quotas.is_some() => self
+                .leader_throttle(requested.partition, broker, context.at)
+                .is_some_and(|throttle| throttle.is_exceeded),
+            _ => false,
+        };
+        if requested.fetch_offset >= end || is_throttled() {
             return Some(0);
+        }
+        // A read ends with its segment, so waiting would not add to one from a closed segment.
+        if log.segment_end(requested.fetch_offset) <= end {
+            return None;
         }
         let enough = i64::from(requested.partition_max_bytes.min(request.effective_min_bytes()));
         Some(log.readable_bytes(requested.fetch_offset, end, enough))

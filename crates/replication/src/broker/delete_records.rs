@@ -1,11 +1,11 @@
-//! DeleteRecords at the leader, and retention at any replica: how a log start offset rises.
+//! Handles DeleteRecords, which raises the log start offset.
 //!
 //! The leader raises its log start offset at once, at most to its high watermark. Followers learn it from their next
 //! fetch response and report theirs in the following fetch. The request is parked until the *low watermark*, the
 //! smallest log start offset of all live replicas, reaches the requested offset.
 //!
-//! Simplified: `cleanup.policy` is `delete`, so nothing is refused with POLICY_VIOLATION. Segments are not modelled: where one
-//! ends is said by whoever asks for retention.
+//! Simplified: nothing is refused with POLICY_VIOLATION. A story's `retention` command deletes up to any offset, as if
+//! a segment ended there; retention by the topic's settings is in `retention.rs`.
 //!
 //! Source: ReplicaManager.deleteRecords, DelayedDeleteRecords, Partition.deleteRecordsOnLeader, lowWatermarkIfLeader.
 

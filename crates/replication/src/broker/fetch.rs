@@ -42,7 +42,8 @@ impl Broker {
         let mut bytes = 0;
         let mut partitions = Vec::with_capacity(request.partitions.len());
         for requested in &request.partitions {
-            let read = self.fetch_partition(context, requested, &request.reader, limit);
+            let mut read = self.fetch_partition(context, requested, &request.reader, limit);
+            self.apply_leader_throttle(context, requested, &request.reader, &mut read);
             match &read {
                 Ok(info) => {
                     bytes += limit.deduct(info);
@@ -88,7 +89,27 @@ impl Broker {
             request.partitions.push(*requested);
             partitions.push(self.fetched(requested, Err(*error)));
         }
-        self.fetch_response(context, &request, partitions)
+        let response = self.fetch_response(context, &request, partitions);
+        if self.quotas.is_some() && matches!(request.reader, Reader::Replica { .. }) {
+            self.record_sent(&response.partitions, context.at);
+        }
+        response
+    }
+
+    /// A throttled follower gets the offsets without the records. Source: ReplicaManager.readFromLog.
+    fn apply_leader_throttle(
+        &mut self,
+        context: &Context<'_>,
+        requested: &FetchPartition,
+        reader: &Reader,
+        read: &mut Result<LogReadInfo, ErrorCode>,
+    ) {
+        if self.quotas.is_some()
+            && let (Reader::Replica { broker, .. }, Ok(info)) = (reader, read)
+            && self.should_leader_throttle(requested.partition, *broker, context.at)
+        {
+            (info.records, info.partial_bytes) = (Vec::new(), 0);
+        }
     }
 
     /// Reads one partition, and then records the fetch if it comes from a follower.
@@ -160,7 +181,8 @@ impl Broker {
         self.wake_for_replica_selector(&request);
         let mut limit = ReadLimit::of(&request);
         let read = |requested| {
-            let read = self.read_partition(context, requested, &request.reader, limit);
+            let mut read = self.read_partition(context, requested, &request.reader, limit);
+            self.apply_leader_throttle(context, requested, &request.reader, &mut read);
             if let Ok(info) = &read {
                 limit.deduct(info);
             }
@@ -184,6 +206,7 @@ impl Broker {
                 current_leader: None,
                 aborted_transactions: info.aborted_transactions,
                 records: info.records,
+                partial_bytes: info.partial_bytes,
             },
             Err(error) => FetchedPartition {
                 partition,
@@ -196,6 +219,7 @@ impl Broker {
                 current_leader: self.current_leader(partition, error),
                 aborted_transactions: Vec::new(),
                 records: Vec::new(),
+                partial_bytes: 0,
             },
         }
     }
@@ -207,7 +231,7 @@ impl ReadLimit {
     }
 
     /// Deducts a read from the limit, and returns its size. Only the first partition with records may exceed the
-    /// limits.
+    /// limits. Differs: Kafka also deducts the incomplete batch at the end of a read.
     fn deduct(&mut self, info: &LogReadInfo) -> i64 {
         let bytes: i64 = info.records.iter().map(|batch| batch.size_in_bytes()).sum();
         self.at_least_one &= bytes == 0;

@@ -152,6 +152,16 @@ impl FetchSessionCache {
         self.sessions.remove(&id);
     }
 
+    /// When the first of the followers' sessions was created, and when the last was used.
+    pub(super) fn follower_activity(&self) -> Option<(SimTime, SimTime)> {
+        let spans = self
+            .sessions
+            .values()
+            .filter(|session| session.privileged)
+            .map(|session| (session.created, session.last_used));
+        spans.reduce(|(first, last), (created, used)| (first.min(created), last.max(used)))
+    }
+
     /// The sessions of consumers in which a partition is idle.
     pub(super) fn idle_consumers(&self, partition: TopicPartition) -> Vec<SessionId> {
         self.unprivileged.iter().copied().filter(|id| self.sessions[id].is_idle(partition)).collect()

@@ -29,7 +29,7 @@ pub struct Fetcher {
     pub session: FetchSessionHandler,
     /// Partitions whose offset the leader does not have; it will be asked where its log begins and ends.
     pub out_of_range: Vec<TopicPartition>,
-    /// Partitions that are delayed, or were changed or removed since the last Fetch. An incremental Fetch looks at no others.
+    /// Partitions that are delayed or throttled, or were changed or removed since the last Fetch. An incremental Fetch looks at no others.
     changed: Set<TopicPartition>,
     /// The settings of the last Fetch. If they change, all partitions are sent again.
     settings: FetchSettings,
@@ -157,19 +157,22 @@ impl Fetcher {
         by_order.into_values().for_each(|partition| self.delay(partition, at, until));
     }
 
-    /// Prepares the next Fetch; `None` if no partition is ready. Source: RemoteLeaderEndPoint.buildFetch.
+    /// Prepares the next Fetch without the `throttled` partitions, which are sorted. `None` if no partition is ready.
+    /// Source: RemoteLeaderEndPoint.buildFetch.
     pub(super) fn build_fetch(
         &mut self,
         disk: &Disk,
         at: SimTime,
         settings: FetchSettings,
+        throttled: &[TopicPartition],
     ) -> Option<FetchRequestData> {
+        self.changed.extend(throttled.iter().copied());
         if std::mem::replace(&mut self.settings, settings) != settings || self.session.id().is_none() {
             self.changed.extend(self.partitions.keys().copied());
         }
         let (mut wanted, mut unwanted) = (Map::new(), Vec::new());
         self.changed.retain(|&partition| match self.partitions.get_mut(&partition) {
-            Some(state) if !state.is_delayed(at) => {
+            Some(state) if !state.is_delayed(at) && throttled.binary_search(&partition).is_err() => {
                 state.delayed_until = None;
                 let entry = FetchPartition {
                     partition,

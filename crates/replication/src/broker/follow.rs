@@ -11,6 +11,7 @@
 use std::sync::Arc;
 
 use super::fetcher::{FetchSettings, FetchState, Fetcher, InFlightRequest, RequestKind};
+use super::quota::Side;
 use super::storage::write_recovery_points;
 use super::{Broker, Context};
 use crate::base::epoch::LeaderEpoch;
@@ -18,6 +19,7 @@ use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, CorrelationId, NodeId, TopicPartition};
 use crate::base::rule::{Rule, Rules};
 use crate::base::timer::Timer;
+use crate::base::why::Why;
 use crate::log::leader_epoch_cache::EpochEndOffset;
 use crate::log::log::Log;
 use crate::message::fetch::{FetchRequest, FetchResponse, FetchedPartition, Reader};
@@ -132,8 +134,12 @@ impl Broker {
         let config = context.config.broker();
         let compares_epochs = truncates_by_epoch(&context.config.rules);
         let settings = FetchSettings { partition_max_bytes: config.replica_fetch_max_bytes, compares_epochs };
+        let (throttled, fetcher) = match self.quotas {
+            Some(_) => (self.throttled_partitions(source, context.at), self.fetchers.entry(source).or_default()),
+            None => (Vec::new(), fetcher),
+        };
         let Some(FetchRequestData { session, partitions, forgotten }) =
-            fetcher.build_fetch(context.disk, context.at, settings)
+            fetcher.build_fetch(context.disk, context.at, settings, &throttled)
         else {
             return sleep(context, source, fetcher);
         };
@@ -239,6 +245,13 @@ impl Broker {
             if !fetcher.response_applies(id, context.at, &context.config.rules) {
                 continue;
             }
+            // Source: ReplicaFetcherThread.processPartitionData.
+            if let Some(quotas) = &mut self.quotas
+                && !fetched.error.is_error()
+                && self.partitions.get(&id).is_some_and(|partition| partition.is_throttled(Side::Follower))
+            {
+                quotas[Side::Follower as usize].record(fetched.record_bytes(), context.at);
+            }
             match process_partition(&mut self.partitions, fetcher, context, fetched) {
                 PartitionOutcome::Nothing => {}
                 PartitionOutcome::HighWatermarkChanged if self.fetches.is_watched(id) => {
@@ -253,6 +266,9 @@ impl Broker {
                     self.failed_partitions.insert(id);
                 }
             }
+        }
+        if context.is_disk_full {
+            return;
         }
         for (id, end) in diverging {
             self.truncate_on_fetch_response(context, source, id, end);
@@ -386,6 +402,13 @@ impl Broker {
                 }
                 (ErrorCode::None, RequestKind::LeaderStart { leader_end, .. }) => {
                     if answer.offset > end {
+                        if self
+                            .partitions
+                            .get(&id)
+                            .is_some_and(|partition| partition.topic_config.has_retention_limit())
+                        {
+                            context.out.explain(Why::FollowerRestarted { partition: id, from: end, to: answer.offset });
+                        }
                         self.truncate(context, id, |partition, log| {
                             partition.truncate_fully_and_start_at(log, answer.offset);
                         });
@@ -444,6 +467,11 @@ fn process_partition(
         return PartitionOutcome::Diverging(end);
     }
     let id = fetched.partition;
+    // When the disk fills up in the middle of a write, recovery keeps the batches that were written completely.
+    let fitting = match context.disk.capacity {
+        Some(_) => context.count_fitting(id, &mut fetched.records.iter().map(|batch| batch.size)),
+        None => fetched.records.len(),
+    };
     let (Some(partition), Some(log)) = (partitions.get_mut(&id), context.disk.logs.get_mut(&id)) else {
         return PartitionOutcome::Failed;
     };
@@ -453,14 +481,17 @@ fn process_partition(
     if state.fetch_offset != log.log_end_offset() {
         return PartitionOutcome::Failed;
     }
-    if !fetched.records.is_empty() {
+    if fitting > 0 {
         let (partition, log) = (Arc::make_mut(partition), Arc::make_mut(log));
-        match partition.append_as_follower(log, &fetched.records, &context.config.rules) {
+        match partition.append_as_follower(log, &fetched.records[..fitting], &context.config.rules) {
             Ok(()) => {}
             // The corruption may be transient.
             Err(ErrorCode::CorruptMessage) => return PartitionOutcome::Delay,
             Err(_) => return PartitionOutcome::Failed,
         }
+    }
+    if context.is_disk_full {
+        return PartitionOutcome::Failed;
     }
     let high_watermark = partition.bounded_high_watermark(log, fetched.high_watermark);
     let changed = high_watermark != partition.high_watermark;

@@ -663,5 +663,6 @@ pub fn answer(high_watermark: i64, records: Vec<Arc<RecordBatch>>) -> FetchedPar
         current_leader: None,
         aborted_transactions: Vec::new(),
         records,
+        partial_bytes: 0,
     }
 }

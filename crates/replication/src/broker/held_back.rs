@@ -1,7 +1,7 @@
 //! Replicas that are kept from fetching while the rest of their broker works.
 //!
-//! Real followers stay behind because of a large backlog, a throttle or a failed fetcher. The model's logs are so short that a
-//! follower would catch up in milliseconds, so this switch stands for all of those causes.
+//! Real followers stay behind because of a large backlog, a throttle or a failed fetcher. This switch lets a story keep
+//! a follower behind without setting up any of those causes.
 //!
 //! Differs: Kafka has no such switch. It comes closest when a throttled follower leaves a partition out of its Fetch requests
 //! (RemoteLeaderEndPoint.shouldFollowerThrottle).

@@ -115,8 +115,8 @@ impl Broker {
     pub(super) fn wake_before(&mut self, context: &Context<'_>, input: &Input<'_>) {
         match input {
             // A Fetch wakes a partition for other followers only if it moves the high watermark; otherwise two
-            // followers would keep waking each other. Fetch responses concern partitions that are followed here, and no
-            // timer affects an idle follower.
+            // followers would keep waking each other. Fetch responses concern partitions that are followed here. A
+            // timer that changes a log wakes that partition itself.
             Input::Message(Envelope {
                 body: Body::Request(Request::Fetch(_)) | Body::Response(Response::Fetch(_)),
                 ..

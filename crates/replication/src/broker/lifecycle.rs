@@ -159,9 +159,9 @@ impl Broker {
                     if self.metadata.published {
                         self.schedule_directory_assignment(context);
                     } else {
-                        self.publish_first(context);
+                        self.start_loading_logs(context);
                     }
-                    self.lifecycle.accepts_requests = true;
+                    self.lifecycle.accepts_requests = self.metadata.published;
                     self.lifecycle.send_next_immediately = true;
                 }
                 self.schedule_heartbeat(context, CATCH_UP_HEARTBEAT);

@@ -3,7 +3,7 @@
 //! A running broker renames the directory to `…-delete` and removes it later. A broker that was down finds the log when it
 //! starts, and renames it to `…-stray`. Kafka never removes a stray directory; an operator has to.
 //!
-//! Differs: a renamed log keeps only its name here, since nothing can read it again.
+//! Differs: a renamed log keeps only its name and size here, since nothing can read it again.
 //!
 //! Source: LogManager.asyncDelete, deleteLogs, loadLog, isStrayReplica.
 
@@ -15,9 +15,9 @@ use crate::base::why::Why;
 
 impl Broker {
     pub(super) fn rename_for_deletion(&self, context: &mut Context<'_>, id: TopicPartition) {
-        context.disk.logs.remove(&id);
+        let bytes = context.disk.logs.remove(&id).map_or(0, |log| log.size_in_bytes());
         let due = self.removal_time(context);
-        context.disk.logs_to_delete.push((id, due));
+        context.disk.logs_to_delete.push((id, due, bytes));
         schedule_removal(context);
     }
 
@@ -28,10 +28,13 @@ impl Broker {
             |id: &TopicPartition| partitions.get(id).is_some_and(|known| known.replicas.contains(&self.id));
         let due = self.removal_time(context);
         let disk = &mut *context.disk;
-        disk.stray_logs.extend(disk.logs.keys().filter(|id| !is_assigned(id)));
+        for (id, log) in disk.logs.iter().filter(|(id, _)| !is_assigned(id)) {
+            disk.stray_logs.push(*id);
+            disk.stray_bytes += log.size_in_bytes();
+        }
         disk.logs.retain(|id, _| is_assigned(id));
         // Directories that the previous run renamed wait for the whole delay again.
-        disk.logs_to_delete.iter_mut().for_each(|(_, at)| *at = due);
+        disk.logs_to_delete.iter_mut().for_each(|(_, at, _)| *at = due);
         schedule_removal(context);
     }
 
@@ -43,14 +46,14 @@ impl Broker {
 }
 
 pub(super) fn remove_due_logs(context: &mut Context<'_>) {
-    for (partition, _) in context.disk.logs_to_delete.extract_if(.., |(_, due)| *due <= context.at) {
+    for (partition, ..) in context.disk.logs_to_delete.extract_if(.., |(_, due, _)| *due <= context.at) {
         context.out.explain(Why::LogRemoved { partition });
     }
     schedule_removal(context);
 }
 
 fn schedule_removal(context: &mut Context<'_>) {
-    if let Some((_, due)) = context.disk.logs_to_delete.first() {
+    if let Some((_, due, _)) = context.disk.logs_to_delete.first() {
         context.out.set_timer(Timer::LogDeletion, Millis(due.since(context.at).0.div_ceil(1_000) as i64));
     }
 }

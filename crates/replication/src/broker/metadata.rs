@@ -10,7 +10,7 @@
 use std::sync::Arc;
 
 use super::{Broker, Context, partition_context};
-use crate::base::config::ConfigResource;
+use crate::base::config::{ConfigResource, TopicConfig};
 use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
@@ -50,6 +50,8 @@ struct Delta {
     /// Topics whose settings changed.
     topics: Set<TopicId>,
     all_topics: bool,
+    /// Whether the dynamic settings of this broker may have changed.
+    broker_config: bool,
     deleted_topics: Vec<Arc<str>>,
 }
 
@@ -139,7 +141,8 @@ impl Broker {
             }
             MetadataRecord::Config { resource, .. } => match resource {
                 ConfigResource::Topic(name) => delta.topics.extend(image.topic_ids.get(name).copied()),
-                ConfigResource::Cluster => delta.all_topics = true,
+                ConfigResource::Cluster => (delta.all_topics, delta.broker_config) = (true, true),
+                ConfigResource::Broker(broker) => delta.broker_config |= *broker == self.id,
             },
             _ => {}
         }
@@ -153,13 +156,17 @@ impl Broker {
         super::storage::load(context);
         let image = self.metadata.image.clone();
         self.set_stray_logs_aside(context);
-        let delta = Delta { partitions: image.partitions.keys().copied().collect(), ..Delta::default() };
+        let delta =
+            Delta { partitions: image.partitions.keys().copied().collect(), broker_config: true, ..Delta::default() };
         self.publish(context, &delta);
         self.start_background_tasks(context);
     }
 
     /// Source: ReplicaManager.applyDelta, BrokerMetadataPublisher.onMetadataUpdate.
     fn publish(&mut self, context: &mut Context<'_>, delta: &Delta) {
+        if delta.broker_config {
+            self.update_quotas(context);
+        }
         let image = self.metadata.image.clone();
         let (mut leaders, mut followers) = (Vec::new(), Vec::new());
         for &id in &delta.partitions {
@@ -180,7 +187,7 @@ impl Broker {
             self.shut_down_idle_fetchers(context);
             self.run_fetchers(context);
         }
-        self.apply_configs(delta);
+        self.apply_configs(context, delta);
         let affects_coordinators = match self.coordinators {
             Some(_) => !delta.partitions.is_empty(),
             None => leaders.iter().any(|(id, _)| self.has_coordinator_records(context, *id)),
@@ -286,7 +293,7 @@ impl Broker {
             return;
         }
         let checkpointed = context.disk.high_watermark_checkpoint.get(&id).copied().unwrap_or(Offset::ZERO);
-        let topic_config = self.metadata.image.topic_config(id.topic);
+        let topic_config = self.load_topic_config(context, id.topic);
         let log = context.disk.log_or_new(id);
         let partition = Partition::new(id, self.id, checkpointed, log, topic_config);
         self.partitions.insert(id, Arc::new(partition));
@@ -294,17 +301,31 @@ impl Broker {
     }
 
     /// Source: BrokerMetadataPublisher, DynamicConfigPublisher.
-    fn apply_configs(&mut self, delta: &Delta) {
+    fn apply_configs(&mut self, context: &mut Context<'_>, delta: &Delta) {
         if !delta.all_topics && delta.topics.is_empty() {
             return;
         }
-        for (id, partition) in &mut self.partitions {
-            if delta.all_topics || delta.topics.contains(&id.topic) {
-                let topic_config = self.metadata.image.topic_config(id.topic);
-                if partition.topic_config != topic_config {
-                    Arc::make_mut(partition).topic_config = topic_config;
+        let topics = Set::from_iter(self.partitions.keys().map(|id| id.topic));
+        for topic in topics.into_iter().filter(|topic| delta.all_topics || delta.topics.contains(topic)) {
+            let config = self.load_topic_config(context, topic);
+            for partition in self.partitions.values_mut() {
+                if partition.id.topic == topic && partition.topic_config != config {
+                    Arc::make_mut(partition).topic_config = config.clone();
                 }
             }
         }
+    }
+
+    /// A topic's current settings. Starts the mechanisms that they need.
+    fn load_topic_config(&mut self, context: &mut Context<'_>, topic: TopicId) -> Arc<TopicConfig> {
+        let config = self.metadata.image.topic_config(topic);
+        self.maybe_start_retention(context, topic, &config);
+        if !config.leader_throttled_replicas.is_empty() || !config.follower_throttled_replicas.is_empty() {
+            self.start_quotas(context);
+        }
+        // The replicas of a topic share one copy.
+        let mut siblings = self.partitions.range(TopicPartition::new(topic, 0)..);
+        let shared = siblings.next().map(|(_, sibling)| &sibling.topic_config).filter(|shared| ***shared == config);
+        shared.cloned().unwrap_or_else(|| Arc::new(config))
     }
 }

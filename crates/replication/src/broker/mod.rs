@@ -14,6 +14,9 @@
 //! | `fetcher.rs`, `follow.rs` | ReplicaFetcherManager, AbstractFetcherThread, ReplicaFetcherThread |
 //! | `alter_partition.rs` | AlterPartitionManager |
 //! | `storage.rs` | LogManager, ReplicaManager.checkpointHighWatermarks |
+//! | `retention.rs`, `log_deletion.rs` | LogManager.cleanupLogs, deleteLogs |
+//! | `quota.rs`, `sampled_rate.rs` | ReplicationQuotaManager, SimpleRate |
+//! | `forwarding.rs` | ForwardingManager |
 //! | `directory.rs` | AssignmentsManager |
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
@@ -31,6 +34,7 @@ mod fetch_context;
 pub mod fetch_session_cache;
 pub mod fetcher;
 mod follow;
+mod forwarding;
 pub mod group;
 #[cfg(test)]
 mod harness;
@@ -43,8 +47,11 @@ pub mod metrics;
 mod offsets;
 mod produce;
 pub mod producer_ids;
+pub mod quota;
 pub mod raft;
-mod storage;
+mod retention;
+mod sampled_rate;
+pub mod storage;
 #[cfg(test)]
 mod tests;
 mod topics;
@@ -109,6 +116,13 @@ pub struct Broker {
     pub coordinators: Option<Box<coordinator::Coordinators>>,
     /// `None` with the single controller that a story has by default.
     pub quorum: Option<Box<raft::Observer>>,
+    /// The leader's and the follower's quota. `None` until a throttle concerns this broker.
+    quotas: Option<Box<[quota::Quota; 2]>>,
+    /// Whether the timer of the retention task has been started.
+    runs_retention: bool,
+    log_recovery: Option<storage::LogRecovery>,
+    /// Requests forwarded to the single controller: the broker's correlation id, the client's connection and its id.
+    forwarded: Vec<(CorrelationId, Connection, CorrelationId)>,
     pub(crate) meters: metrics::Meters,
     next_correlation: u64,
 }
@@ -119,6 +133,8 @@ pub(crate) struct Context<'a> {
     at: SimTime,
     config: &'a NodeConfig,
     out: &'a mut Outbox,
+    /// An append did not fit on the disk. Later ones fail too, and the broker halts at the end of the step.
+    is_disk_full: bool,
 }
 
 impl Context<'_> {
@@ -165,11 +181,15 @@ impl Broker {
             txn: None,
             coordinators: None,
             quorum: None,
+            quotas: None,
+            runs_retention: false,
+            log_recovery: None,
+            forwarded: Vec::new(),
             meters: metrics::Meters::default(),
             // Distinct from the ids of earlier incarnations, so that a late response matches no current request.
             next_correlation: u64::from(incarnation.0) << 32,
         };
-        let mut context = Context { disk, at, config, out };
+        let mut context = Context { disk, at, config, out, is_disk_full: false };
         if config.broker().exceeded_by_fetch_wait().is_some() {
             broker.shut_down(&mut context);
             return broker;
@@ -189,7 +209,7 @@ impl Broker {
         if self.lifecycle.state == BrokerState::ShuttingDown {
             return;
         }
-        let mut context = Context { disk, at, config, out };
+        let mut context = Context { disk, at, config, out, is_disk_full: false };
         let context = &mut context;
         self.wake_before(context, &input);
         match input {
@@ -210,6 +230,10 @@ impl Broker {
         }
         if self.coordinators.is_some() && self.lifecycle.state != BrokerState::ShuttingDown {
             self.run_coordinators(context, input);
+        }
+        if context.is_disk_full {
+            self.lifecycle.state = BrokerState::ShuttingDown;
+            context.out.halt();
         }
     }
 
@@ -252,6 +276,7 @@ impl Broker {
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {
                 transaction_version: self.metadata.image.transaction_version(),
             }),
+            Request::AlterConfigs(_) => return self.forward(context, envelope, request),
             // A controller API, which a broker does not implement.
             _ => return context.out.disconnect(connection),
         };
@@ -280,6 +305,7 @@ impl Broker {
                 self.handle_allocate_producer_ids_response(context, correlation, response);
             }
             Response::MetadataFetch(response) => self.handle_metadata_response(context, correlation, response),
+            Response::AlterConfigs(_) => self.return_forwarded(context, correlation, response),
             _ => {}
         }
     }
@@ -299,6 +325,9 @@ impl Broker {
             Timer::HighWatermarkCheckpoint => self.checkpoint_high_watermarks(context),
             Timer::RecoveryPointCheckpoint => self.checkpoint_recovery_points(context),
             Timer::LogDeletion => log_deletion::remove_due_logs(context),
+            Timer::LogRetention => self.apply_retention(context),
+            Timer::SegmentDeletion => retention::remove_due_segments(context),
+            Timer::LogRecovery => self.end_log_recovery(context),
             Timer::LogStartOffsetCheckpoint => self.checkpoint_log_start_offsets(context),
             Timer::DirectoryAssignment => self.assign_directories(context),
             Timer::ProducerIdExpiration => self.remove_expired_producers(context),
@@ -323,7 +352,10 @@ impl Broker {
                 Purpose::Heartbeat => self.lifecycle_disconnected(context),
                 Purpose::AlterPartition => self.alter_partition_disconnected(context),
                 Purpose::Metadata => self.metadata_disconnected(context),
-                Purpose::Forwarding => self.producer_ids_failed(context),
+                Purpose::Forwarding => {
+                    self.producer_ids_failed(context);
+                    self.forwarding_failed(context);
+                }
                 Purpose::Client | Purpose::Coordinator | Purpose::TxnMarkers | Purpose::TxnVerification => {}
             }
         } else {

@@ -12,7 +12,8 @@ use crate::base::error_code::ErrorCode;
 use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
 use crate::base::why::Why;
-use crate::log::producer_state_manager::AppendOrigin;
+use crate::log::log::Log;
+use crate::log::producer_state_manager::{AppendOrigin, Validation};
 use crate::log::record_batch::RecordBatch;
 use crate::message::Response;
 use crate::message::produce::{ProduceRequest, ProduceResponse, ProducedPartition};
@@ -68,7 +69,18 @@ impl Broker {
         if matches!(acks, Acks::Invalid(_)) {
             return Err(ErrorCode::InvalidRequiredAcks);
         }
-        self.hosted(partition)?;
+        let replica = self.hosted(partition)?;
+        // A batch that is refused, or is a duplicate, needs no space.
+        let is_written = |log: &Log| {
+            replica.may_append(batch, origin, acks).is_ok()
+                && log.producers.validate(batch, origin, &context.config.rules) == Validation::Valid
+        };
+        if context.disk.capacity.is_some()
+            && context.disk.log(partition).is_some_and(is_written)
+            && context.count_fitting(partition, &mut [batch.size].into_iter()) == 0
+        {
+            return Err(ErrorCode::KafkaStorageError);
+        }
         let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let hosted = self.partitions.get_mut(&partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let log = context.disk.log_or_new(partition);

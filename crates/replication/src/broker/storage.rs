@@ -4,18 +4,30 @@
 //! record, because truncation does not use them. A clean stop writes all checkpoints and a marker file, which the next
 //! start deletes.
 //!
-//! Differs: a log keeps its own `recovery_point` across a restart. Kafka goes back to the checkpointed one, which only
-//! decides how much it scans.
+//! Differs: after a restart, a log keeps its own `recovery_point`, where Kafka goes back to the checkpointed one.
+//! Recovery takes time only on a disk with a rate, and scans one log after another. Only record batches take up space.
 //!
 //! Source: LogManager, ReplicaManager.checkpointHighWatermarks, CleanShutdownFileHandler.
 
 use std::sync::Arc;
 
+use super::lifecycle::BrokerState;
 use super::{Broker, Context};
 use crate::base::epoch::BrokerEpoch;
+use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
+use crate::base::time::{Micros, SimTime};
 use crate::base::timer::Timer;
+use crate::base::why::Why;
 use crate::log::disk::Disk;
+use crate::outbox::Delay;
+
+/// A scan of the logs after an unclean stop.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct LogRecovery {
+    pub bytes: u64,
+    pub since: SimTime,
+}
 
 /// The broker epoch that the last run left in its marker; unknown (-1) after an unclean stop.
 /// Source: LogManager.readBrokerEpochFromCleanShutdownFiles.
@@ -30,13 +42,67 @@ pub(super) fn load(context: &mut Context<'_>) {
     let expired_until = context.producers_expired_until();
     let disk = &mut *context.disk;
     let marker = disk.clean_shutdown.take();
+    // Source: LogLoader.removeTempFilesAndCollectSwapFiles.
+    disk.segments_to_delete.clear();
     for (partition, log) in &mut disk.logs {
         let start = disk.log_start_offset_checkpoint.get(partition).copied();
         Arc::make_mut(log).load(marker.is_some(), start.unwrap_or(Offset::ZERO), expired_until);
     }
 }
 
+impl Context<'_> {
+    /// How many of the batches with these sizes fit on the disk. If one does not, the log directory fails, and since it is
+    /// the only one the broker halts. Source: LogDirFailureChannel, LogManager.handleLogDirFailure.
+    #[inline(never)]
+    pub(super) fn count_fitting(&mut self, partition: TopicPartition, sizes: &mut dyn Iterator<Item = u64>) -> usize {
+        let (mut used, capacity) = (self.disk.used_bytes(), self.disk.capacity.unwrap_or(u64::MAX));
+        let mut count = 0;
+        while !self.is_disk_full
+            && let Some(needed) = sizes.next()
+        {
+            if used + needed > capacity {
+                self.is_disk_full = true;
+                self.out.explain(Why::DiskFull { partition, needed, used, capacity });
+            } else {
+                used += needed;
+                count += 1;
+            }
+        }
+        count
+    }
+}
+
 impl Broker {
+    pub fn log_recovery(&self) -> Option<LogRecovery> {
+        self.log_recovery
+    }
+
+    /// Loads the logs, at once or after the time that recovery takes. Until then the broker sends heartbeats but stays
+    /// fenced. Source: LogManager.loadLogs, BrokerServer.startup.
+    pub(super) fn start_loading_logs(&mut self, context: &mut Context<'_>) {
+        if self.log_recovery.is_some() {
+            return;
+        }
+        let work = context.disk.bytes_per_second.map(|rate| (context.disk.recovery_bytes(), rate.max(1)));
+        let Some((bytes @ 1.., rate)) = work else { return self.publish_first(context) };
+        self.log_recovery = Some(LogRecovery { bytes, since: context.at });
+        context.out.explain(Why::LogRecoveryStarted { bytes });
+        let duration = Micros(bytes.saturating_mul(1_000_000).div_ceil(rate));
+        context.out.set_timer(Timer::LogRecovery, Delay::Exactly(duration));
+    }
+
+    /// Source: BrokerLifecycleManager.setReadyToUnfence.
+    pub(super) fn end_log_recovery(&mut self, context: &mut Context<'_>) {
+        self.log_recovery = None;
+        context.out.explain(Why::LogRecoveryEnded);
+        self.publish_first(context);
+        if self.lifecycle.state == BrokerState::Recovery {
+            self.lifecycle.accepts_requests = true;
+            context.out.cancel_timer(Timer::BrokerHeartbeat);
+            self.send_lifecycle_request(context);
+        }
+    }
+
     /// The background tasks begin with the first image. Source: ReplicaManager.startup, LogManager.startup.
     pub(super) fn start_background_tasks(&mut self, context: &mut Context<'_>) {
         self.shrink_isrs(context);

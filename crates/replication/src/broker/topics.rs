@@ -2,6 +2,8 @@
 //!
 //! A partition whose leader is fenced in the image is reported without a leader.
 //!
+//! Differs: Kafka reports a random live broker as the controller.
+//!
 //! Source: KafkaApis.handleTopicMetadataRequest, KRaftMetadataCache.getPartitionMetadata.
 
 use std::sync::Arc;

@@ -6,12 +6,13 @@
 //!
 //! Source: NetworkClient.handleTimedOutRequests, KafkaAdminClient.Call.fail.
 
-use crate::base::config::{Acks, NodeConfig};
+use crate::base::config::{Acks, ConfigResource, NodeConfig};
 use crate::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
 use crate::base::map::Map;
 use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::input::Input;
+use crate::message::admin::AlterConfigsRequest;
 use crate::message::application::{Answer, Command, Completion};
 use crate::message::{Body, Connection, Purpose, Request, Response};
 use crate::outbox::{Delay, Outbox};
@@ -79,16 +80,13 @@ impl Admin {
     pub fn handle(&mut self, at: SimTime, _config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match input {
             Input::Command(Command::Request { to, request, tag }) => {
+                let to = required_broker(request).map_or(*to, NodeId::Broker);
                 if request.is_forwarded() || matches!(**request, Request::InitProducerId(_)) {
-                    let call = Call {
-                        to: *to,
-                        request: (**request).clone(),
-                        deadline: at + API_TIMEOUT,
-                        backoff: RETRY_BACKOFF,
-                    };
+                    let call =
+                        Call { to, request: (**request).clone(), deadline: at + API_TIMEOUT, backoff: RETRY_BACKOFF };
                     self.calls.insert(*tag, call);
                 }
-                self.send(*to, request, *tag, at, out);
+                self.send(to, request, *tag, at, out);
             }
             Input::Timer(Timer::AdminRetry(tag)) => {
                 match self.calls.get(&tag).filter(|call| at < call.deadline).cloned() {
@@ -159,7 +157,9 @@ impl Admin {
     fn fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.get_mut(&tag).filter(|call| at < call.deadline) {
             out.set_timer(Timer::AdminRetry(tag), call.bounded(call.backoff, at));
-            if let NodeId::Broker(failed) = &mut call.to {
+            if let NodeId::Broker(failed) = &mut call.to
+                && required_broker(&call.request).is_none()
+            {
                 *failed = self.bootstrap.iter().copied().min_by_key(|id| (*id <= *failed, *id)).unwrap_or(*failed);
             }
             call.backoff = Millis(call.backoff.0 * 2).min(RETRY_BACKOFF_MAX);
@@ -171,5 +171,14 @@ impl Admin {
 
     fn connection_to(&self, to: NodeId) -> Connection {
         Connection { from: NodeId::Client(self.id), to, purpose: Purpose::Client }
+    }
+}
+
+/// The settings of a single broker can be changed only through that broker, so the call times out while it is down.
+/// Source: KafkaAdminClient.nodeFor; KAFKA-13392.
+fn required_broker(request: &Request) -> Option<BrokerId> {
+    match request {
+        Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Broker(broker), .. }) => Some(*broker),
+        _ => None,
     }
 }

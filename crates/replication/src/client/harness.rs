@@ -144,7 +144,7 @@ impl<C: Client> ClientHarness<C> {
                 Effect::Disconnect(connection) => self.closed.push(connection),
                 Effect::Complete(completion) => self.completed.push(completion),
                 Effect::Explain(why) => self.explained.push(why),
-                Effect::Exit => self.exited = true,
+                Effect::Exit | Effect::Halt => self.exited = true,
             }
         }
         for envelope in sent {

@@ -554,7 +554,7 @@ mod tests {
     /// Failures and responses without new information increase the back-off; an update that the application needs
     /// resets it.
     #[test]
-    fn the_wait_grows_with_failures_and_with_answers_that_teach_nothing() {
+    fn the_back_off_grows_with_failures_and_unchanged_responses() {
         let mut metadata = interested();
         for expected in [100, 200, 400] {
             metadata.failed(SimTime::ZERO);
@@ -593,7 +593,7 @@ mod tests {
 
     /// As Kafka's MetadataTest.testStaleMetadata.
     #[test]
-    fn a_stale_answer_says_so() {
+    fn a_stale_response_is_reported() {
         let mut metadata = interested();
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 10)]));
         let mut out = Outbox::default();
@@ -632,7 +632,7 @@ mod tests {
 
     /// A topic that was created anew may begin at a lower epoch.
     #[test]
-    fn another_topic_id_starts_epochs_anew() {
+    fn a_new_topic_id_resets_the_known_epochs() {
         let mut metadata = interested();
         for (id, epoch) in [(1, 10), (1, 12), (2, 3), (3, 20)] {
             let mut response = cluster(&[(1, epoch)]);

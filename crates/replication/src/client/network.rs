@@ -586,7 +586,7 @@ mod tests {
 
     /// As Kafka's NetworkClientTest.testDisconnectWithMultipleInFlights.
     #[test]
-    fn a_lost_connection_takes_its_requests_with_it_oldest_first() {
+    fn a_lost_connection_fails_its_requests_oldest_first() {
         let mut client = connected();
         send(&mut client, "first");
         send(&mut client, "second");
@@ -671,7 +671,7 @@ mod tests {
 
     /// The client bootstraps again when no broker is reachable, or when metadata is overdue.
     #[test]
-    fn a_client_that_knows_no_way_starts_again_from_its_bootstrap_brokers() {
+    fn a_client_without_a_reachable_broker_rebootstraps() {
         let mut client = connected();
         assert!(!client.metadata.snapshot().is_bootstrap);
         for broker in 1..=3 {

@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_late_leader_is_told_apart_from_a_deposed_one() {
+    fn a_stale_partition_epoch_and_a_stale_leader_epoch_get_different_errors() {
         let mut harness = led_by_0();
         let old = harness.proposal("foo-0", &[0, 1]);
         harness.alter("foo-0", &[0, 1]);
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sender_that_registered_anew_is_refused_as_a_whole() {
+    fn an_old_broker_epoch_fails_the_whole_request() {
         let mut harness = led_by_0();
         let request = AlterPartitionRequest {
             broker: BrokerId(0),
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn without_their_rules_they_are_let_in() {
+    fn without_their_rules_ineligible_members_are_accepted() {
         // With the check of broker epochs switched off (KIP-903).
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2]);
@@ -336,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn a_proposal_of_what_holds_already_is_answered_without_a_record() {
+    fn an_unchanged_isr_is_answered_without_a_record() {
         let mut harness = led_by_0();
         let end = harness.end();
         let answer = harness.propose(0, harness.proposal("foo-0", &[0, 1, 2]));

@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reassignment_starts_by_its_lists_and_a_reorder_is_done_at_once() {
+    fn a_reassignment_sets_adding_and_removing_and_a_reorder_completes_at_once() {
         let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
         let answers = [
             harness.reassign("foo-0", Some(&[3, 2, 1])),
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn the_leader_that_goes_is_told_so_when_it_brings_the_last_added_one_in() {
+    fn a_removed_leader_gets_new_leader_elected_when_its_expansion_completes_the_move() {
         let mut harness = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
         harness.reassign("foo-1", Some(&[0, 2, 1]));
         let answer = harness.propose(3, harness.proposal("foo-1", &[3, 0, 2, 1]));
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn removals_reorders_and_additions_end_where_they_should() {
+    fn removals_reorders_and_additions_reach_their_targets() {
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[0, 1, 2, 4]);
         harness.register(3, None);
@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cancel_with_only_added_ones_in_sync_needs_consent() {
+    fn a_cancel_with_only_added_replicas_in_sync_needs_unclean_elections() {
         let mut harness = cluster(&[1, 2], &[&[1]]);
         harness.reassign("foo-0", Some(&[2, 1]));
         let stuck = PartitionChange {

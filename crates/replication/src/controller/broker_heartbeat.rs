@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stopping_broker_exits_when_everybody_has_learnt_of_its_successors() {
+    fn a_stopping_broker_exits_when_all_brokers_know_the_new_leaders() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[0, 1, 2]);
         harness.create("foo", &[&[0, 1, 2]], &[]);

@@ -1,11 +1,11 @@
-//! IncrementalAlterConfigs: settings of a topic, and cluster-wide defaults.
+//! IncrementalAlterConfigs: settings of a topic or a broker, and cluster-wide defaults.
 //!
 //! Values are validated before they are written, so readers of the metadata log can rely on them. While ELR is on,
 //! every change of `min.insync.replicas` empties the ELR it concerns, because the members entered it under the old
 //! value.
 //!
-//! Differs: cluster-wide defaults go by the names of the topic settings (Kafka: `message.max.bytes` for
-//! `max.message.bytes` and so on), because only those reach a topic here; settings of a single broker are static.
+//! Differs: cluster-wide defaults are stored under the names of the topic settings (`max.message.bytes` for Kafka's
+//! `message.max.bytes`, and so on). The only dynamic settings of a single broker are its throttle rates.
 //!
 //! Source: ConfigurationControlManager.incrementalAlterConfigs, createClearElrRecordsAsNeeded, ControllerConfigurationValidator.
 
@@ -14,7 +14,7 @@ use std::sync::Arc;
 use super::bootstrap::MIN_INSYNC_REPLICAS;
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
-use crate::base::config::{ConfigError, Kind, TopicConfig, broker_setting_name};
+use crate::base::config::{ConfigError, DynamicBrokerConfig, Kind, TopicConfig, broker_setting_name};
 use crate::base::error_code::ErrorCode;
 use crate::log::metadata_record::MetadataRecord;
 use crate::message::admin::{AlterConfigsRequest, AlterConfigsResponse};
@@ -51,15 +51,20 @@ fn config_records(
             return Err((ErrorCode::InvalidConfig, text.into()));
         }
         if let Some(value) = value {
-            // A cluster-wide value is validated by the broker that receives the request, with its own error code.
-            // Source: DynamicBrokerConfig.validateConfigs; observed on 4.3.1.
-            validate_topic_config(name, value).map_err(|text| match resource {
-                ConfigResource::Topic(_) => (ErrorCode::InvalidConfig, text),
-                ConfigResource::Cluster => {
-                    (ErrorCode::InvalidRequest, text.replace(&**name, broker_setting_name(name)))
+            match resource {
+                ConfigResource::Topic(_) => {
+                    validate_topic_config(name, value).map_err(|text| (ErrorCode::InvalidConfig, text))?
                 }
-            })?;
+                // In Kafka the broker that receives the request validates these, with its own error code.
+                // Source: DynamicBrokerConfig.validateConfigs; observed on 4.3.1.
+                _ => validate_broker_config(resource, name, value).map_err(|text| (ErrorCode::InvalidRequest, text))?,
+            }
         }
+    }
+    if let ConfigResource::Broker(broker) = resource
+        && !image.brokers.contains_key(broker)
+    {
+        return Err((ErrorCode::BrokerIdNotRegistered, format!("No node with id {} found.", broker.0)));
     }
     if let ConfigResource::Topic(name) = resource
         && !image.topic_ids.contains_key(name)
@@ -72,9 +77,10 @@ fn config_records(
         name: name.clone(),
         value: value.clone(),
     };
-    // A topic's setting is written only if it changes; a cluster-wide default always, so it always empties the ELRs.
+    // A topic's setting is written only if it changes; any other always, so a cluster-wide one always empties the ELRs.
     let is_written = |(name, value): &&(Arc<str>, Option<Arc<str>>)| {
-        *resource == ConfigResource::Cluster || image.configs.get(&(resource.clone(), name.clone())) != value.as_ref()
+        !matches!(resource, ConfigResource::Topic(_))
+            || image.configs.get(&(resource.clone(), name.clone())) != value.as_ref()
     };
     let mut records: Vec<MetadataRecord> = configs.iter().filter(is_written).map(record).collect();
     let clears = clear_elr_records(image, &records);
@@ -92,7 +98,7 @@ pub(super) fn clear_elr_records(image: &MetadataImage, records: &[MetadataRecord
         MetadataRecord::Config { resource, name, .. } if &**name == MIN_INSYNC_REPLICAS => {
             let topic = match resource {
                 ConfigResource::Topic(topic) => Some(topic.clone()),
-                ConfigResource::Cluster => None,
+                ConfigResource::Cluster | ConfigResource::Broker(_) => None,
             };
             Some(MetadataRecord::ClearElr { topic })
         }
@@ -104,7 +110,21 @@ pub(super) fn clear_elr_records(image: &MetadataImage, records: &[MetadataRecord
 /// Kafka's error for an unknown setting or an invalid value. Source: LogConfig.validate, ConfigDef.parseType,
 /// ConfigDef.Range.
 pub(super) fn validate_topic_config(name: &str, value: &str) -> Result<(), String> {
-    let text = match TopicConfig::default().set(name, value) {
+    describe_error(TopicConfig::default().set(name, value), name, value)
+}
+
+fn validate_broker_config(resource: &ConfigResource, name: &str, value: &str) -> Result<(), String> {
+    match DynamicBrokerConfig::default().set(name, value) {
+        Err(ConfigError::UnknownName { .. }) if *resource == ConfigResource::Cluster => {
+            validate_topic_config(name, value).map_err(|text| text.replace(name, broker_setting_name(name)))
+        }
+        Err(ConfigError::UnknownName { .. }) => Err(format!("Cannot update these configs dynamically: [{name}]")),
+        result => describe_error(result, name, value),
+    }
+}
+
+fn describe_error(result: Result<(), ConfigError>, name: &str, value: &str) -> Result<(), String> {
+    let text = match result {
         Ok(()) => return Ok(()),
         Err(ConfigError::UnknownName { .. }) => return Err(format!("Unknown topic config name: {name}")),
         Err(ConfigError::NotOfKind { kind: Kind::Int { least, most } | Kind::Millis { least, most } }) => {
@@ -113,6 +133,13 @@ pub(super) fn validate_topic_config(name: &str, value: &str) -> Result<(), Strin
                 Ok(number) if number < least => format!("Value must be at least {least}"),
                 _ => format!("Not a number of type {ty}"),
             }
+        }
+        Err(ConfigError::NotOfKind { kind: Kind::Replicas }) => {
+            return Err(format!(
+                "Invalid value [{}] for configuration {name}: {name} must be the literal '*' or a list of replicas in the \
+                 following format: [partitionId]:[brokerId],[partitionId]:[brokerId],...",
+                value.replace(',', ", ")
+            ));
         }
         Err(ConfigError::NotOfKind { .. }) => "Expected value to be either true or false".into(),
     };
@@ -197,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_is_refused_in_kafkas_words() {
+    fn invalid_settings_fail_with_kafkas_messages() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1]);
         harness.create("t", &[&[1]], &[]);

@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn somebody_has_to_be_there_to_lead() {
+    fn a_new_partition_needs_an_active_replica() {
         let mut bench = cluster();
         bench.fence_all(&[0, 1, 2]);
         assert_eq!(

@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_kafkas() {
+    fn error_messages_match_kafkas() {
         let harness = foo();
         let ask = |topic: &str, partition, election| {
             let named = NamedPartition { topic: topic.into(), partition };
@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unclean_leader_comes_with_consent_only() {
+    fn an_unclean_election_needs_the_topic_setting() {
         let mut harness = all_led_by_4_last(false);
         harness.unfence(2);
         let end = harness.end();
@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn why_a_broker_leads_can_be_asked_at_any_moment() {
+    fn the_reason_for_a_leadership_is_computed_from_the_state() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3]);
         harness.create("t", &[&[1, 2, 3]], &[]);

@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn who_leaves_while_the_isr_is_full_enough_gets_no_place_in_the_elr() {
+    fn a_replica_that_leaves_above_min_isr_does_not_join_the_elr() {
         let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         harness.fence(2);
         harness.fence(3);
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unclean_shutdown_costs_the_place_in_the_elr() {
+    fn an_unclean_shutdown_removes_a_broker_from_the_elr() {
         let mut harness = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         for broker in [1, 2, 3] {
             harness.fence(broker);
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn when_all_sessions_end_the_clean_one_brings_the_partition_back() {
+    fn after_all_are_fenced_the_cleanly_stopped_broker_is_elected() {
         let mut harness = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
         harness.fence_all(&[0, 1, 2]);
         assert_eq!(harness.state("t-0"), "I[] L- E[1,2] K[2]");
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn sessions_that_end_together_are_acted_upon_one_by_one() {
+    fn sessions_that_expire_together_are_fenced_one_by_one() {
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], &[]);
         harness.wait(9_000);
         harness.fire(Timer::FenceStaleBroker);
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn four_of_five_may_go() {
+    fn four_of_five_replicas_are_fenced() {
         let mut harness = cluster(&[1, 2, 3, 4, 5], &[1, 2, 3, 4, 5], &[]);
         harness.fence_all(&[2, 3, 4, 5]);
         assert_eq!(harness.state("t-0"), "I[1] L1");
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn what_elr_buys() {
+    fn the_elr_allows_a_clean_election_that_is_impossible_without_it() {
         // Lost in the order 2, 3, 1, back in the order 2, 3, 1.
         let with = [
             "I[1,3] L1 le0 pe1",

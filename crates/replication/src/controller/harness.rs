@@ -470,6 +470,7 @@ impl ControllerHarness {
                 let of = match resource {
                     ConfigResource::Topic(topic) => topic,
                     ConfigResource::Cluster => "cluster",
+                    ConfigResource::Broker(_) => "broker",
                 };
                 format!("config {of} {name}={}", value.as_deref().unwrap_or("-"))
             }

@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_there_is_answered_at_once() {
+    fn available_records_are_returned_at_once() {
         let mut harness = ControllerHarness::new(&[]);
         fetch(&mut harness, 1, 0);
         assert_eq!(answers(&harness), [(0, 3, 3)]);
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lost_connection_takes_its_parked_fetch_along() {
+    fn a_lost_connection_drops_its_parked_fetch() {
         let mut harness = ControllerHarness::new(&[]);
         fetch(&mut harness, 1, 3);
         harness.input(Input::Disconnected(ControllerHarness::connection(1, Purpose::Metadata)));

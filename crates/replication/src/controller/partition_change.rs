@@ -532,7 +532,7 @@ mod tests {
     }
 
     #[test]
-    fn the_elr_takes_who_leaves_the_isr_for_below_min_isr() {
+    fn replicas_that_leave_below_min_isr_join_the_elr() {
         let given = Given { partition: "R[1,2,3,4] I[1,2,3,4] L1", isr: Some(&[1, 2]), ..ELR };
         check(
             "testEligibleLeaderReplicas_IsrShrinkBelowMinISR",
@@ -609,7 +609,7 @@ mod tests {
     }
 
     #[test]
-    fn a_smaller_replication_factor_can_leave_a_ghost_in_the_elr() {
+    fn a_smaller_replication_factor_can_leave_a_former_replica_in_the_elr() {
         // Min ISR is counted over the assignment before the change.
         let given =
             Given { partition: "R[1,2] I[1,2] L1", min_isr: 2, replicas: Some(&[1, 2]), removing: Some(&[2]), ..ELR };
@@ -618,7 +618,7 @@ mod tests {
     }
 
     #[test]
-    fn every_replica_that_does_not_lead_is_told_why() {
+    fn every_replica_that_is_not_elected_has_a_reason() {
         let current_election = |given: Given| {
             let (_, built) = build(&given);
             (built.elected.leader, built.elected.ground, built.elected.others)

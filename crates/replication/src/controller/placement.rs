@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_placed_is_refused_in_kafkas_words() {
+    fn impossible_placements_fail_with_kafkas_messages() {
         // As Kafka's testAllBrokersFenced.
         let text = |replication_factor, usable: &[UsableBroker]| {
             place(1, replication_factor, usable, &mut |_| 0).expect_err("an error")

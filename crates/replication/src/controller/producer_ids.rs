@@ -56,7 +56,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broker_of_an_earlier_life_or_a_stranger_gets_none() {
+    fn a_stale_or_unregistered_broker_gets_no_block() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1]);
         let stale = BrokerEpoch(harness.epoch(1).0 - 1);

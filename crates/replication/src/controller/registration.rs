@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn a_marker_of_the_registered_epoch_tells_a_clean_shutdown() {
+    fn a_matching_previous_epoch_means_a_clean_shutdown() {
         // The ELR keeps a broker that stopped cleanly; the flag of controlled shutdown is gone with either.
         for (clean, elr) in [(true, "I[1] L1 E[2]"), (false, "I[1] L1")] {
             let mut harness = ControllerHarness::new(&[]);

@@ -418,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn left_to_the_placer_a_topic_is_spread() {
+    fn automatic_placement_spreads_a_topic() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3]);
         assert_eq!(harness.create_as("t", automatic(3, 2), &[]), (ErrorCode::None, None));

@@ -22,11 +22,19 @@ use crate::log::metadata_record::MetadataRecord;
 pub struct Disk {
     /// File `meta.properties`.
     pub directory: DirectoryId,
+    /// The space for record batches, in bytes; `None` is unlimited.
+    pub capacity: Option<u64>,
+    /// The speed of the disk. The broker uses it only for log recovery; the simulation applies it to all other I/O.
+    pub bytes_per_second: Option<u64>,
     pub logs: Map<TopicPartition, Arc<Log>>,
-    /// Directories renamed to `…-delete`, oldest first, each with the time of its removal.
-    pub logs_to_delete: Vec<(TopicPartition, SimTime)>,
+    /// Directories renamed to `…-delete`, oldest first, each with the time of its removal and its size.
+    pub logs_to_delete: Vec<(TopicPartition, SimTime, u64)>,
+    /// Segment files renamed to `….deleted`: the time of their removal, and their size.
+    pub segments_to_delete: Vec<(SimTime, u64)>,
     /// Directories renamed to `…-stray`.
     pub stray_logs: Vec<TopicPartition>,
+    /// Their total size.
+    pub stray_bytes: u64,
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
     /// File `recovery-point-offset-checkpoint`.
@@ -48,7 +56,37 @@ pub struct Disk {
 impl Disk {
     /// The empty, freshly formatted disk that takes the place of this one.
     pub fn replacement(&self) -> Disk {
-        Disk { directory: DirectoryId(self.directory.0 + 1), ..Disk::default() }
+        Disk {
+            directory: DirectoryId(self.directory.0 + 1),
+            capacity: self.capacity,
+            bytes_per_second: self.bytes_per_second,
+            ..Disk::default()
+        }
+    }
+
+    /// The size of all record batches on the disk, including deleted and stray ones.
+    pub fn used_bytes(&self) -> u64 {
+        self.logs.values().map(|log| log.size_in_bytes()).sum::<u64>()
+            + self.bytes_awaiting_deletion()
+            + self.stray_bytes
+    }
+
+    /// The size of the deleted logs and segments that `log.segment.delete.delay.ms` still keeps on the disk.
+    pub fn bytes_awaiting_deletion(&self) -> u64 {
+        let logs = self.logs_to_delete.iter().map(|(.., bytes)| bytes);
+        logs.chain(self.segments_to_delete.iter().map(|(_, bytes)| bytes)).sum()
+    }
+
+    /// The bytes that a start would have to scan. After an unclean stop, these are all segments from the one that contains
+    /// the checkpointed recovery point, so the active segment is scanned even if it was flushed.
+    /// Source: LogLoader.recoverLog.
+    pub fn recovery_bytes(&self) -> u64 {
+        let unflushed = |(id, log): (&TopicPartition, &Arc<Log>)| {
+            let checkpoint = self.recovery_point_checkpoint.get(id).copied().unwrap_or(Offset::ZERO);
+            let first_end = log.segment_end(checkpoint).min(log.log_end_offset());
+            log.segments().filter(|segment| segment.end_offset >= first_end).map(|segment| segment.bytes).sum::<u64>()
+        };
+        if self.clean_shutdown.is_some() { 0 } else { self.logs.iter().map(unflushed).sum() }
     }
 
     pub fn log(&self, partition: TopicPartition) -> Option<&Log> {

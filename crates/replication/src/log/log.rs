@@ -2,7 +2,7 @@
 //!
 //! A log survives a process crash, because appends go to the page cache. Only a power loss removes records, and only
 //! above `recovery_point`. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
-//! (`disk.rs`). Simplified: no segments, so retention and roll are by batch.
+//! (`disk.rs`). Segments and retention are in `segments.rs`.
 //!
 //! Source: UnifiedLog, LocalLog.
 
@@ -12,6 +12,7 @@ use super::leader_epoch_cache::LeaderEpochCache;
 use super::producer_state_manager::{NOTHING_EXPIRES, ProducerStateManager};
 use super::record::BATCH_OVERHEAD;
 use super::record_batch::{RecordBatch, TransactionResult};
+use super::segments::Segment;
 use super::transaction_index::TransactionIndex;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::offset::Offset;
@@ -25,9 +26,15 @@ pub struct Log {
     /// Full chunks of `CHUNK` batches, then at most one that is still filling.
     chunks: Vec<Arc<Vec<Arc<RecordBatch>>>>,
     /// Batches below the log start that are still in their segment file, oldest first. A crash can bring them back.
-    hidden: Arc<Vec<Arc<RecordBatch>>>,
+    pub(super) hidden: Arc<Vec<Arc<RecordBatch>>>,
     /// Where the first segment file begins. Only retention raises it.
     segment_base_offset: Offset,
+    /// All segments but the active one, oldest first.
+    pub(super) closed_segments: Vec<Segment>,
+    /// Bytes in the active segment.
+    pub(super) active_size: u64,
+    /// Bytes in all segments.
+    pub(super) size: u64,
     highest_start_offset: Offset,
     log_start_offset: Offset,
     log_end_offset: Offset,
@@ -52,6 +59,9 @@ impl Log {
             chunks: Vec::new(),
             hidden: Arc::default(),
             segment_base_offset: offset,
+            closed_segments: Vec::new(),
+            active_size: 0,
+            size: 0,
             highest_start_offset: offset,
             log_start_offset: offset,
             log_end_offset: offset,
@@ -107,6 +117,8 @@ impl Log {
         assert!(!batch.records.is_empty(), "a batch holds at least one record");
         self.epochs.assign(batch.leader_epoch, batch.base_offset);
         self.log_end_offset = batch.next_offset();
+        self.active_size += batch.size;
+        self.size += batch.size;
         self.update_producer_state(&batch, true);
         self.push(batch);
     }
@@ -129,20 +141,33 @@ impl Log {
         }
     }
 
-    /// Reads whole batches, from the one that contains `from` up to `bound`, within `max_bytes`. With `at_least_one`
-    /// the first batch is returned even if it is larger.
-    /// Source: LocalLog.read, FileRecords.slice.
-    pub fn read(&self, from: Offset, bound: Offset, max_bytes: i64, at_least_one: bool) -> Vec<Arc<RecordBatch>> {
+    /// Reads whole batches of one segment, from the one that contains `from` up to `bound`, within `max_bytes`. With
+    /// `at_least_one` the first batch is returned even if it is larger. Kafka cuts the file at `max_bytes`, so the second
+    /// result is the size of the incomplete batch that follows the whole ones.
+    /// Source: LocalLog.read, LogSegment.read.
+    pub fn read(
+        &self,
+        from: Offset,
+        mut bound: Offset,
+        max_bytes: i64,
+        at_least_one: bool,
+    ) -> (Vec<Arc<RecordBatch>>, u32) {
         let mut found = Vec::new();
         let mut left = max_bytes;
-        for batch in self.batches_from(from).take_while(|batch| batch.base_offset < bound) {
-            left -= batch.size_in_bytes();
-            if left < 0 && !(found.is_empty() && at_least_one) {
+        for batch in self.batches_from(from) {
+            let is_too_large = batch.size_in_bytes() > left;
+            if batch.base_offset >= bound || (is_too_large && found.is_empty() && !at_least_one) {
                 break;
             }
+            if found.is_empty() {
+                bound = bound.min(self.segment_end(batch.base_offset));
+            } else if is_too_large {
+                return (found, left.max(0) as u32);
+            }
+            left -= batch.size_in_bytes();
             found.push(batch.clone());
         }
-        found
+        (found, 0)
     }
 
     /// The size of the batches from the one that contains `from` up to `bound`, capped at `enough`.
@@ -195,6 +220,7 @@ impl Log {
             self.highest_start_offset = self.highest_start_offset.min(target);
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
+            self.recount_segments();
             self.aborted.truncate_to(target);
             // If there was no producer state, the log is not replayed, so that expired producers do not come back.
             let had_no_state = self.producers.is_empty();
@@ -327,6 +353,7 @@ impl Log {
         self.maybe_increment_log_start_offset(offset);
         self.segment_base_offset = self.segment_base_offset.max(offset);
         Arc::make_mut(&mut self.hidden).retain(|batch| batch.last_offset() >= offset);
+        self.recount_segments();
     }
 
     /// Forces everything to disk. Source: UnifiedLog.flush.
@@ -372,12 +399,12 @@ mod tests {
     fn reading_starts_with_the_batch_that_contains_the_offset() {
         let log = log(100);
         let bases = |from, bound| {
-            log.read(Offset(from), Offset(bound), i64::MAX, true).iter().map(|b| b.base_offset.0).collect::<Vec<_>>()
+            log.read(Offset(from), Offset(bound), i64::MAX, true).0.iter().map(|b| b.base_offset.0).collect::<Vec<_>>()
         };
         assert_eq!(bases(131, 136), [130, 132, 134]);
         assert_eq!(bases(200, 200), [0i64; 0]);
-        assert_eq!(log.read(Offset(0), Offset(200), 1, true).len(), 1);
-        assert_eq!(log.read(Offset(0), Offset(200), 1, false).len(), 0);
+        assert_eq!(log.read(Offset(0), Offset(200), 1, true).0.len(), 1);
+        assert_eq!(log.read(Offset(0), Offset(200), 1, false).0.len(), 0);
     }
 
     #[test]
@@ -391,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_epoch_goes_although_no_record_does() {
+    fn truncating_to_the_end_removes_an_epoch_without_records() {
         let mut log = log(1);
         log.epochs.assign(LeaderEpoch(7), Offset(2));
         log.truncate_to(Offset(2), NOTHING_EXPIRES);
@@ -451,7 +478,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_ends_below_its_checkpointed_start_begins_anew_there() {
+    fn a_log_that_ends_below_its_checkpointed_start_restarts_there() {
         let mut log = log(1);
         log.load(false, Offset(4), NOTHING_EXPIRES);
         assert_eq!((log.log_start_offset(), log.log_end_offset()), (Offset(4), Offset(4)));

@@ -12,6 +12,7 @@ pub mod producer_state_manager;
 pub mod raft;
 pub mod record;
 pub mod record_batch;
+pub mod segments;
 #[cfg(test)]
 mod tests;
 pub mod transaction_index;

@@ -15,6 +15,9 @@ pub const BATCH_OVERHEAD: i64 = 61;
 /// Upper bound of what a v2 record adds to its key, value and headers, in bytes. Source: DefaultRecord.MAX_RECORD_OVERHEAD.
 pub const RECORD_OVERHEAD: i64 = 21;
 
+/// The largest size that a value can be given. Kafka's sizes are 32-bit integers.
+pub const MAX_VALUE_BYTES: u32 = 1_000_000_000;
+
 const PLACEHOLDER: &str = "{n}";
 
 /// One header of a record.
@@ -38,6 +41,8 @@ pub struct Payload {
     key: Option<Arc<str>>,
     /// `None` is a tombstone.
     value: Option<Arc<str>>,
+    /// The value counts as this many bytes, which are not stored. Its text is then only a label.
+    value_size: Option<u32>,
     headers: Vec<Header>,
     /// Without it, `{n}` is ordinary text.
     numbering: Option<Numbering>,
@@ -67,6 +72,15 @@ impl Payload {
 
     pub fn with_headers(self, headers: Vec<Header>) -> Self {
         Payload { headers, ..self }
+    }
+
+    /// Gives the value a size. A tombstone stays empty.
+    pub fn with_value_size(self, bytes: u32) -> Self {
+        Payload { value_size: self.value.as_ref().map(|_| bytes.min(MAX_VALUE_BYTES)), ..self }
+    }
+
+    pub fn value_size(&self) -> Option<u32> {
+        self.value_size
     }
 
     /// Makes `{n}` in key and value stand for `number` in the record `first`, and for one more in each later record.
@@ -131,16 +145,17 @@ impl Record {
     /// Bytes of the key and of the value, without making their text.
     #[inline(always)]
     pub fn lengths(&self) -> [Option<usize>; 2] {
-        let Payload { key, value, numbering, .. } = &*self.payload;
+        let Payload { key, value, value_size, numbering, .. } = &*self.payload;
+        let value_size = value_size.map(|bytes| bytes as usize);
         let (key, value) = (key.as_deref().map(str::len), value.as_deref().map(str::len));
         let Some(Numbering { shift, digits, placeholders: [in_key, in_value] }) = *numbering else {
-            return [key, value];
+            return [key, value_size.or(value)];
         };
         let number = shift + i64::from(self.id.n);
         let unpadded = number.unsigned_abs().checked_ilog10().unwrap_or(0) as usize + 1 + usize::from(number < 0);
         let width = unpadded.max(digits.into());
         let filled = |length, times: u32| length - times as usize * PLACEHOLDER.len() + times as usize * width;
-        [key.map(|key| filled(key, in_key)), value.map(|value| filled(value, in_value))]
+        [key.map(|key| filled(key, in_key)), value_size.or(value.map(|value| filled(value, in_value)))]
     }
 
     /// What a producer compares with `max.request.size`: the most that a batch of this record alone can take.
@@ -178,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_numbered_record_reads_and_weighs_like_one_with_that_text() {
+    fn a_numbered_record_has_the_same_text_and_size_as_a_plain_one() {
         for (number, digits, text) in [(0, 0, "0"), (9, 0, "9"), (10, 1, "10"), (7, 4, "0007"), (-100, 2, "-100")] {
             let series = Payload::new(Some("é-{n}"), Some("{n}/{n}")).numbered_from(id(5), number - 2, digits);
             let plain = Payload::new(Some(&format!("é-{text}")), Some(&format!("{text}/{text}")));

@@ -35,8 +35,10 @@ pub struct RecordBatch {
     pub is_corrupt: bool,
     /// What its records mean, if a coordinator wrote them into an internal topic.
     pub coordinator: Option<Arc<CoordinatorRecords>>,
-    /// Never empty.
+    /// Never empty, and never replaced after `RecordBatch::of`, which computes `size` from it.
     pub records: Arc<[Record]>,
+    /// In bytes, with the header.
+    pub size: u64,
 }
 
 /// How a transaction ended, as its coordinator writes it into every partition that took part.
@@ -78,6 +80,7 @@ impl RecordBatch {
             attempt: 0,
             is_corrupt: false,
             coordinator: None,
+            size: (BATCH_OVERHEAD + records.iter().map(Record::size_in_bytes).sum::<i64>()) as u64,
             records,
         }
     }
@@ -102,7 +105,7 @@ impl RecordBatch {
     }
 
     pub fn size_in_bytes(&self) -> i64 {
-        BATCH_OVERHEAD + self.records.iter().map(Record::size_in_bytes).sum::<i64>()
+        self.size as i64
     }
 
     /// -1 without idempotence.

@@ -1,5 +1,8 @@
 //! Tests of a log's producer state, transaction index and recovery. Offsets, sequences and epochs follow Kafka's own
 //! tests.
+//!
+//! `data` and `transactional` take a producer id, epoch, base sequence and record count. `marker` takes a producer id, epoch,
+//! result and coordinator epoch.
 
 use std::sync::Arc;
 
@@ -19,7 +22,7 @@ const MARKER: AppendOrigin = AppendOrigin::Coordinator { transaction_version: 1 
 const MARKER_OF_VERSION_2: AppendOrigin = AppendOrigin::Coordinator { transaction_version: 2 };
 
 /// A batch as its producer sends it, with this timestamp in ms.
-fn aged(id: i64, epoch: i16, base_sequence: i32, records: u32, timestamp: i64) -> RecordBatch {
+fn data_with_timestamp(id: i64, epoch: i16, base_sequence: i32, records: u32, timestamp: i64) -> RecordBatch {
     let record = |n| Record::new(RecordId { producer: ClientId(0), n }, timestamp, Payload::new(None, Some("v")));
     RecordBatch {
         producer: Some(ProducerIdAndEpoch { id, epoch }),
@@ -29,7 +32,7 @@ fn aged(id: i64, epoch: i16, base_sequence: i32, records: u32, timestamp: i64) -
 }
 
 fn data(id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
-    aged(id, epoch, base_sequence, records, 0)
+    data_with_timestamp(id, epoch, base_sequence, records, 0)
 }
 
 fn transactional(id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
@@ -46,25 +49,25 @@ fn marker(id: i64, epoch: i16, result: TransactionResult, coordinator_epoch: i32
 }
 
 /// Appends without validation, as a follower does.
-fn copy(log: &mut Log, batch: RecordBatch) {
+fn append_as_follower(log: &mut Log, batch: RecordBatch) {
     log.append(Arc::new(RecordBatch { base_offset: log.log_end_offset(), leader_epoch: LeaderEpoch(0), ..batch }));
 }
 
 /// Validates and appends as a leader does. Returns the batch's offset, or that of its first copy.
-fn append_by(log: &mut Log, batch: RecordBatch, origin: AppendOrigin) -> Result<i64, ErrorCode> {
+fn append_with_origin(log: &mut Log, batch: RecordBatch, origin: AppendOrigin) -> Result<i64, ErrorCode> {
     match log.producers.validate(&batch, origin, &Rules::default()) {
         Validation::Refused(fault) => Err(fault.error()),
         Validation::Duplicate(original) => Ok(original.base_offset.0),
         Validation::Valid => {
             let base_offset = log.log_end_offset().0;
-            copy(log, batch);
+            append_as_follower(log, batch);
             Ok(base_offset)
         }
     }
 }
 
 fn append(log: &mut Log, batch: RecordBatch) -> Result<i64, ErrorCode> {
-    append_by(log, batch, AppendOrigin::Client)
+    append_with_origin(log, batch, AppendOrigin::Client)
 }
 
 fn append_all(log: &mut Log, batches: impl IntoIterator<Item = RecordBatch>) {
@@ -79,7 +82,7 @@ fn first_unstable(log: &mut Log, high_watermark: i64) -> Option<i64> {
 }
 
 /// Epoch and last sequence; -1 when nothing was written in that epoch.
-fn known(log: &Log, id: i64) -> Option<(i16, i32)> {
+fn epoch_and_sequence(log: &Log, id: i64) -> Option<(i16, i32)> {
     let entry = log.producers.producers().get(&id)?;
     Some((entry.producer_epoch, entry.last_sequence()))
 }
@@ -88,11 +91,11 @@ const OUT_OF_ORDER: Result<i64, ErrorCode> = Err(ErrorCode::OutOfOrderSequenceNu
 const OLD_EPOCH: Result<i64, ErrorCode> = Err(ErrorCode::InvalidProducerEpoch);
 
 #[test]
-fn a_truncation_builds_what_is_known_anew() {
+fn a_truncation_rebuilds_the_producer_state() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1), data(1, 0, 1, 1)]);
     log.truncate_to(Offset(1), NOTHING_EXPIRES);
-    assert_eq!(known(&log, 1), Some((0, 0)));
+    assert_eq!(epoch_and_sequence(&log, 1), Some((0, 0)));
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), Ok(1));
 }
 
@@ -100,7 +103,7 @@ fn a_truncation_builds_what_is_known_anew() {
 fn a_transaction_is_unstable_until_its_marker_is_committed() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 4)]);
-    append_by(&mut log, marker(1, 0, Commit, 0), MARKER).unwrap();
+    append_with_origin(&mut log, marker(1, 0, Commit, 0), MARKER).unwrap();
     assert_eq!(first_unstable(&mut log, 0), Some(0));
     assert_eq!(first_unstable(&mut log, 5), None);
 }
@@ -110,10 +113,10 @@ fn the_earliest_of_open_and_uncommitted_transactions_counts() {
     let mut log = Log::starting_at(Offset(99));
     append_all(&mut log, [transactional(1, 0, 0, 6), transactional(2, 0, 0, 4)]);
     assert_eq!(first_unstable(&mut log, 100), Some(99));
-    assert_eq!(append_by(&mut log, marker(1, 0, Commit, 0), MARKER), Ok(109));
+    assert_eq!(append_with_origin(&mut log, marker(1, 0, Commit, 0), MARKER), Ok(109));
     assert_eq!(first_unstable(&mut log, 110), Some(105));
     append_all(&mut log, [plain(2)]);
-    assert_eq!(append_by(&mut log, marker(2, 0, Abort, 0), MARKER), Ok(112));
+    assert_eq!(append_with_origin(&mut log, marker(2, 0, Abort, 0), MARKER), Ok(112));
     assert_eq!(first_unstable(&mut log, 110), Some(105));
     assert_eq!(first_unstable(&mut log, 113), None);
 }
@@ -124,25 +127,25 @@ fn of_three_transactions_the_earliest_open_one_holds_whichever_ends_first() {
     let mut log = Log::starting_at(Offset(992_342));
     append_all(&mut log, [transactional(1, 0, 0, 25), transactional(2, 0, 0, 32), transactional(3, 0, 0, 15)]);
     for (producer, unstable) in [(1, Some(992_342 + 25)), (3, Some(992_342 + 25)), (2, None)] {
-        let offset = append_by(&mut log, marker(producer, 0, Commit, 0), MARKER).unwrap();
+        let offset = append_with_origin(&mut log, marker(producer, 0, Commit, 0), MARKER).unwrap();
         assert_eq!(first_unstable(&mut log, offset + 1), unstable);
     }
 }
 
 #[test]
-fn the_index_names_what_was_aborted() {
+fn the_transaction_index_lists_aborted_transactions() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 5), plain(3), transactional(2, 0, 0, 2)]);
     append_all(&mut log, [transactional(1, 0, 5, 4), transactional(3, 0, 0, 3), plain(2)]);
     append_all(&mut log, [transactional(1, 0, 9, 10)]);
-    assert_eq!(append_by(&mut log, marker(1, 0, Abort, 0), MARKER), Ok(29));
+    assert_eq!(append_with_origin(&mut log, marker(1, 0, Abort, 0), MARKER), Ok(29));
     append_all(&mut log, [transactional(2, 0, 2, 6), transactional(4, 0, 0, 3), plain(10)]);
     append_all(&mut log, [transactional(3, 0, 3, 9)]);
-    assert_eq!(append_by(&mut log, marker(3, 0, Commit, 0), MARKER), Ok(58));
+    assert_eq!(append_with_origin(&mut log, marker(3, 0, Commit, 0), MARKER), Ok(58));
     append_all(&mut log, [transactional(4, 0, 3, 8), transactional(2, 0, 8, 7)]);
-    assert_eq!(append_by(&mut log, marker(2, 0, Abort, 0), MARKER), Ok(74));
+    assert_eq!(append_with_origin(&mut log, marker(2, 0, Abort, 0), MARKER), Ok(74));
     append_all(&mut log, [plain(10), transactional(4, 0, 11, 4)]);
-    assert_eq!(append_by(&mut log, marker(4, 0, Commit, 0), MARKER), Ok(89));
+    assert_eq!(append_with_origin(&mut log, marker(4, 0, Commit, 0), MARKER), Ok(89));
     let aborted = |producer_id, first, last, last_stable| AbortedTxn {
         producer_id,
         first_offset: Offset(first),
@@ -162,7 +165,7 @@ fn the_index_names_what_was_aborted() {
 fn the_index_is_cut_with_the_log_and_a_recovery_writes_it_again() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 2)]);
-    append_by(&mut log, marker(1, 0, Abort, 0), MARKER).unwrap();
+    append_with_origin(&mut log, marker(1, 0, Abort, 0), MARKER).unwrap();
     let before = log.clone();
     log.truncate_to(Offset(2), NOTHING_EXPIRES);
     assert_eq!(log.aborted.aborted(), []);
@@ -198,10 +201,10 @@ fn one_of_the_last_five_batches_is_recognised() {
 }
 
 #[test]
-fn a_follower_copies_what_its_leader_has() {
+fn a_follower_appends_a_duplicate_without_validation() {
     let mut log = Log::default();
-    copy(&mut log, data(1, 0, 0, 2));
-    copy(&mut log, data(1, 0, 0, 2));
+    append_as_follower(&mut log, data(1, 0, 0, 2));
+    append_as_follower(&mut log, data(1, 0, 0, 2));
     assert_eq!(log.log_end_offset(), Offset(4));
 }
 
@@ -235,7 +238,7 @@ fn after_the_largest_sequence_number_comes_0() {
 fn a_batch_may_itself_reach_over_the_largest_sequence_number() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, i32::MAX - 1, 3)]);
-    assert_eq!(known(&log, 1), Some((0, 0)));
+    assert_eq!(epoch_and_sequence(&log, 1), Some((0, 0)));
     assert_eq!(append(&mut log, data(1, 0, i32::MAX - 1, 3)), Ok(0));
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), Ok(3));
 }
@@ -243,8 +246,8 @@ fn a_batch_may_itself_reach_over_the_largest_sequence_number() {
 #[test]
 fn a_marker_alone_makes_a_producer_known_by_its_epoch() {
     let mut log = Log::default();
-    append_by(&mut log, marker(1, 2, Commit, 0), MARKER).unwrap();
-    assert_eq!(known(&log, 1), Some((2, NO_SEQUENCE)));
+    append_with_origin(&mut log, marker(1, 2, Commit, 0), MARKER).unwrap();
+    assert_eq!(epoch_and_sequence(&log, 1), Some((2, NO_SEQUENCE)));
     assert_eq!(append(&mut log, data(1, 0, 0, 1)), OLD_EPOCH);
     assert_eq!(append(&mut log, data(1, 2, 17, 1)), OUT_OF_ORDER);
     assert_eq!(append(&mut log, data(1, 2, 0, 1)), Ok(1));
@@ -254,7 +257,7 @@ fn a_marker_alone_makes_a_producer_known_by_its_epoch() {
 fn a_marker_of_a_new_epoch_makes_sequences_begin_again() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 1), transactional(1, 0, 1, 1)]);
-    append_by(&mut log, marker(1, 1, Abort, 0), MARKER).unwrap();
+    append_with_origin(&mut log, marker(1, 1, Abort, 0), MARKER).unwrap();
     assert_eq!(append(&mut log, transactional(1, 1, 2, 1)), OUT_OF_ORDER);
     assert_eq!(append(&mut log, transactional(1, 2, 2, 1)), OUT_OF_ORDER);
     assert_eq!(append(&mut log, transactional(1, 1, 0, 1)), Ok(3));
@@ -268,24 +271,24 @@ fn a_batch_outside_the_open_transaction_is_refused() {
 }
 
 #[test]
-fn a_follower_takes_gaps() {
+fn a_follower_accepts_a_sequence_gap() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 3, 1)), OUT_OF_ORDER);
-    copy(&mut log, data(1, 0, 3, 1));
-    assert_eq!(known(&log, 1), Some((0, 3)));
+    append_as_follower(&mut log, data(1, 0, 3, 1));
+    assert_eq!(epoch_and_sequence(&log, 1), Some((0, 3)));
 }
 
 #[test]
-fn of_a_forgotten_producer_any_sequence_is_taken() {
+fn an_expired_producer_may_continue_with_any_sequence() {
     let mut log = Log::default();
-    append_all(&mut log, [aged(1, 0, 0, 1, 500)]);
-    assert_eq!(append(&mut log, aged(1, 0, 2, 1, 500)), OUT_OF_ORDER);
+    append_all(&mut log, [data_with_timestamp(1, 0, 0, 1, 500)]);
+    assert_eq!(append(&mut log, data_with_timestamp(1, 0, 2, 1, 500)), OUT_OF_ORDER);
     log.producers.remove_expired(499);
-    assert_eq!(known(&log, 1), Some((0, 0)));
+    assert_eq!(epoch_and_sequence(&log, 1), Some((0, 0)));
     log.producers.remove_expired(500);
-    assert_eq!(known(&log, 1), None);
-    assert_eq!(append(&mut log, aged(1, 0, 1, 1, 500)), Ok(1));
+    assert_eq!(epoch_and_sequence(&log, 1), None);
+    assert_eq!(append(&mut log, data_with_timestamp(1, 0, 1, 1, 500)), Ok(1));
 }
 
 #[test]
@@ -293,16 +296,16 @@ fn a_producer_with_an_open_transaction_is_not_forgotten() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 1)]);
     log.producers.remove_expired(1_000);
-    assert_eq!(known(&log, 1), Some((0, 0)));
+    assert_eq!(epoch_and_sequence(&log, 1), Some((0, 0)));
 }
 
 #[test]
-fn a_coordinator_of_the_past_is_refused() {
+fn a_marker_with_an_old_coordinator_epoch_is_refused() {
     let mut log = Log::default();
     for coordinator_epoch in [1, 1, 2] {
-        append_by(&mut log, marker(1, 0, Commit, coordinator_epoch), MARKER).unwrap();
+        append_with_origin(&mut log, marker(1, 0, Commit, coordinator_epoch), MARKER).unwrap();
     }
-    let zombie = append_by(&mut log, marker(1, 0, Commit, 1), MARKER);
+    let zombie = append_with_origin(&mut log, marker(1, 0, Commit, 1), MARKER);
     assert_eq!(zombie, Err(ErrorCode::TransactionCoordinatorFenced));
 }
 
@@ -312,10 +315,10 @@ fn a_marker_needs_an_epoch_that_is_not_older_or_under_version_2_a_newer_one() {
     for (origin, same_epoch) in [(MARKER, Ok(1)), (MARKER_OF_VERSION_2, OLD_EPOCH)] {
         let mut log = Log::default();
         append_all(&mut log, [transactional(1, 3, 0, 1)]);
-        assert_eq!(append_by(&mut log, marker(1, 2, Commit, 0), origin), OLD_EPOCH);
-        assert_eq!(append_by(&mut log.clone(), marker(1, 3, Commit, 0), origin), same_epoch);
-        assert_eq!(append_by(&mut log, marker(1, 4, Commit, 0), origin), Ok(1));
-        assert_eq!(known(&log, 1), Some((4, NO_SEQUENCE)));
+        assert_eq!(append_with_origin(&mut log, marker(1, 2, Commit, 0), origin), OLD_EPOCH);
+        assert_eq!(append_with_origin(&mut log.clone(), marker(1, 3, Commit, 0), origin), same_epoch);
+        assert_eq!(append_with_origin(&mut log, marker(1, 4, Commit, 0), origin), Ok(1));
+        assert_eq!(epoch_and_sequence(&log, 1), Some((4, NO_SEQUENCE)));
     }
 }
 
@@ -330,7 +333,7 @@ fn after_a_restart_only_the_last_batch_is_recognised() {
             log.close();
         }
         log.load(clean, Offset(0), NOTHING_EXPIRES);
-        assert_eq!(known(&log, 1), Some((0, 4)));
+        assert_eq!(epoch_and_sequence(&log, 1), Some((0, 4)));
         assert_eq!(append(&mut log, data(1, 0, 4, 1)), Ok(4));
         assert_eq!(append(&mut log, data(1, 0, 3, 1)), OUT_OF_ORDER);
         // What comes after widens the window again.
@@ -343,12 +346,12 @@ fn after_a_restart_only_the_last_batch_is_recognised() {
 #[test]
 fn an_expired_producer_is_not_loaded_nor_replayed_right_after_the_start() {
     let mut log = Log::default();
-    append_all(&mut log, [aged(1, 0, 0, 1, 10), aged(1, 0, 1, 1, 10)]);
+    append_all(&mut log, [data_with_timestamp(1, 0, 0, 1, 10), data_with_timestamp(1, 0, 1, 1, 10)]);
     log.load(false, Offset(0), 10);
-    assert_eq!(known(&log, 1), None);
+    assert_eq!(epoch_and_sequence(&log, 1), None);
     log.truncate_to(Offset(1), 10);
-    assert_eq!(known(&log, 1), None);
-    assert_eq!(append(&mut log, aged(1, 0, 7, 1, 20)), Ok(1));
+    assert_eq!(epoch_and_sequence(&log, 1), None);
+    assert_eq!(append(&mut log, data_with_timestamp(1, 0, 7, 1, 20)), Ok(1));
 }
 
 /// Entries of truncated batches disappear, others come from the snapshot below the cut and the log above it.
@@ -360,7 +363,7 @@ fn a_truncation_after_a_restart_goes_back_to_the_snapshot() {
     log.load(true, Offset(0), NOTHING_EXPIRES);
     append_all(&mut log, [data(1, 0, 2, 1), data(2, 0, 0, 1)]);
     log.truncate_to(Offset(3), NOTHING_EXPIRES);
-    assert_eq!((known(&log, 1), known(&log, 2)), (Some((0, 2)), None));
+    assert_eq!((epoch_and_sequence(&log, 1), epoch_and_sequence(&log, 2)), (Some((0, 2)), None));
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), Ok(1));
     assert_eq!(append(&mut log, data(1, 0, 0, 1)), OUT_OF_ORDER);
     assert_eq!(append(&mut log, data(2, 0, 0, 1)), Ok(3));
@@ -376,7 +379,7 @@ fn an_open_transaction_survives_a_restart() {
         }
         log.load(clean, Offset(0), NOTHING_EXPIRES);
         assert_eq!(first_unstable(&mut log, 3), Some(2));
-        append_by(&mut log, marker(1, 0, Commit, 0), MARKER).unwrap();
+        append_with_origin(&mut log, marker(1, 0, Commit, 0), MARKER).unwrap();
         assert_eq!(first_unstable(&mut log, 4), None);
     }
 }
@@ -385,7 +388,7 @@ fn an_open_transaction_survives_a_restart() {
 fn with_garbage(records: i64, corrupt: &[i64]) -> Log {
     let mut log = Log::default();
     for offset in 0..records {
-        copy(&mut log, RecordBatch { is_corrupt: corrupt.contains(&offset), ..plain(1) });
+        append_as_follower(&mut log, RecordBatch { is_corrupt: corrupt.contains(&offset), ..plain(1) });
     }
     log
 }
@@ -410,7 +413,7 @@ fn garbage_behind_the_last_record_is_cut_off_and_every_record_is_there() {
 }
 
 #[test]
-fn a_log_cut_below_its_start_begins_anew_there() {
+fn a_log_truncated_below_its_checkpointed_start_restarts_there() {
     let mut log = with_garbage(5, &[2]);
     log.load(false, Offset(4), NOTHING_EXPIRES);
     assert_eq!((log.log_start_offset(), log.log_end_offset()), (Offset(4), Offset(4)));

@@ -1,6 +1,7 @@
 //! Admin requests to the controller: topics, partitions, elections, configs and unregistering a broker.
 //!
-//! Differs: the default single controller is asked directly. In Kafka, and here with a quorum, a broker forwards the request.
+//! Differs: the default single controller is asked directly, except for the settings of one broker. In Kafka, and here
+//! with a quorum, a broker forwards every request.
 
 use std::sync::Arc;
 

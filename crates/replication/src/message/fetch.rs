@@ -78,6 +78,14 @@ pub struct FetchedPartition {
     pub aborted_transactions: Vec<AbortedTransaction>,
     /// Whole batches; the first may begin below the offset asked for.
     pub records: Vec<Arc<RecordBatch>>,
+    /// The start of the next batch, cut off by a size limit. It is transferred and counted, and the reader discards it.
+    pub partial_bytes: u32,
+}
+
+impl FetchedPartition {
+    pub fn record_bytes(&self) -> u64 {
+        self.records.iter().map(|batch| batch.size).sum::<u64>() + u64::from(self.partial_bytes)
+    }
 }
 
 /// A producer's transactional batches from here to its next marker were aborted.

@@ -156,6 +156,17 @@ impl Body {
             Body::Response(response) => response.api(),
         }
     }
+
+    /// The size of the record batches in a Produce request or a Fetch response; 0 for any other message.
+    pub fn record_bytes(&self) -> u64 {
+        match self {
+            Body::Request(Request::Produce(produce)) => produce.batches.iter().map(|(_, batch)| batch.size).sum(),
+            Body::Response(Response::Fetch(fetch)) => {
+                fetch.partitions.iter().map(|fetched| fetched.record_bytes()).sum()
+            }
+            _ => 0,
+        }
+    }
 }
 
 /// What a connection is for. Kafka keeps these apart, so a slow one does not hold up the others; each delivers in

@@ -48,6 +48,7 @@ impl Partition {
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
+            log.maybe_roll(batch.size, batch, &self.topic_config);
             log.append(Arc::new(RecordBatch { base_offset, leader_epoch: self.leader_epoch, ..batch.clone() }));
             self.maybe_flush(log);
         }
@@ -93,6 +94,8 @@ impl Partition {
             ErrorCode::MessageTooLarge
         } else if batch.is_corrupt {
             ErrorCode::CorruptMessage
+        } else if batch.size_in_bytes() > i64::from(self.topic_config.segment_bytes) {
+            ErrorCode::RecordListTooLarge
         } else {
             return Ok(());
         };
@@ -114,6 +117,10 @@ impl Partition {
         };
         if batches.iter().take_while(known).any(|batch| batch.is_corrupt) {
             return Err(ErrorCode::CorruptMessage);
+        }
+        // The batches of one response are one append, so a follower's segments need not match its leader's.
+        if let Some(last) = batches.last() {
+            log.maybe_roll(batches.iter().map(|batch| batch.size).sum(), last, &self.topic_config);
         }
         for batch in batches {
             if batch.leader_epoch > self.leader_epoch && rules.on(Rule::RecordsOfKnownEpochs) {

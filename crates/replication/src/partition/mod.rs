@@ -18,6 +18,8 @@ pub mod replica;
 pub mod role;
 pub mod truncation;
 
+use std::sync::Arc;
+
 use crate::base::config::{NodeConfig, TopicConfig};
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use crate::base::id::{BrokerId, TopicPartition};
@@ -44,7 +46,7 @@ pub struct Partition {
     /// Everything below is committed, as far as this replica knows. `log_start_offset <= high_watermark <= log_end_offset`.
     pub high_watermark: Offset,
     /// The topic's settings. Within one metadata update, they are applied after the role changes.
-    pub topic_config: TopicConfig,
+    pub topic_config: Arc<TopicConfig>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -111,7 +113,7 @@ impl Partition {
         local: BrokerId,
         checkpointed: Offset,
         log: &crate::log::log::Log,
-        topic_config: TopicConfig,
+        topic_config: Arc<TopicConfig>,
     ) -> Self {
         Partition {
             id,

@@ -44,6 +44,8 @@ pub struct LogReadInfo {
     /// For a read_committed consumer: the aborted transactions among the records.
     pub aborted_transactions: Vec<AbortedTransaction>,
     pub records: Vec<Arc<RecordBatch>>,
+    /// The size of the incomplete batch after `records`.
+    pub partial_bytes: u32,
 }
 
 /// How many bytes a read may return.
@@ -129,6 +131,7 @@ impl Partition {
             preferred_read_replica: None,
             aborted_transactions: Vec::new(),
             records: Vec::new(),
+            partial_bytes: 0,
         };
         if let Reader::Consumer { rack, .. } = reader {
             found.preferred_read_replica =
@@ -154,7 +157,8 @@ impl Partition {
         let max_bytes = limit.max_bytes.min(i64::from(requested.partition_max_bytes));
         let bound = read_bound(&offsets, reader, rules);
         if requested.fetch_offset < bound {
-            found.records = log.read(requested.fetch_offset, bound, max_bytes, limit.at_least_one);
+            (found.records, found.partial_bytes) =
+                log.read(requested.fetch_offset, bound, max_bytes, limit.at_least_one);
             if reader.is_read_committed() && rules.on(Rule::FetchNamesAborted) {
                 found.aborted_transactions = aborted_among(log, requested.fetch_offset, &found.records);
             }

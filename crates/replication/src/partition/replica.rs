@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fetch_of_an_earlier_life_of_the_broker_is_refused() {
+    fn a_fetch_with_an_old_broker_epoch_is_refused() {
         let mut replica = Replica::new(BrokerId(2));
         fetch(&mut replica, ms(10), 5, 10);
         let before = replica.clone();

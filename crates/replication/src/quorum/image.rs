@@ -7,8 +7,7 @@
 
 use std::sync::Arc;
 
-use crate::base::config::ConfigResource;
-use crate::base::config::TopicConfig;
+use crate::base::config::{ConfigResource, DynamicBrokerConfig, TopicConfig, has_cluster_default};
 use crate::base::id::{BrokerId, DirectoryId, TopicId, TopicPartition};
 use crate::base::map::Map;
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -177,16 +176,29 @@ impl MetadataImage {
         let Some(name) = self.topic_name(topic) else {
             return config;
         };
-        for setting in TopicConfig::SETTINGS {
-            let value = [ConfigResource::Topic(name.clone()), ConfigResource::Cluster]
-                .into_iter()
-                .find_map(|resource| self.configs.get(&(resource, setting.name.into())));
-            if let Some(value) = value {
-                // The controller validated these values before it wrote them.
-                let _ = config.set(setting.name, value);
-            }
+        let defaults = self.settings_of(ConfigResource::Cluster).filter(|(setting, _)| has_cluster_default(setting));
+        for (setting, value) in defaults.chain(self.settings_of(ConfigResource::Topic(name.clone()))) {
+            // The controller has validated the values, so this fails only for names that are not topic settings.
+            let _ = config.set(setting, value);
         }
         config
+    }
+
+    /// The dynamic settings of a broker: its own, else the cluster-wide default, else Kafka's.
+    pub fn dynamic_broker_config(&self, broker: BrokerId) -> DynamicBrokerConfig {
+        let mut config = DynamicBrokerConfig::default();
+        for (setting, value) in
+            self.settings_of(ConfigResource::Cluster).chain(self.settings_of(ConfigResource::Broker(broker)))
+        {
+            let _ = config.set(setting, value);
+        }
+        config
+    }
+
+    /// The names and values that are stored for one resource, sorted by name.
+    pub fn settings_of(&self, resource: ConfigResource) -> impl Iterator<Item = (&str, &str)> {
+        let entries = self.configs.range((resource.clone(), Arc::default())..);
+        entries.take_while(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (&**name, &**value))
     }
 
     /// `min(min.insync.replicas, assigned replicas)`. Source: Partition.effectiveMinIsr, ReplicationControlManager.getTopicEffectiveMinIsr.

@@ -215,7 +215,7 @@ impl Broker {
         let error = match error {
             ErrorCode::NotEnoughReplicasAfterAppend => ErrorCode::None,
             ErrorCode::RequestTimedOut | ErrorCode::UnknownTopicOrPartition => ErrorCode::CoordinatorNotAvailable,
-            ErrorCode::NotLeaderOrFollower => ErrorCode::NotCoordinator,
+            ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => ErrorCode::NotCoordinator,
             ErrorCode::MessageTooLarge => ErrorCode::UnknownServerError,
             other => other,
         };

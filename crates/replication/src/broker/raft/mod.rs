@@ -99,7 +99,7 @@ impl Broker {
             // It has reached the high watermark. It takes up its roles now, registered or not, though its port stays closed.
             // Source: MetadataLoader.stillNeedToCatchUp, BrokerServer.startup; observed on 4.3.1.
             if !self.metadata.published && self.metadata.image.metadata_version() > 0 {
-                self.publish_first(context);
+                self.start_loading_logs(context);
             }
         }
     }

@@ -1,4 +1,8 @@
 //! Tests of DeleteRecords and the log start offset.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;
@@ -13,7 +17,7 @@ fn request(before: i64) -> Request {
     Request::DeleteRecords(DeleteRecordsRequest { timeout: Millis(5_000), partitions: vec![(id(0), Offset(before))] })
 }
 
-fn told(response: Option<Response>) -> Option<(ErrorCode, i64)> {
+fn error_and_low_watermark(response: Option<Response>) -> Option<(ErrorCode, i64)> {
     let Response::DeleteRecords(response) = response? else {
         panic!("another answer");
     };
@@ -36,7 +40,7 @@ fn leader(high_watermark: i64) -> BrokerHarness {
 fn nothing_above_the_high_watermark_is_deleted() {
     let mut harness = leader(25);
     let (_, answer) = harness.request(request(26));
-    assert_eq!(told(answer), Some((ErrorCode::OffsetOutOfRange, -1)));
+    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::OffsetOutOfRange, -1)));
     assert_eq!(harness.log().log_start_offset(), Offset(0));
 }
 
@@ -44,13 +48,13 @@ fn nothing_above_the_high_watermark_is_deleted() {
 fn the_leader_deletes_at_once_and_answers_when_every_live_replica_has_followed() {
     let mut harness = leader(25);
     let (number, answer) = harness.request(request(-1));
-    assert_eq!((told(answer), harness.log().log_start_offset()), (None, Offset(25)));
+    assert_eq!((error_and_low_watermark(answer), harness.log().log_start_offset()), (None, Offset(25)));
     harness.fetch(follower(2, 25));
-    assert_eq!(told(harness.answer_to(number)), None, "it has told log start 0");
+    assert_eq!(error_and_low_watermark(harness.answer_to(number)), None, "it has told log start 0");
     let mut raised = follower(2, 25);
     raised.log_start = 25;
     harness.fetch(raised);
-    assert_eq!(told(harness.answer_to(number)), Some((ErrorCode::None, 25)));
+    assert_eq!(error_and_low_watermark(harness.answer_to(number)), Some((ErrorCode::None, 25)));
 }
 
 #[test]
@@ -58,24 +62,27 @@ fn a_dead_replica_is_not_waited_for_and_a_slow_one_until_the_time_is_over() {
     let mut slow = leader(25);
     let (number, _) = slow.request(request(10));
     slow.run(5_001);
-    assert_eq!(told(slow.answer_to(number)), Some((ErrorCode::RequestTimedOut, 0)));
+    assert_eq!(error_and_low_watermark(slow.answer_to(number)), Some((ErrorCode::RequestTimedOut, 0)));
 
     let mut dead = leader(25);
     dead.metadata(vec![registered(2, 102, true, false)]);
     let (_, answer) = dead.request(request(10));
-    assert_eq!(told(answer), Some((ErrorCode::None, 10)));
+    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::None, 10)));
 }
 
 #[test]
-fn a_deposed_leader_tells_only_new_requests() {
+fn a_deposed_leader_refuses_new_requests_and_lets_parked_ones_expire() {
     let mut harness = leader(25);
     let (number, _) = harness.request(request(10));
     harness.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
-    assert_eq!(told(harness.answer_to(number)), None);
+    assert_eq!(error_and_low_watermark(harness.answer_to(number)), None);
     harness.run(5_000);
-    assert_eq!(told(harness.answer_to(number)).map(|(error, _)| error), Some(ErrorCode::RequestTimedOut));
+    assert_eq!(
+        error_and_low_watermark(harness.answer_to(number)).map(|(error, _)| error),
+        Some(ErrorCode::RequestTimedOut)
+    );
     let (_, answer) = harness.request(request(10));
-    assert_eq!(told(answer), Some((ErrorCode::NotLeaderOrFollower, -1)));
+    assert_eq!(error_and_low_watermark(answer), Some((ErrorCode::NotLeaderOrFollower, -1)));
 }
 
 #[test]

@@ -1,4 +1,8 @@
 //! Incremental fetch sessions, on both sides. Source: FetchManager, FetchSessionCacheShard, FetchSessionHandler; KIP-227.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `answer(high_watermark, batches)` is
+//! a leader's Fetch response.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;
@@ -28,14 +32,14 @@ fn exchange(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fet
     response
 }
 
-fn open(harness: &mut BrokerHarness, fetch: Fetch) -> FetchMetadata {
+fn open_session(harness: &mut BrokerHarness, fetch: Fetch) -> FetchMetadata {
     let mut session = FetchMetadata::default();
     assert_eq!(exchange(harness, &mut session, fetch).partitions.len(), 1);
     session
 }
 
 /// The high watermark in the answer; `None` if the partition is omitted.
-fn news(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> Option<Offset> {
+fn reported_high_watermark(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> Option<Offset> {
     let response = exchange(harness, session, fetch);
     assert_eq!(response.error, ErrorCode::None);
     response.partitions.first().map(|fetched| fetched.high_watermark)
@@ -47,41 +51,41 @@ fn unchanged() -> Fetch {
 }
 
 #[test]
-fn what_was_told_with_a_divergence_is_not_told_again() {
+fn a_high_watermark_sent_with_a_divergence_is_not_sent_again() {
     let (mut harness, mut session) = (leader(), FetchMetadata::default());
     let first =
         exchange(&mut harness, &mut session, Fetch { last_epoch: Some(1), ..follower(3, 4) }).partitions.remove(0);
     assert_eq!((first.high_watermark, first.diverging_epoch.is_some()), (Offset(3), true));
-    assert_eq!(news(&mut harness, &mut session, follower(3, 3)), None);
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, follower(3, 3)), None);
 }
 
 #[test]
-fn records_and_another_high_watermark_are_news() {
+fn a_response_includes_partitions_with_records_or_a_new_high_watermark() {
     let mut harness = leader();
-    let mut session = open(&mut harness, follower(2, 3));
-    assert_eq!(news(&mut harness, &mut session, unchanged()), None);
+    let mut session = open_session(&mut harness, follower(2, 3));
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, unchanged()), None);
     harness.append(1);
     assert_eq!(exchange(&mut harness, &mut session, unchanged()).records(), 1);
-    assert_eq!(news(&mut harness, &mut session, follower(2, 4)), None);
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, follower(2, 4)), None);
     assert_eq!(harness.high_watermark(), 4);
-    assert_eq!(news(&mut harness, &mut session, unchanged()), Some(Offset(4)));
-    assert_eq!(news(&mut harness, &mut session, unchanged()), None);
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, unchanged()), Some(Offset(4)));
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, unchanged()), None);
 }
 
 #[test]
-fn a_new_session_and_the_end_of_an_error_are_told_all() {
+fn a_response_includes_a_partition_in_a_new_session_and_after_an_error() {
     let mut harness = leader();
-    let mut session = FetchMetadata { epoch: 0, ..open(&mut harness, follower(2, 3)) };
-    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
+    let mut session = FetchMetadata { epoch: 0, ..open_session(&mut harness, follower(2, 3)) };
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
     assert_eq!(exchange(&mut harness, &mut session, follower(2, 9)).partitions[0].error, ErrorCode::OffsetOutOfRange);
-    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
-    assert_eq!(news(&mut harness, &mut session, follower(2, 3)), None);
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, follower(2, 3)), Some(Offset(3)));
+    assert_eq!(reported_high_watermark(&mut harness, &mut session, follower(2, 3)), None);
 }
 
 #[test]
 fn an_unnamed_partition_counts_as_fetched_and_its_records_complete_the_request() {
     let mut harness = leader();
-    let mut session = open(&mut harness, follower(2, 3));
+    let mut session = open_session(&mut harness, follower(2, 3));
     exchange(&mut harness, &mut session, unchanged());
     assert!(harness.broker.has_idle_partitions(session.id));
     harness.at = harness.at + Millis(700);
@@ -96,7 +100,7 @@ fn an_unnamed_partition_counts_as_fetched_and_its_records_complete_the_request()
 #[test]
 fn a_wrong_epoch_is_refused_and_forgetting_the_last_partition_closes_the_session() {
     let mut harness = leader();
-    let session = open(&mut harness, follower(2, 3));
+    let session = open_session(&mut harness, follower(2, 3));
     let mut send = |epoch, fetch| {
         let response = exchange(&mut harness, &mut FetchMetadata { epoch, ..session }, fetch);
         (response.error, response.session_id)
@@ -109,11 +113,11 @@ fn a_wrong_epoch_is_refused_and_forgetting_the_last_partition_closes_the_session
 #[test]
 fn a_full_cache_gives_up_a_session_only_after_two_unused_minutes() {
     let mut harness = leader();
-    let mut sessions: Vec<_> = (0..1_000).map(|_| open(&mut harness, follower(2, 3))).collect();
+    let mut sessions: Vec<_> = (0..1_000).map(|_| open_session(&mut harness, follower(2, 3))).collect();
     harness.at = harness.at + Millis(120_000);
-    assert_eq!(open(&mut harness, follower(2, 3)).id, SessionId::NONE);
+    assert_eq!(open_session(&mut harness, follower(2, 3)).id, SessionId::NONE);
     harness.at = harness.at + Millis(1);
-    assert_ne!(open(&mut harness, follower(2, 3)).id, SessionId::NONE);
+    assert_ne!(open_session(&mut harness, follower(2, 3)).id, SessionId::NONE);
     let errors = sessions.iter_mut().map(|session| exchange(&mut harness, session, unchanged()).error);
     assert_eq!(Vec::from_iter(errors.filter(|error| error.is_error())), [ErrorCode::FetchSessionIdNotFound]);
 }

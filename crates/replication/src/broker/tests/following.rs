@@ -1,5 +1,10 @@
 //! Tests of follower fetches, log divergence and truncation. LEO is the log end offset and HW the high watermark; `3@2`
 //! means that leader epoch 3 starts at offset 2.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
+//! `answer(high_watermark, batches)` is a leader's Fetch response.
 
 use std::sync::Arc;
 
@@ -21,14 +26,18 @@ use crate::message::{Connection, Purpose};
 use crate::partition::Partition;
 
 /// A leader in epoch 10 with epochs 0@0, 3@2, 4@8, 7@13, 9@14 and LEO 17.
-fn with_history() -> BrokerHarness {
+fn leader_with_epochs() -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(0, 0), (3, 2), (4, 8), (7, 13), (9, 14)], 17));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 10, 1);
     harness
 }
 
 /// The leader's response to a follower that fetches at this offset with this last fetched epoch.
-fn told(harness: &mut BrokerHarness, last_epoch: i32, offset: i64) -> Result<Option<(i32, i64)>, ErrorCode> {
+fn diverging_epoch_for(
+    harness: &mut BrokerHarness,
+    last_epoch: i32,
+    offset: i64,
+) -> Result<Option<(i32, i64)>, ErrorCode> {
     let answer = harness.fetch(follower(2, offset).epoch(10).last_epoch(last_epoch));
     if answer.error.is_error() {
         return Err(answer.error);
@@ -39,8 +48,8 @@ fn told(harness: &mut BrokerHarness, last_epoch: i32, offset: i64) -> Result<Opt
 }
 
 #[test]
-fn a_leader_says_where_the_logs_part() {
-    let mut harness = with_history();
+fn a_leader_returns_the_diverging_epoch() {
+    let mut harness = leader_with_epochs();
     for (last_epoch, offset, expected) in [
         (2, 5, Some((0, 2))),
         (0, 4, Some((0, 2))),
@@ -52,22 +61,26 @@ fn a_leader_says_where_the_logs_part() {
         (9, 17, None),
         (10, 17, None),
     ] {
-        assert_eq!(told(&mut harness, last_epoch, offset), Ok(expected), "epoch {last_epoch} at {offset}");
+        assert_eq!(
+            diverging_epoch_for(&mut harness, last_epoch, offset),
+            Ok(expected),
+            "epoch {last_epoch} at {offset}"
+        );
     }
-    assert_eq!(told(&mut harness, 11, 5), Err(ErrorCode::OffsetOutOfRange));
+    assert_eq!(diverging_epoch_for(&mut harness, 11, 5), Err(ErrorCode::OffsetOutOfRange));
 }
 
 #[test]
 fn below_the_log_start_is_out_of_range_even_when_diverging() {
-    let mut harness = with_history();
+    let mut harness = leader_with_epochs();
     harness.disk.log_mut(id(0)).unwrap().maybe_increment_log_start_offset(Offset(5));
-    assert_eq!(told(&mut harness, 2, 8), Ok(Some((2, 5))));
-    assert_eq!(told(&mut harness, 0, 5), Ok(None));
-    assert_eq!(told(&mut harness, 3, 5), Ok(None));
-    assert_eq!(told(&mut harness, 0, 0), Err(ErrorCode::OffsetOutOfRange));
+    assert_eq!(diverging_epoch_for(&mut harness, 2, 8), Ok(Some((2, 5))));
+    assert_eq!(diverging_epoch_for(&mut harness, 0, 5), Ok(None));
+    assert_eq!(diverging_epoch_for(&mut harness, 3, 5), Ok(None));
+    assert_eq!(diverging_epoch_for(&mut harness, 0, 0), Err(ErrorCode::OffsetOutOfRange));
     harness.disk.log_mut(id(0)).unwrap().maybe_increment_log_start_offset(Offset(10));
-    assert_eq!(told(&mut harness, 5, 6), Err(ErrorCode::OffsetOutOfRange));
-    assert_eq!(told(&mut harness, 3, 6), Err(ErrorCode::OffsetOutOfRange));
+    assert_eq!(diverging_epoch_for(&mut harness, 5, 6), Err(ErrorCode::OffsetOutOfRange));
+    assert_eq!(diverging_epoch_for(&mut harness, 3, 6), Err(ErrorCode::OffsetOutOfRange));
 }
 
 #[test]
@@ -152,7 +165,7 @@ fn follow_to_the_end(harness: &mut BrokerHarness, leader: &Log, high_watermark: 
             2,
             match apart {
                 Some(end) => diverging(end.epoch.0, end.end_offset.0, high_watermark),
-                None => answer(high_watermark, leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true)),
+                None => answer(high_watermark, leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true).0),
             },
         );
     }
@@ -195,7 +208,7 @@ fn a_high_watermark_is_brought_within_the_log() {
 #[test]
 fn a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
     let mut log = log(&[(0, 0)], 6);
-    let mut partition = Partition::new(id(0), BrokerId(1), Offset(6), &log, TopicConfig::default());
+    let mut partition = Partition::new(id(0), BrokerId(1), Offset(6), &log, TopicConfig::default().into());
     partition.truncate_to(&mut log, Offset(3), NOTHING_EXPIRES, &Rules::default());
     assert_eq!((partition.high_watermark, log.log_end_offset()), (Offset(3), Offset(3)));
     for offset in 3..6 {
@@ -301,7 +314,7 @@ fn an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_befor
 
 /// The log as message formats without leader epochs would have left it.
 #[test]
-fn a_log_without_any_epoch_is_cut_to_its_high_watermark_and_nobody_is_asked() {
+fn a_log_without_epochs_is_truncated_to_its_high_watermark() {
     let mut old = log(&[(0, 0)], 3);
     old.epochs = LeaderEpochCache::default();
     let mut disk = Disk::default();
@@ -314,7 +327,7 @@ fn a_log_without_any_epoch_is_cut_to_its_high_watermark_and_nobody_is_asked() {
 }
 
 #[test]
-fn a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
+fn a_follower_ahead_of_its_leader_truncates_to_the_leaders_end() {
     let mut harness = following(1, log(&[(0, 0)], 3));
     harness.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     harness.answer_offset(2, ErrorCode::None, 0);
@@ -323,7 +336,7 @@ fn a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
 }
 
 #[test]
-fn a_leader_whose_log_starts_later_makes_its_follower_begin_anew() {
+fn a_follower_behind_the_leaders_log_start_restarts_there() {
     let mut harness = following(1, log(&[(0, 0)], 1));
     harness.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     harness.answer_offset(2, ErrorCode::None, 3);
@@ -347,7 +360,7 @@ fn fenced_while_asking_for_the_leaders_offsets_stops_replication() {
 }
 
 #[test]
-fn batches_of_a_later_epoch_than_the_followers_are_left() {
+fn batches_of_a_later_epoch_than_the_followers_are_not_appended() {
     let mut harness = following(4, Log::default());
     harness.answer_fetch(2, answer(3, vec![batch(0, 1, 3), batch(1, 1, 4), batch(2, 1, 5)]));
     assert_eq!((harness.log_end_offset(), harness.epochs()), (2, vec![(3, 0), (4, 1)]));
@@ -419,7 +432,7 @@ fn an_old_leader_cuts_its_divergent_tail_and_takes_the_new_one() {
 
 /// Observed on 4.3.1: a follower whose own last epoch has no records.
 #[test]
-fn an_own_epoch_without_records_goes_with_the_first_diverging_answer() {
+fn the_first_diverging_response_removes_an_epoch_without_records() {
     let mut harness = BrokerHarness::with_log(log(&[(6, 3)], 10));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 7, 1);
     assert_eq!(harness.epochs(), [(6, 3), (7, 10)]);
@@ -447,7 +460,7 @@ fn a_lost_connection_delays_every_partition_of_the_fetcher() {
 }
 
 #[test]
-fn an_unanswered_fetch_is_given_up_after_the_socket_timeout() {
+fn an_unanswered_fetch_times_out() {
     let mut harness = following(0, Log::default());
     harness.run(20_000);
     harness.answer_fetch(2, answer(0, Vec::new()));

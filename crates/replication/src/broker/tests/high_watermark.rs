@@ -1,4 +1,9 @@
 //! Tests of the high watermark (HW), `min.insync.replicas` and acks. LEO is the log end offset, and L the leader.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
+//! `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::config::Acks;
 use crate::base::config::ConfigResource;
@@ -10,13 +15,13 @@ use crate::log::metadata_record::MetadataRecord;
 use crate::message::fetch::Reader;
 use crate::message::list_offsets::OffsetSpec;
 
-fn three() -> BrokerHarness {
+fn leader_of_three() -> BrokerHarness {
     BrokerHarness::leader(5, &[1, 2, 3], &[])
 }
 
 #[test]
 fn an_unconfirmed_shrink_does_not_move_the_high_watermark() {
-    let mut harness = three();
+    let mut harness = leader_of_three();
     harness.fetch(follower(2, 10));
     harness.wait(30_001);
     harness.shrink_check();
@@ -30,7 +35,7 @@ fn an_unconfirmed_shrink_does_not_move_the_high_watermark() {
 
 #[test]
 fn an_isr_member_counts_as_caught_up_at_the_election() {
-    let mut harness = three();
+    let mut harness = leader_of_three();
     harness.shrink_check();
     assert_eq!(harness.proposed(), None);
     harness.wait(30_000);
@@ -70,7 +75,7 @@ fn a_caught_up_follower_outside_the_isr_holds_the_high_watermark() {
 }
 
 #[test]
-fn a_fenced_or_stopping_follower_outside_the_isr_does_not() {
+fn a_fenced_or_stopping_follower_outside_the_isr_does_not_hold_the_high_watermark() {
     assert_eq!(shrunk_by_metadata(true, false).high_watermark(), 20);
     assert_eq!(shrunk_by_metadata(false, true).high_watermark(), 20);
 }
@@ -117,7 +122,7 @@ fn a_new_leader_starts_with_its_checkpointed_high_watermark() {
 }
 
 #[test]
-fn one_fetch_may_be_good_for_one_partition_and_not_for_another() {
+fn partitions_of_one_fetch_succeed_or_fail_separately() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     harness.partition(1, &[1, 3], &[1, 3], Some(1), 0, 0);
@@ -177,8 +182,8 @@ fn a_fetch_that_moves_the_high_watermark_and_returns_records_carries_the_old_one
 }
 
 #[test]
-fn other_acks_are_refused_and_nothing_is_appended() {
-    let mut harness = three();
+fn invalid_acks_are_refused_and_nothing_is_appended() {
+    let mut harness = leader_of_three();
     let (_, answer) = harness.produce(0, 1, Acks::Invalid(3));
     let answer = answer.expect("an answer");
     assert_eq!(answer.error, ErrorCode::InvalidRequiredAcks);
@@ -343,7 +348,7 @@ fn the_checkpoint_holds_the_high_watermark_of_each_run() {
 
 /// Observed on 4.3.1.
 #[test]
-fn acks_0_is_met_with_silence_or_with_a_closed_connection() {
+fn acks_0_gets_no_response_and_an_error_closes_the_connection() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1], &[1], Some(1), 0, 0);
     assert_eq!(harness.produce(0, 1, Acks::None).1, None);

@@ -1,4 +1,9 @@
 //! Tests of ISR expansion and shrinking through AlterPartition. LEO is the log end offset, HW the high watermark.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
+//! `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::timer::Timer;
@@ -8,7 +13,7 @@ use crate::message::{Purpose, Request, Response};
 use crate::partition::isr::IsrState;
 
 /// Epoch 5, LEO 10, ISR {1}, 2 outside. HW 10.
-fn alone() -> BrokerHarness {
+fn leader_alone_in_isr() -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
     harness.partition(0, &[1, 2], &[1], Some(1), 5, 1);
     harness
@@ -16,7 +21,7 @@ fn alone() -> BrokerHarness {
 
 /// As `alone`, with the expansion by 2 pending.
 fn expanding() -> BrokerHarness {
-    let mut harness = alone();
+    let mut harness = leader_alone_in_isr();
     harness.fetch(follower(2, 10));
     assert_eq!(harness.maximal_isr(), [1, 2]);
     harness
@@ -38,7 +43,7 @@ fn is_pending(harness: &BrokerHarness) -> bool {
 
 #[test]
 fn a_follower_joins_once_it_has_reached_the_high_watermark() {
-    let mut harness = alone();
+    let mut harness = leader_alone_in_isr();
     assert_eq!(harness.high_watermark(), 10);
     harness.fetch(follower(2, 3));
     assert_eq!((harness.proposed(), harness.remote(2)), (None, (3, None)));
@@ -76,7 +81,7 @@ fn a_follower_joins_only_from_where_the_leaders_epoch_began() {
 #[test]
 fn a_fenced_or_stopping_follower_is_not_proposed() {
     for (fenced, in_controlled_shutdown) in [(true, false), (false, true)] {
-        let mut harness = alone();
+        let mut harness = leader_alone_in_isr();
         harness.metadata(vec![registered(2, 102, fenced, in_controlled_shutdown)]);
         harness.fetch(follower(2, 10));
         assert_eq!((harness.proposed(), harness.remote(2).0), (None, 10));
@@ -108,7 +113,7 @@ fn a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
 
 #[test]
 fn a_fetch_with_an_old_broker_epoch_is_refused_and_leaves_no_trace() {
-    let mut harness = alone();
+    let mut harness = leader_alone_in_isr();
     harness.fetch(follower(2, 3));
     let answer = harness.fetch(follower(2, 10).broker_epoch(101));
     assert_eq!(answer.error, ErrorCode::NotLeaderOrFollower);
@@ -131,7 +136,7 @@ fn a_follower_under_load_is_credited_with_its_previous_fetch() {
 }
 
 #[test]
-fn a_silent_follower_that_has_everything_stays() {
+fn a_silent_follower_at_the_log_end_stays_in_the_isr() {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
     harness.fetch(follower(2, 10));
@@ -144,7 +149,7 @@ fn a_silent_follower_that_has_everything_stays() {
 }
 
 #[test]
-fn refusals_that_leave_it_open_keep_the_proposal_pending() {
+fn ambiguous_errors_keep_the_proposal_pending() {
     for error in [
         ErrorCode::InvalidRequest,
         ErrorCode::InvalidUpdateVersion,
@@ -225,7 +230,7 @@ fn an_answer_of_another_leader_epoch_or_an_older_partition_epoch_is_not_taken() 
 }
 
 /// The partitions of the AlterPartition request in flight.
-fn on_its_way(harness: &BrokerHarness) -> Vec<i32> {
+fn partitions_in_flight(harness: &BrokerHarness) -> Vec<i32> {
     let Request::AlterPartition(request) =
         &harness.last_requests[&BrokerHarness::controller(Purpose::AlterPartition)].1
     else {
@@ -251,17 +256,17 @@ fn answer_only(harness: &mut BrokerHarness, partition: i32) {
 }
 
 #[test]
-fn one_request_carries_all_that_waited_for_the_one_before() {
+fn queued_proposals_share_the_next_request() {
     let mut harness = BrokerHarness::new(&[]);
     for partition in 0..3 {
         harness.partition(partition, &[1, 2], &[1], Some(1), 0, 0);
     }
     harness.fetch_all(follower(2, 0).partitions(&[(0, 0), (1, 0), (2, 0)]));
-    assert_eq!(on_its_way(&harness), [0]);
+    assert_eq!(partitions_in_flight(&harness), [0]);
     answer_only(&mut harness, 0);
-    assert_eq!(on_its_way(&harness), [1, 2]);
+    assert_eq!(partitions_in_flight(&harness), [1, 2]);
     answer_only(&mut harness, 2);
-    assert_eq!(on_its_way(&harness), [1], "left out of the answer, sent again");
+    assert_eq!(partitions_in_flight(&harness), [1], "left out of the answer, sent again");
 }
 
 #[test]
@@ -280,7 +285,7 @@ fn a_refused_request_is_sent_again_after_50_ms() {
 }
 
 #[test]
-fn without_a_controller_the_isr_stays_and_the_proposal_is_sent_without_end() {
+fn without_a_controller_the_proposal_is_retried_indefinitely() {
     let mut harness = shrinking();
     let first = harness.last_requests[&BrokerHarness::controller(Purpose::AlterPartition)].0;
     harness.run(100_000);

@@ -1,4 +1,8 @@
 //! Start, registration, heartbeats, controlled shutdown. Source: BrokerLifecycleManager.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::config::Acks;
 use crate::base::epoch::BrokerEpoch;
@@ -14,25 +18,27 @@ use crate::message::broker_lifecycle::{BrokerHeartbeatRequest, BrokerRegistratio
 use crate::message::{Connection, Purpose, Request, Response};
 use crate::outbox::Effect;
 
-fn last(harness: &BrokerHarness) -> (CorrelationId, Request) {
+fn last_request(harness: &BrokerHarness) -> (CorrelationId, Request) {
     harness.last_requests[&BrokerHarness::controller(Purpose::Heartbeat)].clone()
 }
 
 fn heartbeat(harness: &BrokerHarness) -> BrokerHeartbeatRequest {
-    match last(harness).1 {
+    match last_request(harness).1 {
         Request::BrokerHeartbeat(heartbeat) => heartbeat,
         other => panic!("not a heartbeat: {other:?}"),
     }
 }
 
-fn ended(harness: &BrokerHarness) -> bool {
+fn has_exited(harness: &BrokerHarness) -> bool {
     harness.effects.contains(&Effect::Exit)
 }
 
 #[test]
 fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
-    assert!(matches!(last(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(-1)));
+    assert!(
+        matches!(last_request(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(-1))
+    );
     harness.register(7);
     assert_eq!((heartbeat(&harness).want_fence, heartbeat(&harness).current_metadata_offset), (true, -1));
     harness.heartbeat(false, true, false);
@@ -45,11 +51,11 @@ fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
     assert!(!heartbeat(&harness).want_fence, "at once");
     harness.heartbeat(true, false, false);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Running);
-    let before = last(&harness).0;
+    let before = last_request(&harness).0;
     harness.run(1_999);
-    assert_eq!(last(&harness).0, before);
+    assert_eq!(last_request(&harness).0, before);
     harness.run(1);
-    assert_ne!(last(&harness).0, before);
+    assert_ne!(last_request(&harness).0, before);
 }
 
 #[test]
@@ -62,12 +68,12 @@ fn a_refused_registration_is_tried_again_after_the_heartbeat_interval_and_given_
         })
     };
     for _ in 0..29 {
-        let before = last(&harness).0;
+        let before = last_request(&harness).0;
         harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
         harness.run(1_999);
-        assert_eq!(last(&harness).0, before);
+        assert_eq!(last_request(&harness).0, before);
         harness.run(1);
-        assert_ne!(last(&harness).0, before);
+        assert_ne!(last_request(&harness).0, before);
     }
     harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
     harness.run(2_000);
@@ -82,7 +88,7 @@ fn a_broker_that_has_not_caught_up_refuses_connections() {
 }
 
 #[test]
-fn nothing_is_done_with_metadata_before_the_controller_says_that_it_is_all() {
+fn metadata_is_not_published_before_the_broker_has_caught_up() {
     use crate::message::metadata_fetch::MetadataFetchResponse;
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
     harness.register(7);
@@ -108,23 +114,23 @@ fn nothing_is_done_with_metadata_before_the_controller_says_that_it_is_all() {
 fn without_an_answer_the_request_is_repeated() {
     let mut harness = BrokerHarness::new(&[]);
     harness.run(2_000);
-    let first = last(&harness).0;
+    let first = last_request(&harness).0;
     harness.input(Input::Disconnected(Connection {
         from: NodeId::Broker(crate::base::id::BrokerId(LOCAL)),
         to: BrokerHarness::controller(Purpose::Heartbeat).0,
         purpose: Purpose::Heartbeat,
     }));
     harness.run(100);
-    assert_ne!(last(&harness).0, first);
-    let second = last(&harness).0;
+    assert_ne!(last_request(&harness).0, first);
+    let second = last_request(&harness).0;
     harness.run(2_000);
-    assert_eq!(last(&harness).0, second, "a heartbeat interval later it is given up");
+    assert_eq!(last_request(&harness).0, second, "a heartbeat interval later it is given up");
     harness.run(2_000);
-    assert_ne!(last(&harness).0, second, "and a new one follows at the usual interval");
+    assert_ne!(last_request(&harness).0, second, "and a new one follows at the usual interval");
 }
 
 #[test]
-fn a_stopping_broker_waits_for_leave_and_writes_everything() {
+fn a_stopping_broker_waits_for_approval_and_writes_its_checkpoints() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     harness.append(1);
@@ -135,11 +141,11 @@ fn a_stopping_broker_waits_for_leave_and_writes_everything() {
     assert_eq!(harness.broker.lifecycle.state, BrokerState::PendingControlledShutdown);
     assert!(heartbeat(&harness).want_shut_down, "at once");
     harness.heartbeat(true, false, false);
-    let before = last(&harness).0;
+    let before = last_request(&harness).0;
     harness.run(50);
-    assert_ne!(last(&harness).0, before, "first after 50 ms");
+    assert_ne!(last_request(&harness).0, before, "first after 50 ms");
     harness.heartbeat(true, false, true);
-    assert!(ended(&harness));
+    assert!(has_exited(&harness));
     assert_eq!(harness.disk.clean_shutdown, Some(BrokerEpoch(101)));
     assert_eq!(harness.disk.high_watermark_checkpoint[&id(0)], Offset(1));
     assert_eq!(harness.disk.recovery_point_checkpoint[&id(0)], Offset(1));
@@ -150,12 +156,12 @@ fn a_stopping_broker_waits_for_leave_and_writes_everything() {
 fn a_broker_that_does_not_run_yet_stops_at_once() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
     harness.input(Input::Stop);
-    assert!(ended(&harness));
+    assert!(has_exited(&harness));
     assert_eq!(harness.disk.clean_shutdown, None, "its logs were never opened");
 }
 
 #[test]
-fn without_a_controller_metadata_is_asked_for_ever_more_slowly() {
+fn without_a_controller_metadata_fetches_back_off() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
     for wait in [50, 100, 200, 400, 500, 500] {
         let (to, purpose) = BrokerHarness::controller(Purpose::Metadata);
@@ -170,10 +176,12 @@ fn without_a_controller_metadata_is_asked_for_ever_more_slowly() {
 }
 
 #[test]
-fn the_marker_of_a_clean_stop_serves_once() {
+fn the_clean_shutdown_marker_is_deleted_at_start() {
     let disk = Disk { clean_shutdown: Some(BrokerEpoch(9)), ..Disk::default() };
     let mut harness = BrokerHarness::starting(disk, &[]);
-    assert!(matches!(last(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(9)));
+    assert!(
+        matches!(last_request(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(9))
+    );
     harness.register(7);
     harness.metadata(Vec::new());
     harness.heartbeat(true, true, false);
@@ -205,7 +213,7 @@ fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_hi
 }
 
 #[test]
-fn logs_that_are_not_assigned_any_more_go_at_the_start() {
+fn unassigned_logs_are_set_aside_at_start() {
     let mut disk = Disk::default();
     disk.logs.insert(id(0), log(&[(0, 0)], 3).into());
     let mut harness = BrokerHarness::starting(disk, &[]);

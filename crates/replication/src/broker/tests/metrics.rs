@@ -1,9 +1,13 @@
 //! Tests of a broker's JMX metrics.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `BrokerHarness::leader(leader_epoch,
+//! isr, settings)` leads a log of ten records. `answer(high_watermark, batches)` is a leader's Fetch response.
 
 use crate::base::error_code::ErrorCode;
 use crate::broker::harness::*;
 
-fn of(harness: &BrokerHarness, name: &str) -> i64 {
+fn metric(harness: &BrokerHarness, name: &str) -> i64 {
     let metrics = harness.broker.metrics(&harness.disk);
     metrics.iter().find(|metric| metric.name == name).expect("it is reported").value
 }
@@ -11,9 +15,9 @@ fn of(harness: &BrokerHarness, name: &str) -> i64 {
 #[test]
 fn a_partition_is_under_replicated_while_an_assigned_replica_is_not_in_the_isr() {
     let mut harness = BrokerHarness::leader(5, &[1, 2], &[]);
-    assert_eq!(of(&harness, "UnderReplicatedPartitions"), 1);
+    assert_eq!(metric(&harness, "UnderReplicatedPartitions"), 1);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 5, 2);
-    assert_eq!(of(&harness, "UnderReplicatedPartitions"), 0);
+    assert_eq!(metric(&harness, "UnderReplicatedPartitions"), 0);
 }
 
 #[test]
@@ -28,7 +32,7 @@ fn only_the_leader_of_a_partition_reports_its_isr() {
             "UnderMinIsrPartitionCount",
             "AtMinIsrPartitionCount",
         ]
-        .map(|name| of(harness, name))
+        .map(|name| metric(harness, name))
     };
     assert_eq!(counts(&harness), [1, 2, 1, 0, 0]);
     harness.topic_config("min.insync.replicas", "2");
@@ -43,7 +47,7 @@ fn only_the_leader_of_a_partition_reports_its_isr() {
 #[test]
 fn isr_changes_are_counted_when_they_are_confirmed() {
     let meters = |harness: &BrokerHarness| {
-        ["IsrShrinksPerSec", "IsrExpandsPerSec", "FailedIsrUpdatesPerSec"].map(|name| of(harness, name))
+        ["IsrShrinksPerSec", "IsrExpandsPerSec", "FailedIsrUpdatesPerSec"].map(|name| metric(harness, name))
     };
     let mut harness = BrokerHarness::leader(5, &[1, 2, 3], &[]);
     harness.wait(31_000);
@@ -64,9 +68,9 @@ fn the_lag_of_a_follower_is_measured_against_the_high_watermark() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     harness.answer_fetch(2, answer(5, vec![batch(0, 2, 0)]));
-    assert_eq!(of(&harness, "MaxLag"), 3);
+    assert_eq!(metric(&harness, "MaxLag"), 3);
     harness.answer_fetch(2, answer(2, Vec::new()));
-    assert_eq!(of(&harness, "MaxLag"), 0);
+    assert_eq!(metric(&harness, "MaxLag"), 0);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tests of one broker, with values from Kafka's tests and from a real cluster.
 
+mod capacity;
 mod delete_records;
 mod fetch_session;
 mod following;

@@ -1,4 +1,7 @@
 //! Tests of follower fetching (KIP-392): the replica that a leader redirects a consumer to.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch.
 
 use std::sync::Arc;
 
@@ -23,7 +26,7 @@ fn in_rack(broker: i32, rack: &str) -> MetadataRecord {
 }
 
 /// Where a consumer of this rack that fetches at offset 1 is sent, and how many batches it gets.
-fn sent_to(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Option<i32>, usize) {
+fn redirect_for(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Option<i32>, usize) {
     let mut fetch = consumer(1).waits(min_bytes);
     fetch.reader = Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: Some(Arc::from(rack)) };
     let answer = harness.fetch(fetch);
@@ -31,7 +34,7 @@ fn sent_to(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Option<i
 }
 
 /// Leader 1 in rack a with LEO 4, 2 in a at 2, 3 in b at 3, 4 in b at 4; all in the ISR but those left out.
-fn racks(isr: &[i32], settings: &[(&str, &str)]) -> BrokerHarness {
+fn leader_with_racks(isr: &[i32], settings: &[(&str, &str)]) -> BrokerHarness {
     let mut harness = BrokerHarness::new(settings);
     harness.metadata(vec![in_rack(2, "a"), in_rack(3, "b"), in_rack(4, "b")]);
     harness.partition(0, &[1, 2, 3, 4], isr, Some(1), 0, 0);
@@ -47,24 +50,24 @@ const AWARE: &[(&str, &str)] =
 
 #[test]
 fn a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
-    let mut harness = racks(&[1, 2, 3, 4], AWARE);
-    assert_eq!(sent_to(&mut harness, "b", 1), (Some(4), 0));
-    assert_eq!(sent_to(&mut harness, "c", 1), (None, 1));
-    assert_eq!(sent_to(&mut harness, "a", 1), (None, 1));
+    let mut harness = leader_with_racks(&[1, 2, 3, 4], AWARE);
+    assert_eq!(redirect_for(&mut harness, "b", 1), (Some(4), 0));
+    assert_eq!(redirect_for(&mut harness, "c", 1), (None, 1));
+    assert_eq!(redirect_for(&mut harness, "a", 1), (None, 1));
 }
 
 #[test]
 fn only_members_of_the_isr_are_candidates() {
-    assert_eq!(sent_to(&mut racks(&[1, 2, 3], AWARE), "b", 1), (Some(3), 0));
-    assert_eq!(sent_to(&mut racks(&[1, 2], AWARE), "b", 1), (None, 1));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3], AWARE), "b", 1), (Some(3), 0));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2], AWARE), "b", 1), (None, 1));
 }
 
 #[test]
-fn a_consumer_is_sent_elsewhere_without_waiting() {
-    assert_eq!(sent_to(&mut racks(&[1, 2, 3, 4], AWARE), "b", 1 << 30), (Some(4), 0));
+fn a_redirect_is_answered_without_parking() {
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], AWARE), "b", 1 << 30), (Some(4), 0));
 }
 
 #[test]
 fn without_a_selector_everybody_reads_from_the_leader() {
-    assert_eq!(sent_to(&mut racks(&[1, 2, 3, 4], &[]), "b", 1), (None, 1));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], &[]), "b", 1), (None, 1));
 }

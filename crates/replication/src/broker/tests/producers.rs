@@ -1,4 +1,8 @@
 //! Idempotent producers at the broker: duplicates, sequence gaps, expiry, producer ids.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `answer(high_watermark, batches)` is
+//! a leader's Fetch response. A producer's batch is built from its producer id, epoch, base sequence and record count.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -31,7 +35,7 @@ fn reasons(harness: &BrokerHarness) -> Vec<Why> {
 const PRODUCER: ProducerIdAndEpoch = ProducerIdAndEpoch { id: 7, epoch: 0 };
 
 #[test]
-fn a_copy_is_answered_as_the_first_was_and_says_so() {
+fn a_duplicate_gets_the_original_offset_and_is_reported() {
     let mut harness = leader(&[]);
     harness.append(3);
     assert_eq!(harness.append_batch(numbered(7, 0, 0, 2)), (ErrorCode::None, 3));
@@ -50,7 +54,7 @@ fn a_copy_is_answered_as_the_first_was_and_says_so() {
 
 /// With acks=all a duplicate waits for the high watermark, like the original.
 #[test]
-fn a_copy_with_acks_all_waits_until_the_first_is_committed() {
+fn a_duplicate_with_acks_all_waits_until_the_original_is_committed() {
     let mut harness = leader(&[]);
     let (first, _) = harness.produce_batch(0, numbered(7, 0, 0, 2), Acks::All);
     harness.append(4);
@@ -65,7 +69,7 @@ fn a_copy_with_acks_all_waits_until_the_first_is_committed() {
 
 /// Min ISR is checked before the sequence.
 #[test]
-fn a_copy_is_refused_while_the_isr_is_too_small() {
+fn a_duplicate_is_refused_below_min_isr() {
     let mut harness = leader(&[]);
     harness.append_batch(numbered(7, 0, 0, 1));
     harness.topic_config("min.insync.replicas", "2");
@@ -75,7 +79,7 @@ fn a_copy_is_refused_while_the_isr_is_too_small() {
 }
 
 #[test]
-fn a_refusal_for_sequence_tells_the_log_start() {
+fn a_sequence_error_includes_the_log_start_offset() {
     let mut harness = leader(&[]);
     for sequence in 0..3 {
         harness.append_batch(numbered(7, 0, sequence, 1));
@@ -96,7 +100,7 @@ fn a_refusal_for_sequence_tells_the_log_start() {
 
 /// A follower rebuilds producer state from the batches it copies, and uses it as leader.
 #[test]
-fn a_new_leader_recognises_what_it_copied() {
+fn a_new_leader_recognises_duplicates_of_replicated_batches() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
     let copied = |base: i64, batch: RecordBatch| {
@@ -163,7 +167,7 @@ fn give_block(harness: &mut BrokerHarness, first_producer_id: i64) {
 }
 
 /// The requests for a block of ids since the last call.
-fn blocks_asked(harness: &mut BrokerHarness) -> usize {
+fn blocks_requested(harness: &mut BrokerHarness) -> usize {
     harness.last_requests.remove(&BrokerHarness::controller(Purpose::Forwarding)).is_some().into()
 }
 
@@ -175,18 +179,18 @@ fn ids_come_from_blocks_of_the_controller() {
     assert_eq!(init_producer_id(&mut harness), loading);
     give_block(&mut harness, 4_000);
     for n in 0..=900 {
-        assert_eq!(blocks_asked(&mut harness), usize::from(n == 0), "before {n}");
+        assert_eq!(blocks_requested(&mut harness), usize::from(n == 0), "before {n}");
         let given = ProducerIdAndEpoch { id: 4_000 + n, epoch: 0 };
         assert_eq!(init_producer_id(&mut harness), (ErrorCode::None, Some(given)));
     }
     // The 901st id makes it ask for the next block, which it begins when this one is used up.
     give_block(&mut harness, 9_000);
-    assert_eq!(blocks_asked(&mut harness), 1);
+    assert_eq!(blocks_requested(&mut harness), 1);
     for n in 901..1_000 {
         assert_eq!(init_producer_id(&mut harness).1.map(|given| given.id), Some(4_000 + n));
     }
     assert_eq!(init_producer_id(&mut harness).1.map(|given| given.id), Some(9_000));
-    assert_eq!(blocks_asked(&mut harness), 0);
+    assert_eq!(blocks_requested(&mut harness), 0);
 }
 
 #[test]
@@ -197,11 +201,11 @@ fn a_block_that_does_not_come_is_asked_for_again_when_a_producer_wants_an_id() {
     let (correlation, _) = harness.last_requests[&key].clone();
     harness.run(30_000);
     assert!(!harness.timers.contains_key(&Timer::RequestTimeout(correlation)));
-    blocks_asked(&mut harness);
+    blocks_requested(&mut harness);
     // Half of the back-off of 50 ms, then all of it.
     for (wait, asked) in [(0, 0), (49, 0), (1, 1)] {
         harness.wait(wait);
         init_producer_id(&mut harness);
-        assert_eq!(blocks_asked(&mut harness), asked, "after {wait} ms more");
+        assert_eq!(blocks_requested(&mut harness), asked, "after {wait} ms more");
     }
 }

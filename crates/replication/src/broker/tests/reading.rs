@@ -1,4 +1,9 @@
 //! Tests of consumer fetches, ListOffsets and OffsetForLeaderEpoch at a broker.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
+//! epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::config::Acks;
 use crate::base::epoch::LeaderEpoch;
@@ -26,7 +31,7 @@ fn outside_the_log_is_out_of_range_and_at_its_end_is_not() {
 }
 
 #[test]
-fn a_new_leader_does_not_say_where_the_end_is_before_it_is_sure() {
+fn a_new_leader_withholds_the_latest_offset_until_its_epoch_start_is_committed() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
     let started = harness.at;
@@ -107,7 +112,7 @@ fn a_parked_fetch_waits_for_min_bytes() {
 }
 
 #[test]
-fn parked_fetches_run_out_each_at_its_own_time() {
+fn each_parked_fetch_expires_at_its_own_deadline() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1], &[1], Some(1), 0, 0);
     let first = harness.park(consumer(0).waits(1 << 30));
@@ -124,7 +129,7 @@ fn parked_fetches_run_out_each_at_its_own_time() {
 }
 
 #[test]
-fn the_answer_to_a_lost_connection_goes_nowhere() {
+fn no_response_is_sent_on_a_lost_connection() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     let (produce, _) = harness.produce(0, 1, Acks::All);
@@ -140,7 +145,7 @@ fn the_answer_to_a_lost_connection_goes_nowhere() {
 
 /// Observed on 4.3.1.
 #[test]
-fn the_end_of_an_epoch_is_told_by_the_leader_only() {
+fn only_the_leader_answers_offset_for_leader_epoch() {
     let ask = |leader, epoch| {
         let mut harness = BrokerHarness::with_log(log(&[(0, 0), (2, 3)], 5));
         harness.partition(0, &[1, 2], &[1, 2], Some(leader), 4, 1);
@@ -178,7 +183,7 @@ fn metadata_shows_no_leader_that_is_fenced() {
 }
 
 #[test]
-fn the_first_batch_comes_whatever_the_limits() {
+fn the_first_batch_is_returned_even_above_the_size_limits() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1], &[1], Some(1), 0, 0);
     harness.partition(1, &[1], &[1], Some(1), 0, 0);

@@ -1,4 +1,9 @@
 //! Tests of becoming leader or follower, and of leader epochs. LEO is the log end offset, HW the high watermark.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
+//! epoch, fenced, in_controlled_shutdown)` is a registration record.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, NodeId};
@@ -14,7 +19,7 @@ fn a_leader_notes_its_epoch_before_any_record() {
 }
 
 #[test]
-fn without_a_new_leader_epoch_nothing_begins_anew() {
+fn the_same_leader_epoch_resets_nothing() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1], Some(1), 8, 1);
     harness.append(2);
@@ -37,7 +42,7 @@ fn older_metadata_is_ignored() {
 }
 
 #[test]
-fn fetching_begins_anew_only_with_a_new_leader_epoch() {
+fn fetching_restarts_only_with_a_new_leader_epoch() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     harness.answer_fetch(2, answer(0, vec![batch(0, 2, 0)]));
@@ -70,7 +75,7 @@ fn a_follower_remembers_no_replicas_and_a_new_leader_none_of_its_former_ones() {
 }
 
 #[test]
-fn a_leader_elected_again_keeps_what_it_knows() {
+fn a_reelected_leader_keeps_its_follower_state() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
     harness.append(1);
@@ -83,7 +88,7 @@ fn a_leader_elected_again_keeps_what_it_knows() {
 }
 
 #[test]
-fn a_stopping_broker_does_not_follow_where_it_lost_its_place() {
+fn a_stopping_broker_stops_fetching_once_it_has_left_the_isr() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 0);
     harness.partition(1, &[1, 3], &[1], Some(1), 0, 0);
@@ -125,7 +130,7 @@ fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_h
 }
 
 #[test]
-fn a_partition_taken_away_answers_what_waited_for_it_and_leaves_no_log() {
+fn removing_a_partition_completes_its_parked_requests_and_deletes_its_log() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     let (produce, _) = harness.produce(0, 1, crate::base::config::Acks::All);

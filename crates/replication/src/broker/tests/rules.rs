@@ -1,4 +1,10 @@
 //! Runs the same steps on one broker with each rule on and off. Stories show the effect on a whole cluster.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
+//! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
+//! `answer(high_watermark, batches)` is a leader's Fetch response. A producer's batch is built from its producer id,
+//! epoch, base sequence and record count.
 
 use std::fmt::Debug;
 

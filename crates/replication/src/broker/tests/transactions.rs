@@ -1,5 +1,9 @@
 //! The last stable offset, and what read-committed readers get. Batches and markers are
 //! written directly, as a coordinator would have them written.
+//!
+//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
+//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `answer(high_watermark, batches)` is
+//! a leader's Fetch response. A producer's batch is built from its producer id, epoch, base sequence and record count.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -87,7 +91,7 @@ fn a_commit_is_seen_once_its_marker_is_replicated() {
 
 /// Aborted records are returned, with the list of aborted transactions.
 #[test]
-fn what_was_aborted_is_sent_and_named_to_read_committed_readers_only() {
+fn only_read_committed_fetches_list_aborted_transactions() {
     let mut harness = leader();
     harness.append_batch(transactional(1, 0, 0, 2));
     harness.append(1);
@@ -117,7 +121,7 @@ fn a_parked_read_committed_fetch_is_answered_when_the_transaction_is_over() {
 }
 
 #[test]
-fn the_latest_offset_depends_on_who_asks() {
+fn the_latest_offset_depends_on_the_isolation_level() {
     let mut harness = leader();
     harness.append_batch(transactional(1, 0, 0, 1));
     harness.append(2);
@@ -162,7 +166,7 @@ fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
 
 /// Markers are written with acks=all.
 #[test]
-fn a_marker_is_refused_while_the_isr_is_too_small_and_by_who_does_not_lead() {
+fn a_marker_is_refused_below_min_isr_and_by_a_follower() {
     let mut harness = leader();
     harness.topic_config("min.insync.replicas", "2");
     harness.partition(0, &[1, 2], &[1], Some(1), 0, 1);

@@ -80,7 +80,7 @@ impl Broker {
                 *entry = TxnEntry::new(metadata);
                 Ok(&*entry)
             }
-            ErrorCode::NotLeaderOrFollower => Err(ErrorCode::NotCoordinator),
+            ErrorCode::NotLeaderOrFollower | ErrorCode::KafkaStorageError => Err(ErrorCode::NotCoordinator),
             ErrorCode::MessageTooLarge => Err(ErrorCode::UnknownServerError),
             _ => Err(ErrorCode::CoordinatorNotAvailable),
         };

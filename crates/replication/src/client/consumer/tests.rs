@@ -73,6 +73,7 @@ fn empty(index: i32) -> FetchedPartition {
         preferred_read_replica: None,
         current_leader: None,
         aborted_transactions: Vec::new(),
+        partial_bytes: 0,
         records: Vec::new(),
     }
 }
@@ -303,7 +304,7 @@ fn out_of_range_at_the_leader_resets_as_configured() {
 
 /// The application is told once.
 #[test]
-fn without_a_reset_policy_the_application_is_told() {
+fn without_a_reset_policy_poll_throws() {
     let mut harness = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
@@ -316,7 +317,7 @@ fn without_a_reset_policy_the_application_is_told() {
 
 /// As Kafka's FetchCollectorTest.testFetchWithUnknownLeaderEpoch.
 #[test]
-fn a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
+fn transient_errors_are_retried_and_others_fail_the_partition() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
         let mut harness = reading(&[], at(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![refused(0, error)]);
@@ -367,7 +368,7 @@ fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
 
 /// As Kafka's SubscriptionStateTest.testSeekUnvalidatedWithOffsetEpoch, SubscriptionStateTest.testMaybeCompleteValidation.
 #[test]
-fn a_new_leader_is_asked_whether_it_has_the_position() {
+fn the_position_is_validated_with_a_new_leader() {
     let mut harness = after_leader_change(&[]);
     let Body::Request(Request::OffsetForLeaderEpoch(request)) = &harness.requests[0].body else {
         panic!("{:?}", harness.requests);
@@ -401,7 +402,7 @@ fn a_truncated_position_goes_back_silently() {
 
 /// What the application is told without a policy; with one, an unknown epoch resets.
 #[test]
-fn truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() {
+fn truncation_without_a_policy_throws_and_an_unknown_epoch_resets() {
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
         let mut harness = after_leader_change(&[("auto.offset.reset", "none")]);
         answer_validation(&mut harness, epoch, end);
@@ -496,7 +497,7 @@ fn a_consumer_without_an_assignment_contacts_nobody() {
 /// A transaction that was aborted, one that was committed, and a batch outside; the next read begins within the
 /// aborted one.
 #[test]
-fn markers_and_aborted_records_are_gone_past_unseen() {
+fn markers_and_aborted_records_are_skipped() {
     let of = |base: i64, producer: i64, control: Option<TransactionResult>| {
         let marker = |result| EndTransactionMarker { result, coordinator_epoch: 0 };
         Arc::new(RecordBatch {

@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn what_switches_idempotence_off_and_what_contradicts_it() {
+    fn conflicting_settings_disable_idempotence_or_are_refused() {
         let few = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 };
         let on = ("enable.idempotence", "true");
         let off = ("enable.idempotence", "false");
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn the_text_names_the_value() {
+    fn the_error_message_names_the_value() {
         let text = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 }.to_string();
         assert_eq!(
             text,

@@ -191,7 +191,7 @@ fn several_batches_may_be_in_flight() {
 /// In Kafka's test, batch 3 is sent only after 2 completes, because the test does not run the sender in between. The
 /// real loop does, so 3, which has no sequence yet, follows 2, the last batch that has one.
 #[test]
-fn what_fails_is_sent_again_one_at_a_time_in_order() {
+fn failed_batches_are_retried_one_at_a_time_in_order() {
     let mut harness = ready(0, &[], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         send(&mut harness, 0, value);
@@ -279,7 +279,7 @@ fn an_idle_partition_keeps_its_epoch_until_its_next_batch() {
 }
 
 #[test]
-fn after_a_batch_that_fails_for_good_the_rest_is_numbered_anew() {
+fn after_a_failed_batch_the_rest_get_new_sequences() {
     let mut harness = ready(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
@@ -333,7 +333,7 @@ fn with_an_unresolved_sequence() -> ProducerHarness {
 }
 
 #[test]
-fn a_later_success_shows_that_the_one_given_up_was_stored() {
+fn a_later_success_resolves_an_expired_batch() {
     let mut harness = with_an_unresolved_sequence();
     accept(&mut harness, 1);
     assert_eq!(numbering(&harness, 0).unresolved, None);
@@ -342,7 +342,7 @@ fn a_later_success_shows_that_the_one_given_up_was_stored() {
 }
 
 #[test]
-fn a_gap_after_the_one_given_up_begins_a_new_epoch() {
+fn a_gap_after_an_expired_batch_bumps_the_epoch() {
     let mut harness = with_an_unresolved_sequence();
     refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&harness), 1);
@@ -353,7 +353,7 @@ fn a_gap_after_the_one_given_up_begins_a_new_epoch() {
 }
 
 #[test]
-fn with_nothing_left_in_flight_nobody_knows_and_a_new_epoch_begins() {
+fn an_unresolved_sequence_with_nothing_in_flight_bumps_the_epoch() {
     let mut harness = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut harness, 0, "a");
     refuse(&mut harness, ErrorCode::RequestTimedOut);
@@ -573,7 +573,7 @@ fn after_a_fatal_error_everything_fails() {
 
 /// Without idempotence nothing is asked for and nothing is numbered.
 #[test]
-fn acks_1_switches_numbering_off() {
+fn acks_1_disables_sequence_numbers() {
     let mut harness = ClientHarness::producer(&[("acks", "1")]);
     harness.cluster = Some(cluster(&[(1, 0)]));
     assert!(harness.client.transactions().is_none());

@@ -175,7 +175,7 @@ fn each_partition_lingers_by_itself() {
 }
 
 #[test]
-fn a_ready_partition_takes_the_others_of_its_node_along() {
+fn a_ready_partition_drains_the_others_of_its_broker() {
     let mut harness = ready(&[("linger.ms", "10")], &[(1, 0), (1, 0), (2, 0)]);
     harness.send(0, &["a"]);
     harness.advance(5);
@@ -199,7 +199,7 @@ fn a_request_stops_at_its_size_and_the_next_begins_there() {
 
 /// The leader moves while the first batch is in flight, and the second waits for it all the same.
 #[test]
-fn with_one_in_flight_a_partition_is_muted_until_its_batch_came_to_its_end() {
+fn with_one_in_flight_a_partition_is_muted_until_its_batch_completes() {
     let mut harness = ready(&[("max.in.flight.requests.per.connection", "1")], &[(1, 0), (3, 0)]);
     harness.send(0, &["a"]);
     harness.advance(5);
@@ -377,7 +377,7 @@ fn a_record_larger_than_a_request_fails_before_it_is_sent() {
 /// With a hint to a newer epoch the batch follows it at once, and metadata is asked for all the same; the
 /// second refusal names no newer leader, so the batch backs off.
 #[test]
-fn a_new_leader_spares_the_back_off() {
+fn a_new_leader_skips_the_back_off() {
     let mut harness = ready(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     harness.cluster = Some(cluster(&[(2, 101)]));
@@ -465,7 +465,7 @@ fn a_timeout_closes_the_connection_and_reverses_the_queue() {
 
 /// With acks=0 there is no response: a batch is complete once it is sent, with an unknown offset.
 #[test]
-fn acks_0_is_done_when_it_has_left() {
+fn acks_0_completes_when_the_request_is_sent() {
     let mut harness = ready(&[("acks", "0"), ("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
@@ -505,7 +505,7 @@ fn no_more_requests_are_in_flight_than_allowed() {
 
 /// While there is no leader, metadata is asked for at growing intervals.
 #[test]
-fn a_leaderless_partition_makes_the_producer_ask_ever_more_slowly() {
+fn metadata_requests_for_a_leaderless_partition_back_off() {
     let mut harness = ready(&[("linger.ms", "0")], &[(0, 3)]);
     harness.send(0, &["a"]);
     let mut asked_at = Vec::new();
@@ -535,7 +535,7 @@ fn closing_sends_what_lingers_and_ends_when_it_is_answered() {
 
 /// The error table for Produce: retried or not, metadata refreshed or not.
 #[test]
-fn the_error_table_of_produce() {
+fn each_produce_error_is_retried_or_fails_as_in_kafka() {
     let retried = true;
     let refresh = true;
     let table = [

@@ -165,7 +165,7 @@ fn a_failed_prospective_goes_back_to_its_leader_or_on_to_a_newer_one() {
 }
 
 #[test]
-fn a_late_pre_vote_is_no_vote() {
+fn a_late_pre_vote_does_not_count_as_a_vote() {
     let mut harness = follower();
     harness.wait(2_100);
     (2..=3).for_each(|id| harness.answer_vote(id, true));

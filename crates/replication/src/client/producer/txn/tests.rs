@@ -154,7 +154,7 @@ fn the_first_partition_is_added_again_after_20_ms() {
 }
 
 #[test]
-fn an_expired_batch_spoils_the_transaction_and_its_commit_is_never_sent() {
+fn an_expired_batch_fails_the_transaction_and_its_commit_is_never_sent() {
     for commits in [false, true] {
         let mut script = Script::sending(2, 0, &[("delivery.timeout.ms", "3000")]);
         if commits {

@@ -1,0 +1,83 @@
+//! The retention task: every replica, leader or follower, deletes its own old segments.
+//!
+//! Deleted segment files are renamed first, and free their space only after `log.segment.delete.delay.ms`.
+//!
+//! Kafka always runs this task. With default settings it cannot delete anything within a run, so here its timer starts
+//! only when a replica has a retention or segment setting. The checks then happen at the times when Kafka's would.
+//!
+//! Source: LogManager.cleanupLogs, UnifiedLog.deleteOldSegments, LocalLog.deleteSegmentFiles.
+
+use super::{Broker, Context};
+use crate::base::config::{NodeConfig, TopicConfig};
+use crate::base::coordinator::CoordinatorType;
+use crate::base::id::{TopicId, TopicPartition};
+use crate::base::time::{Micros, SimTime};
+use crate::base::timer::Timer;
+use crate::base::why::{DeletionCause, Why};
+use crate::outbox::Delay;
+
+impl Broker {
+    /// The first check is `log.initial.task.delay.ms` after the logs were loaded. Source: LogManager.startup.
+    pub fn next_retention_check(&self, at: SimTime, config: &NodeConfig) -> SimTime {
+        let first = self.metadata.published_at + config.broker().initial_task_delay;
+        let interval = config.broker().retention_check_interval.micros().0;
+        first + Micros(at.since(first).0.div_ceil(interval).saturating_mul(interval))
+    }
+
+    /// Starts the task if a replica with these settings needs it.
+    pub(super) fn maybe_start_retention(&mut self, context: &mut Context<'_>, topic: TopicId, config: &TopicConfig) {
+        let is_needed = config.has_retention_limit() || config.has_segment_limit();
+        if is_needed && !self.runs_retention && !self.is_compacted(topic) {
+            self.runs_retention = true;
+            let delay = self.next_retention_check(context.at, context.config).since(context.at);
+            context.out.set_timer(Timer::LogRetention, Delay::Exactly(delay));
+        }
+    }
+
+    /// The internal topics have `cleanup.policy=compact`, so retention does not apply to them.
+    fn is_compacted(&self, topic: TopicId) -> bool {
+        self.metadata.image.topic_name(topic).is_some_and(|name| CoordinatorType::of_topic(name).is_some())
+    }
+
+    pub(super) fn apply_retention(&mut self, context: &mut Context<'_>) {
+        for id in Vec::from_iter(self.partitions.keys().copied().filter(|id| !self.is_compacted(id.topic))) {
+            for cause in [DeletionCause::LogStart, DeletionCause::Size, DeletionCause::Time] {
+                self.delete_segments(context, id, cause);
+            }
+        }
+        context.repeat(Timer::LogRetention, context.config.broker().retention_check_interval);
+    }
+
+    fn delete_segments(&mut self, context: &mut Context<'_>, id: TopicPartition, because: DeletionCause) {
+        let (partition, Some(log)) = (&self.partitions[&id], context.disk.log(id)) else { return };
+        let segments =
+            log.deletable_segments(because, &partition.topic_config, partition.high_watermark, context.at.as_millis());
+        let Some(last) = segments.last() else { return };
+        // Fetch requests and responses carry the log start offset, so the partition is no longer idle in either role.
+        self.wake(id);
+        self.fetchers.values_mut().for_each(|fetcher| fetcher.mark_changed(id));
+        let log = context.disk.log_or_new(id);
+        log.delete_segments(last.end_offset);
+        let bytes = segments.iter().map(|segment| segment.bytes).sum();
+        context.out.explain(Why::SegmentsDeleted {
+            partition: id,
+            segments: segments.len() as u32,
+            bytes,
+            log_start_offset: log.log_start_offset(),
+            because,
+        });
+        context.disk.segments_to_delete.push((context.at + context.config.broker().log_delete_delay, bytes));
+        schedule_removal(context);
+    }
+}
+
+pub(super) fn remove_due_segments(context: &mut Context<'_>) {
+    context.disk.segments_to_delete.retain(|(due, _)| *due > context.at);
+    schedule_removal(context);
+}
+
+fn schedule_removal(context: &mut Context<'_>) {
+    if let Some(due) = context.disk.segments_to_delete.iter().map(|(due, _)| *due).min() {
+        context.out.set_timer(Timer::SegmentDeletion, Delay::Exactly(due.since(context.at)));
+    }
+}

@@ -1,0 +1,136 @@
+//! A log's segments: when a new one begins, and which ones retention may delete.
+//!
+//! Appends go to the last, *active* segment. It is rolled when the next append would exceed `segment.bytes` or `segment.ms`.
+//! Retention deletes whole segments, oldest first, so a log is usually larger and older than its limits.
+//!
+//! Simplified: a segment is a range of offsets and a size. It has no index files, and a roll flushes it at once.
+//!
+//! Source: UnifiedLog.maybeRoll, deletableSegments; LogSegment.shouldRoll.
+
+use std::sync::Arc;
+
+use super::log::Log;
+use super::record_batch::RecordBatch;
+use crate::base::config::{TopicConfig, WEEK};
+use crate::base::offset::Offset;
+use crate::base::why::DeletionCause;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Segment {
+    pub base_offset: Offset,
+    /// Exclusive.
+    pub end_offset: Offset,
+    pub bytes: u64,
+}
+
+impl Log {
+    /// The size of all segments, including batches below the log start offset that are still in one.
+    pub fn size_in_bytes(&self) -> u64 {
+        self.size
+    }
+
+    /// The size of the batches from the one that contains `offset` to the log end.
+    pub fn bytes_from(&self, offset: Offset) -> u64 {
+        let (end, closed) = (self.segment_end(offset), self.closed_segments.last());
+        let in_first = self.batches_from(offset).take_while(|batch| batch.base_offset < end);
+        let later = self.segments().filter(|segment| closed.is_some() && segment.base_offset >= end);
+        in_first.map(|batch| batch.size).sum::<u64>() + later.map(|segment| segment.bytes).sum::<u64>()
+    }
+
+    /// Oldest first. The last is the active segment, which may be empty.
+    pub fn segments(&self) -> impl Iterator<Item = Segment> {
+        self.closed_segments.iter().copied().chain([self.active_segment()])
+    }
+
+    fn active_segment(&self) -> Segment {
+        let base_offset = self.closed_segments.last().map_or(self.segment_base_offset(), |last| last.end_offset);
+        Segment { base_offset, end_offset: self.log_end_offset(), bytes: self.active_size }
+    }
+
+    /// The end of the segment that contains `offset`. The active segment has no end yet.
+    pub fn segment_end(&self, offset: Offset) -> Offset {
+        let index = self.closed_segments.partition_point(|segment| segment.end_offset <= offset);
+        self.closed_segments.get(index).map_or(Offset(i64::MAX), |segment| segment.end_offset)
+    }
+
+    /// Rolls if an append of `bytes`, which ends with the batch `last`, does not belong in the active segment.
+    /// A segment's age is measured by the timestamps of its records, so an idle log never rolls.
+    pub fn maybe_roll(&mut self, bytes: u64, last: &RecordBatch, config: &TopicConfig) {
+        let is_too_old = || {
+            let first = self.stored_batches(self.active_segment()).next();
+            first.is_some_and(|first| last.max_timestamp().saturating_sub(first.max_timestamp()) > config.segment_ms.0)
+        };
+        if self.active_size + bytes > config.segment_bytes as u64 || (config.segment_ms < WEEK && is_too_old()) {
+            self.roll();
+        }
+    }
+
+    /// Source: UnifiedLog.roll.
+    fn roll(&mut self) {
+        if self.active_size > 0 {
+            self.closed_segments.push(self.active_segment());
+            self.active_size = 0;
+            self.flush();
+        }
+    }
+
+    /// The oldest segments that may be deleted for this cause. They end at or below the high watermark, so that the log
+    /// start offset never passes it. The active segment is among them if all its records may go.
+    /// Source: UnifiedLog.deleteLogStartOffsetBreachedSegments, deleteRetentionSizeBreachedSegments,
+    /// deleteRetentionMsBreachedSegments.
+    pub fn deletable_segments(
+        &self,
+        cause: DeletionCause,
+        config: &TopicConfig,
+        high_watermark: Offset,
+        now_ms: i64,
+    ) -> Vec<Segment> {
+        let active = self.active_segment();
+        let is_expired =
+            |batch: &Arc<RecordBatch>| now_ms.saturating_sub(batch.max_timestamp()) > config.retention_ms.0;
+        let mut remaining = self.size;
+        let is_deletable = |segment: &Segment| {
+            remaining -= segment.bytes;
+            let is_active = *segment == active;
+            segment.end_offset <= high_watermark
+                && !(is_active && segment.bytes == 0)
+                && match cause {
+                    DeletionCause::LogStart => !is_active && segment.end_offset <= self.log_start_offset(),
+                    // What remains is never less than the limit.
+                    DeletionCause::Size => u64::try_from(config.retention_bytes).is_ok_and(|limit| remaining >= limit),
+                    DeletionCause::Time => config.retention_ms.0 >= 0 && self.stored_batches(*segment).all(is_expired),
+                }
+        };
+        self.segments().take_while(is_deletable).collect()
+    }
+
+    /// Deletes the segments up to this end offset. A log always has one, so deleting the last rolls first.
+    /// Source: UnifiedLog.deleteSegments.
+    pub fn delete_segments(&mut self, end_offset: Offset) {
+        if end_offset == self.log_end_offset() {
+            self.roll();
+        }
+        self.delete_segments_below(end_offset);
+    }
+
+    /// The batches in a segment's file, even those below the log start offset.
+    fn stored_batches(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {
+        let hidden = &self.hidden[self.hidden.partition_point(|batch| batch.last_offset() < segment.base_offset)..];
+        let batches = hidden.iter().chain(self.batches_from(segment.base_offset));
+        batches.take_while(move |batch| batch.base_offset < segment.end_offset)
+    }
+
+    /// Brings the segments and sizes up to date after batches were removed from either end of the log.
+    pub(super) fn recount_segments(&mut self) {
+        let (start, end) = (self.segment_base_offset(), self.log_end_offset());
+        self.closed_segments.retain(|segment| start < segment.end_offset && segment.end_offset <= end);
+        let size_of = |log: &Log, segment| log.stored_batches(segment).map(|batch| batch.size).sum();
+        // Only the first and the active segment can have lost a part of their batches.
+        if let Some(&first) = self.closed_segments.first() {
+            let first = Segment { base_offset: start, ..first };
+            self.closed_segments[0] = Segment { bytes: size_of(self, first), ..first };
+        }
+        self.active_size = size_of(self, self.active_segment());
+        self.size = self.segments().map(|segment| segment.bytes).sum();
+    }
+}
