@@ -149,7 +149,7 @@ fn describe_error(result: Result<(), ConfigError>, name: &str, value: &str) -> R
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::id::TopicPartition;
+    use crate::base::id::{BrokerId, TopicPartition};
     use crate::base::rule::Rules;
     use crate::controller::fencing::change_rules;
     use crate::controller::harness::ControllerHarness;
@@ -269,5 +269,22 @@ mod tests {
         let text = "The topic 'baz' does not exist.".to_string();
         assert_eq!(answer, (ErrorCode::UnknownTopicOrPartition, Some(text)));
         assert_eq!(harness.end(), end);
+    }
+
+    #[test]
+    fn a_throttle_rate_needs_a_registered_broker_and_a_number_from_0() {
+        let mut harness = ControllerHarness::new(&[]);
+        harness.join(&[1]);
+        let set_rate = |broker, rate: &str| {
+            let resource = ConfigResource::Broker(BrokerId(broker));
+            let configs = [("leader.replication.throttled.rate".into(), Some(rate.into()))];
+            let records = config_records(harness.controller.image(), &resource, &configs);
+            records.map(|records| records.len())
+        };
+        let negative = "Invalid value -1 for configuration leader.replication.throttled.rate: Value must be at least 0";
+        assert_eq!(set_rate(1, "-1"), Err((ErrorCode::InvalidRequest, negative.into())));
+        let unknown = "No node with id 2 found.";
+        assert_eq!(set_rate(2, "5"), Err((ErrorCode::BrokerIdNotRegistered, unknown.into())));
+        assert_eq!(set_rate(1, "5"), Ok(1));
     }
 }
