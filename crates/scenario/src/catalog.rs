@@ -98,6 +98,13 @@ stories! {
         "a_controller_returns_with_a_longer_log",
         "combined_nodes_lose_two_of_three",
         "a_topic_whose_creation_timed_out_exists",
+        "a_reassignment_competes_with_producers",
+        "a_throttled_move_races_the_writes",
+        "a_disk_fills_up",
+        "a_crashed_broker_recovers_its_log",
+        "a_restarted_pod_opens_its_port",
+        "one_of_three_zones_fails",
+        "two_data_centres_lose_their_link",
     }
     // Each of these stories switches one of Kafka's safety rules off.
     Some("What if Kafka did not …?") => {

@@ -1,0 +1,86 @@
+# After an unclean stop a broker reads back all that it had not flushed before it serves again. After a clean stop it skips that.
+# Source: LogLoader.recoverLog; LogManager.loadLogs; BrokerLifecycleManager (RECOVERY); CleanShutdownFileHandler.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer shop linger.ms=0
+produce orders o{n} count=8 size=1MB from=shop
+settle
+bandwidth b2 b3 400KB/s only=disk
+run 6s
+begin
+say start "Brokers 2 and 3 each hold 8 MB on a slow disk." "It reads 400 KB a second. Both will be restarted, broker 2 after a clean shutdown and broker 3 after a crash."
+focus orders-0 b2 b3
+expect b3 disk-used=8MB..8.001MB
+run 20ms
+stop b2
+run until b2 state=down
+say stopped "Broker 2 has shut down cleanly." "It flushed its log to disk, and left a file that says so."
+focus orders-0 b2 disks
+expect b2.orders-0 flushed=8
+run 10s
+label clean
+start b2
+run until orders-0 isr=1,2,3
+say quick "Broker 2 is back in sync within seconds." "It found that file, so it trusts its log without reading it."
+focus orders-0 b2
+show until b1.orders-0 isr=1,2,3
+expect time since=clean at=0s..3s
+run 1s
+crash b3
+say crashed "Broker 3 crashes, and leaves no such file." "Its last write may have been cut off halfway. It cannot know which records are whole."
+focus orders-0 b3 disks
+show until orders-0 isr=1,2
+expect b3.orders-0 leo=8 flushed=0
+run 11s
+label unclean
+start b3
+run until b3 disk=recovering
+say recovering "Broker 3 runs again, and checks its log record by record." "This is log recovery. It reads every log file that was not completely flushed, here all 8 MB."
+focus orders-0 b3
+show for 5s
+run 12s
+say waiting "Twelve seconds later it still serves nobody." "Its port is closed, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
+focus orders-0 b3 isr
+expect b3 disk=recovering state=fenced
+expect orders-0 isr=1,2
+run until orders-0 isr=1,2,3
+say end "Broker 3 is back after 20 seconds: 8 MB at 400 KB/s." "A real broker may have to read up to 1 GB for each of its partitions. Give a shutdown enough time to finish cleanly."
+focus orders-0 b3
+show until b1.orders-0 isr=1,2,3
+expect time since=unclean at=20s..24s
+run 20ms
+---
+   0.000000    -- Brokers 2 and 3 each hold 8 MB on a slow disk.
+   0.020000  > stop b2
+   0.020475  c1 orders-0: isr 1,2,3 → 1,3
+   0.020475  c1 fences b2
+   0.020855  b2 stops
+   0.020855    -- Broker 2 has shut down cleanly.
+   9.125904  c1 fences b2
+  10.020855  > start b2
+  10.020855  b2 starts
+  10.021330  c1 registers b2, broker epoch 17
+  10.033420  b2 is follower of orders-0 in epoch 0: leo 8, hw 8
+  10.033420  b2 (follower) orders-0: hw 0 → 8
+  10.033895  c1 unfences b2
+  10.534590  b1 asks for isr 1,3 → 1,2,3 of orders-0
+  10.535043  c1 orders-0: isr 1,3 → 1,2,3
+  10.535043    -- Broker 2 is back in sync within seconds.
+  11.535043  > crash b3
+  11.535043  b3 crashes
+  11.535043    -- Broker 3 crashes, and leaves no such file.
+  21.510904  c1 orders-0: isr 1,2,3 → 1,2
+  21.510904  c1 fences b3
+  22.535043  > start b3
+  22.535043  b3 starts
+  22.535459  c1 registers b3, broker epoch 22
+  22.547290  b3 recovers its logs: 8.000672MB to scan
+  22.547290    -- Broker 3 runs again, and checks its log record by record.
+  34.547290    -- Twelve seconds later it still serves nobody.
+  42.548970  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
+  42.548970  b3 (follower) orders-0: hw 0 → 8
+  42.548970  b3 has recovered its logs
+  42.549386  c1 unfences b3
+  43.049679  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  43.050132  c1 orders-0: isr 1,2 → 1,2,3
+  43.050132    -- Broker 3 is back after 20 seconds: 8 MB at 400 KB/s.

@@ -1,0 +1,145 @@
+# A broker whose disk is full halts with its records intact. The other replicas hold the same records, so they follow.
+# Source: LogDirFailureChannel; LogManager.handleLogDirFailure; UnifiedLog.deleteRetentionSizeBreachedSegments.
+cluster brokers=3 log.retention.check.interval.ms=10000 log.segment.delete.delay.ms=5000
+topic orders assignment=1,2,3 segment.bytes=1048576
+producer shop linger.ms=0
+capacity b1 b2 b3 5.5MB
+produce orders o{n} count=5 size=1MB from=shop
+settle
+run 6s
+begin
+say start "Each disk holds 5.5 MB, and 5 MB are used." "Each record is 1 MB. By default Kafka keeps records for a week, however full the disk is."
+focus orders-0
+expect b1 disk-used=5MB..5.001MB
+run 20ms
+produce orders o5 size=1MB from=shop
+run until b1 disk=full
+say halted "o5 does not fit, and broker 1 halts." "A write that fails takes the disk out of service, and this broker has no other. Its five records are intact."
+focus orders-0 b1 shop
+expect b1 state=down
+expect b1.orders-0 leo=5
+ask next "Brokers 2 and 3 are still running. What becomes of o5?"
+answer wrong "The next leader writes it" "shop acknowledged=6" "It would if its disk were larger." replace="capacity b1 b2 b3" with="capacity b1"
+answer right "It halts the next leader too" "b2 disk=full" "The other replicas hold the same records, so their disks are just as full."
+answer wrong "Old records are deleted to make room" "b2.orders-0 log-start=1.." "Retention goes by the age and size of a log. It never looks at the free space on the disk."
+run until b2.orders-0 role=leader
+say elected "Broker 2 takes over, as after any crash." "The producer is still trying to send o5. Broker 2 has the same records, on a disk of the same size."
+focus orders-0 b2 shop
+expect shop acknowledged=5 failed=0
+run until b2 disk=full
+reveal
+say second "Broker 2 halts on the same record." "Replication does not help here: copies fill their disks at the same rate."
+focus orders-0 b2
+run until b3 disk=full
+run until orders-0 leader=none
+say offline "Broker 3 has followed, and the partition is offline." "Starting the brokers again would not help, because the next write would halt them again. They need space first."
+focus orders-0 b3
+expect b3.orders-0 leo=5
+run 1s
+capacity b1 b2 b3 8MB
+start b1 b2 b3
+run until shop acknowledged=6
+settle
+say back "With larger disks the brokers return, and o5 is written." "No record was lost. But the log keeps growing, so these disks will fill up too."
+focus orders-0@5 shop
+expect orders-0 isr=1,2,3 log=o0,o1,o2,o3,o4,o5
+expect shop lost=0 failed=0
+run 20ms
+config topic orders retention.bytes=3000000
+run until b1.orders-0 log-start=3
+run until b2.orders-0 log-start=3
+run until b3.orders-0 log-start=3
+run until b1 disk-used=0..3.001MB
+run until b2 disk-used=0..3.001MB
+run until b3 disk-used=0..3.001MB
+say retention "With retention.bytes set to 3 MB, the oldest records are deleted." "Kafka deletes whole files of a log, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
+focus orders-0
+expect orders-0 log=o3,o4,o5
+run 20ms
+---
+   0.000000    -- Each disk holds 5.5 MB, and 5 MB are used.
+   0.020000  > produce orders o5 size=1MB from=shop
+   0.020000  shop sends 1 record of orders-0 to b1
+   0.020374  b1 cannot append to orders-0: disk full, 5.00042MB of 5.5MB used
+   0.020374  b1 answers the produce of shop to orders-0: KAFKA_STORAGE_ERROR
+   0.020374  b1 halts
+   0.020374    -- o5 does not fit, and broker 1 halts.
+   9.128385  c1 orders-0: isr 1,2,3 → 2,3
+   9.128385  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
+   9.128385  c1 fences b1
+   9.128718  b3 is follower of orders-0 in epoch 1: leo 5, hw 5
+   9.128765  b2 is leader of orders-0 in epoch 1: leo 5, hw 5
+   9.128765    -- Broker 2 takes over, as after any crash.
+   9.129079  b2 hears that b3 is at 5 of orders-0 (knew -1)
+   9.684447  shop sends 1 record of orders-0 to b2
+   9.684718  b2 cannot append to orders-0: disk full, 5.00042MB of 5.5MB used
+   9.684718  b2 answers the produce of shop to orders-0: KAFKA_STORAGE_ERROR
+   9.684718  b2 halts
+   9.684718    -- Broker 2 halts on the same record.
+  19.263385  c1 orders-0: isr 2,3 → 3
+  19.263385  c1 orders-0: leader b2 → b3 in epoch 2, partition epoch 2
+  19.263385  c1 fences b2
+  19.263718  b3 is leader of orders-0 in epoch 2: leo 5, hw 5
+  19.487808  shop sends 1 record of orders-0 to b3
+  19.488287  b3 cannot append to orders-0: disk full, 5.00042MB of 5.5MB used
+  19.488287  b3 answers the produce of shop to orders-0: KAFKA_STORAGE_ERROR
+  19.488287  b3 halts
+  29.398385  c1 orders-0: isr 3 → none
+  29.398385  c1 orders-0: elr none → 3
+  29.398385  c1 orders-0: leader b3 → none in epoch 3, partition epoch 3
+  29.398385  c1 fences b3
+  29.398385    -- Broker 3 has followed, and the partition is offline.
+  30.398385  > capacity b1 b2 b3 8MB
+  30.398385  b1: disk space 8MB
+  30.398385  b2: disk space 8MB
+  30.398385  b3: disk space 8MB
+  30.398385  > start b1 b2 b3
+  30.398385  b1 starts
+  30.398385  b2 starts
+  30.398385  b3 starts
+  30.398801  c1 orders-0: elr 3 → none
+  30.398801  c1 registers b3, broker epoch 19
+  30.398838  c1 registers b1, broker epoch 21
+  30.398860  c1 registers b2, broker epoch 22
+  30.410632  b3 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.410632  b3 (follower) orders-0: hw 0 → 5
+  30.410830  b1 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.410830  b1 (follower) orders-0: hw 0 → 5
+  30.410950  b2 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.410950  b2 (follower) orders-0: hw 0 → 5
+  30.411048  c1 unfences b3
+  30.411048  c1 orders-0: isr none → 3
+  30.411048  c1 orders-0: leader none → b3 in epoch 4, partition epoch 5, unclean
+  30.411283  c1 unfences b1
+  30.411381  b3 is leader of orders-0 in epoch 4: leo 5, hw 5
+  30.411410  b1 is follower of orders-0 in epoch 4: leo 5, hw 5
+  30.411425  c1 unfences b2
+  30.411428  b2 is follower of orders-0 in epoch 4: leo 5, hw 5
+  30.411711  b3 hears that b1 is at 5 of orders-0 (knew -1)
+  30.411812  b3 hears that b2 is at 5 of orders-0 (knew -1)
+  30.912215  b3 asks for isr 3 → 1,3 of orders-0
+  30.912631  c1 orders-0: isr 3 → 1,3
+  30.976354  shop sends 1 record of orders-0 to b3
+  30.976833  b3 appends 5 of orders-0: leo 6, hw 5, epoch 4
+  30.977036  b1 copies 5 of orders-0: leo 6, hw 5, epoch 4
+  30.977122  b2 copies 5 of orders-0: leo 6, hw 5, epoch 4
+  30.977337  b3 hears that b1 is at 6 of orders-0 (knew 5)
+  30.977506  b3 hears that b2 is at 6 of orders-0 (knew 5)
+  30.977506  b3 asks for isr 1,3 → 1,2,3 of orders-0
+  30.977506  b3 (leader) orders-0: hw 5 → 6
+  30.977506  b3 answers the produce of shop to orders-0: NONE
+  30.977889  shop is told: 1 record acknowledged, from 5 of orders-0
+  30.977922  c1 orders-0: isr 1,3 → 1,2,3
+  31.477540  b1 (follower) orders-0: hw 5 → 6
+  31.477795  b2 (follower) orders-0: hw 5 → 6
+  31.477795    -- With larger disks the brokers return, and o5 is written.
+  31.497795  > config topic orders retention.bytes=3000000
+  31.498256  c1 sets retention.bytes=3000000
+  31.498625  admin has the answer to IncrementalAlterConfigs
+  60.410632  b3 deletes of orders-0: log start 0 → 3
+  60.410632  b3 deletes segments of orders-0 by size: 3 with 3.000252MB
+  60.410830  b1 deletes of orders-0: log start 0 → 3
+  60.410830  b1 deletes segments of orders-0 by size: 3 with 3.000252MB
+  60.410950  b2 deletes of orders-0: log start 0 → 3
+  60.410950  b2 deletes segments of orders-0 by size: 3 with 3.000252MB
+  65.410950    -- With retention.bytes set to 3 MB, the oldest records are deleted.

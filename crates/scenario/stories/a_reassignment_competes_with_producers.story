@@ -1,0 +1,155 @@
+# A reassignment copies a whole log through the network that producers need too, and acks=all waits behind it.
+# Source: ReplicaManager.readFromLog; ReplicaFetcherThread (one fetcher per leader); KIP-73.
+cluster brokers=2
+topic orders assignment=1,2 min.insync.replicas=2
+topic archive assignment=1
+producer shop linger.ms=0
+produce archive a{n} count=8 size=1MB from=shop
+settle
+bandwidth b1 1MB/s only=network
+run 1s
+begin
+say start "Broker 1 can send 1 MB a second." "It leads orders, which broker 2 copies. It also has the only copy of archive: eight records of 1 MB each."
+focus b1 orders-0 archive-0
+expect archive-0 size=8MB..8.001MB replicas=1
+run 20ms
+produce orders o1 from=shop
+run until shop acknowledged=9
+say quick "o1 is acknowledged in a few milliseconds." "With acks=all the producer waits until broker 2 has the record. o1 is small, and the network is idle."
+focus orders-0@0 archive-0 shop
+expect shop latency=0ms..5ms
+run 100ms
+reassign archive-0 replicas=1,2
+run until b2.archive-0 leo=1
+say moving "A reassignment gives broker 2 a copy of archive." "Broker 2 fetches it as fast as the network allows. Each answer carries 1 MB and takes a second."
+focus archive-0 orders-0 b2
+show for 300ms
+expect archive-0 reassigning=true
+expect b2.archive-0 backlog=7MB..7.001MB
+run 400ms
+produce orders o2 from=shop
+run until b1.orders-0 leo=2
+say waiting "Broker 1 has o2, and the producer waits." "Broker 2 fetches both topics in the same requests. o2 has to wait for the next answer, and shares it with another megabyte."
+focus orders-0@1 archive-0 shop
+show for 400ms
+expect orders-0 hw=1 isr=1,2
+run until shop acknowledged=10
+say slow "o2 took more than a second." "Nothing has failed, and orders is not being moved. It only shares a network with the copying."
+focus orders-0@1 archive-0 shop
+expect shop latency=1s..2.2s
+expect orders-0 isr=1,2 reassigning=false
+run 20ms
+reassign archive-0 replicas=1,2 throttle=200KB/s
+say throttled "A throttle limits the move to 200 KB a second." "After each megabyte the copying pauses, until its average is below the limit again."
+focus archive-0 orders-0 b2
+show for 3s
+expect b1 leader-throttle=200KB
+run 5s
+produce orders o3 from=shop
+run until shop acknowledged=11
+say quick-again "o3 falls into a pause, and is quick again." "A write that meets a megabyte on its way still waits for it. The throttle makes that the exception."
+focus orders-0@2 archive-0 shop
+expect shop latency=0ms..5ms
+expect archive-0 reassigning=true
+label throttled
+run until archive-0 reassigning=false
+say end "The move is complete, later than it could have been." "A throttle trades the speed of a move for the latency of everything else. Remove it afterwards, with the tool's --verify."
+focus archive-0 orders-0
+show until b1.archive-0 isr=1,2
+expect time since=throttled at=5s..
+reassign verify archive-0=1,2
+expect b1 leader-throttle=none
+run 20ms
+---
+   0.000000    -- Broker 1 can send 1 MB a second.
+   0.020000  > produce orders o1 from=shop
+   0.020673  shop sends 1 record of orders-0 to b1
+   0.021133  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
+   0.021553  b2 copies 0 of orders-0: leo 1, hw 0, epoch 0
+   0.021971  b1 hears that b2 is at 1 of orders-0 (knew 0)
+   0.021971  b1 (leader) orders-0: hw 0 → 1
+   0.021971  b1 answers the produce of shop to orders-0: NONE
+   0.022270  shop is told: 1 record acknowledged, from 0 of orders-0
+   0.022270    -- o1 is acknowledged in a few milliseconds.
+   0.122270  > reassign archive-0 replicas=1,2
+   0.122731  c1 archive-0: replicas 1 → 1,2
+   0.123100  admin has the answer to AlterPartitionReassignments
+   0.123111  b2 is follower of archive-0 in epoch 0: leo 0, hw 0
+   0.522305  b2 (follower) orders-0: hw 0 → 1
+   0.522723  b1 hears that b2 is at 0 of archive-0 (knew -1)
+   1.571633  b2 copies 0 of archive-0: leo 1, hw 1, epoch 0
+   1.571633  b2 (follower) archive-0: hw 0 → 1
+   1.571633    -- A reassignment gives broker 2 a copy of archive.
+   1.572051  b1 hears that b2 is at 1 of archive-0 (knew 0)
+   1.971633  > produce orders o2 from=shop
+   1.971633  shop sends 1 record of orders-0 to b1
+   1.972093  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   1.972093    -- Broker 1 has o2, and the producer waits.
+   2.620961  b2 copies 1 of archive-0: leo 2, hw 2, epoch 0
+   2.620961  b2 (follower) archive-0: hw 1 → 2
+   2.621379  b1 hears that b2 is at 2 of archive-0 (knew 1)
+   3.670375  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   3.670375  b2 copies 2 of archive-0: leo 3, hw 3, epoch 0
+   3.670375  b2 (follower) archive-0: hw 2 → 3
+   3.670793  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   3.670793  b1 (leader) orders-0: hw 1 → 2
+   3.670793  b1 hears that b2 is at 3 of archive-0 (knew 2)
+   3.670793  b1 answers the produce of shop to orders-0: NONE
+   3.671092  shop is told: 1 record acknowledged, from 1 of orders-0
+   3.671092    -- o2 took more than a second.
+   3.691092  > reassign archive-0 replicas=1,2 throttle=200KB/s
+   3.691553  c1 sets leader.replication.throttled.replicas=0:1
+   3.691553  c1 sets follower.replication.throttled.replicas=0:2
+   3.691922  admin has the answer to IncrementalAlterConfigs
+   3.692705  c1 sets the leader throttle of b1: 200KB/s
+   3.692705  c1 sets the follower throttle of b1: 200KB/s
+   3.693322  admin has the answer to IncrementalAlterConfigs
+   3.694288  c1 sets the leader throttle of b2: 200KB/s
+   3.694288  c1 sets the follower throttle of b2: 200KB/s
+   3.694871  admin has the answer to IncrementalAlterConfigs
+   3.695973  admin has the answer to AlterPartitionReassignments
+   3.695973    -- A throttle limits the move to 200 KB a second.
+   4.719703  b2 copies 3 of archive-0: leo 4, hw 4, epoch 0
+   4.719703  b2 (follower) archive-0: hw 3 → 4
+   5.220455  b2 (follower) orders-0: hw 1 → 2
+   8.695973  > produce orders o3 from=shop
+   8.695973  shop sends 1 record of orders-0 to b1
+   8.696433  b1 appends 2 of orders-0: leo 3, hw 2, epoch 0
+   8.696853  b2 copies 2 of orders-0: leo 3, hw 2, epoch 0
+   8.697271  b1 hears that b2 is at 3 of orders-0 (knew 2)
+   8.697271  b1 (leader) orders-0: hw 2 → 3
+   8.697271  b1 answers the produce of shop to orders-0: NONE
+   8.697570  shop is told: 1 record acknowledged, from 2 of orders-0
+   8.697570    -- o3 falls into a pause, and is quick again.
+   9.197605  b2 (follower) orders-0: hw 2 → 3
+  10.199527  b1 hears that b2 is at 4 of archive-0 (knew 3)
+  11.248437  b2 copies 4 of archive-0: leo 5, hw 5, epoch 0
+  11.248437  b2 (follower) archive-0: hw 4 → 5
+  15.254871  b1 hears that b2 is at 5 of archive-0 (knew 4)
+  16.303781  b2 copies 5 of archive-0: leo 6, hw 6, epoch 0
+  16.303781  b2 (follower) archive-0: hw 5 → 6
+  21.812471  b1 hears that b2 is at 6 of archive-0 (knew 5)
+  22.861381  b2 copies 6 of archive-0: leo 7, hw 7, epoch 0
+  22.861381  b2 (follower) archive-0: hw 6 → 7
+  26.867815  b1 hears that b2 is at 7 of archive-0 (knew 6)
+  27.868233  b2 copies 7 of archive-0: leo 8, hw 8, epoch 0
+  27.868233  b2 (follower) archive-0: hw 7 → 8
+  27.868651  b1 hears that b2 is at 8 of archive-0 (knew 7)
+  27.868651  b1 asks for isr 1 → 1,2 of archive-0
+  27.869104  c1 archive-0: isr 1 → 1,2
+  27.869104    -- The move is complete, later than it could have been.
+  27.869104  > reassign verify archive-0=1,2
+Status of partition reassignment:
+Reassignment of partition archive-0 is completed.
+
+Clearing broker-level throttles on brokers 1,2
+Clearing topic-level throttles on topic archive
+  27.869876  c1 sets the leader throttle of b1: unlimited
+  27.869876  c1 sets the follower throttle of b1: unlimited
+  27.870493  admin has the answer to IncrementalAlterConfigs
+  27.871542  c1 sets the leader throttle of b2: unlimited
+  27.871542  c1 sets the follower throttle of b2: unlimited
+  27.872125  admin has the answer to IncrementalAlterConfigs
+  27.872858  c1 sets leader.replication.throttled.replicas=
+  27.872858  c1 sets follower.replication.throttled.replicas=
+  27.873227  admin has the answer to IncrementalAlterConfigs

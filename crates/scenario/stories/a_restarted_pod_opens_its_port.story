@@ -1,0 +1,189 @@
+# A restarted broker accepts connections long before it has copied what it missed. A readiness probe on its port lets the next one stop too early.
+# Source: BrokerServer.startup (enableRequestProcessing); Partition.maybeExpandIsr; Partition.appendRecordsToLeader.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer shop linger.ms=0
+produce orders o0 size=1MB from=shop
+settle
+bandwidth b3 400KB/s only=network
+run 6s
+begin
+say start "Kubernetes restarts these brokers one after another." "It goes on to the next pod when the last one is ready. Here ready means that its port is open."
+focus orders-0
+run 20ms
+stop b3
+run until b3 state=down
+produce orders o{n} first=1 count=6 size=1MB from=shop
+run until shop acknowledged=7
+say away "While broker 3 is down, 6 MB are written." "Two replicas are in sync, as many as min.insync.replicas asks for."
+focus orders-0 b3
+expect orders-0 isr=1,2
+run 10s
+start b3
+run until b3 state=running
+say ready "Broker 3 has opened its port, so its pod is ready." "But it lacks those 6 MB, and copies 400 KB a second. It will be out of sync for another 15 seconds."
+focus orders-0 b3 isr
+show for 1s
+expect b3.orders-0 backlog=6MB..6.001MB
+run 2s
+stop b2
+run until b2 state=down
+say next "Kubernetes stops broker 2, and one replica is left in sync." "Two pods of three are ready, so to Kubernetes all is well."
+focus orders-0 b2 b3 isr
+expect b1.orders-0 isr=1
+expect b3 state=running
+ask write "Brokers 1 and 3 are running. What happens to the next record?"
+answer right "It is refused for now" "orders-0 leo=7" "min.insync.replicas counts the replicas in sync, and broker 3 is not one yet."
+answer wrong "It is acknowledged" "shop acknowledged=8" "It would be if broker 3 had caught up first." replace="run 2s" with="run 20s"
+answer wrong "Broker 1 stores it, and the producer waits" "orders-0 leo=8 hw=7" "With acks=all, a leader with too few replicas in sync does not store the record at all."
+run 100ms
+produce orders o7 from=shop
+run 3s
+reveal
+say refused "o7 is refused, and the producer keeps retrying." "Writes need two replicas in sync. Broker 3 is still copying."
+focus orders-0 b3 shop
+expect orders-0 leo=7 isr=1
+run until shop acknowledged=8
+say end "Broker 3 has caught up, and o7 is written at last." "An open port says nothing about replicas. Restart the next broker only when no partition is under-replicated."
+focus orders-0@7 b3 shop
+expect orders-0 isr=1,3
+expect shop latency=10s..16s
+run 20ms
+---
+   0.000000    -- Kubernetes restarts these brokers one after another.
+   0.020000  > stop b3
+   0.020416  c1 orders-0: isr 1,2,3 → 1,2
+   0.020416  c1 fences b3
+   0.020749  b3 stops
+   0.020749  > produce orders o{n} first=1 count=6 size=1MB from=shop
+   0.020749  shop sends 1 record of orders-0 to b1
+   0.020749  shop sends 1 record of orders-0 to b1
+   0.020749  shop sends 1 record of orders-0 to b1
+   0.020749  shop sends 1 record of orders-0 to b1
+   0.020749  shop sends 1 record of orders-0 to b1
+   0.021123  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   0.021457  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.021875  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   0.021875  b1 (leader) orders-0: hw 1 → 2
+   0.021875  b1 answers the produce of shop to orders-0: NONE
+   0.021950  b1 appends 2 of orders-0: leo 3, hw 2, epoch 0
+   0.022174  shop sends 1 record of orders-0 to b1
+   0.022174  shop is told: 1 record acknowledged, from 1 of orders-0
+   0.022284  b2 copies 2 of orders-0: leo 3, hw 2, epoch 0
+   0.022284  b2 (follower) orders-0: hw 1 → 2
+   0.022702  b1 hears that b2 is at 3 of orders-0 (knew 2)
+   0.022702  b1 (leader) orders-0: hw 2 → 3
+   0.022702  b1 answers the produce of shop to orders-0: NONE
+   0.022777  b1 appends 3 of orders-0: leo 4, hw 3, epoch 0
+   0.023001  shop is told: 1 record acknowledged, from 2 of orders-0
+   0.023111  b2 copies 3 of orders-0: leo 4, hw 3, epoch 0
+   0.023111  b2 (follower) orders-0: hw 2 → 3
+   0.023529  b1 hears that b2 is at 4 of orders-0 (knew 3)
+   0.023529  b1 (leader) orders-0: hw 3 → 4
+   0.023529  b1 answers the produce of shop to orders-0: NONE
+   0.023604  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
+   0.023828  shop is told: 1 record acknowledged, from 3 of orders-0
+   0.023938  b2 copies 4 of orders-0: leo 5, hw 4, epoch 0
+   0.023938  b2 (follower) orders-0: hw 3 → 4
+   0.024356  b1 hears that b2 is at 5 of orders-0 (knew 4)
+   0.024356  b1 (leader) orders-0: hw 4 → 5
+   0.024356  b1 answers the produce of shop to orders-0: NONE
+   0.024431  b1 appends 5 of orders-0: leo 6, hw 5, epoch 0
+   0.024655  shop is told: 1 record acknowledged, from 4 of orders-0
+   0.024765  b2 copies 5 of orders-0: leo 6, hw 5, epoch 0
+   0.024765  b2 (follower) orders-0: hw 4 → 5
+   0.025183  b1 hears that b2 is at 6 of orders-0 (knew 5)
+   0.025183  b1 (leader) orders-0: hw 5 → 6
+   0.025183  b1 answers the produce of shop to orders-0: NONE
+   0.025258  b1 appends 6 of orders-0: leo 7, hw 6, epoch 0
+   0.025482  shop is told: 1 record acknowledged, from 5 of orders-0
+   0.025592  b2 copies 6 of orders-0: leo 7, hw 6, epoch 0
+   0.025592  b2 (follower) orders-0: hw 5 → 6
+   0.026010  b1 hears that b2 is at 7 of orders-0 (knew 6)
+   0.026010  b1 (leader) orders-0: hw 6 → 7
+   0.026010  b1 answers the produce of shop to orders-0: NONE
+   0.026309  shop is told: 1 record acknowledged, from 6 of orders-0
+   0.026309    -- While broker 3 is down, 6 MB are written.
+   0.526344  b2 (follower) orders-0: hw 6 → 7
+   9.131693  c1 fences b3
+  10.026309  > start b3
+  10.026309  b3 starts
+  10.026725  c1 registers b3, broker epoch 17
+  10.038556  b3 is follower of orders-0 in epoch 0: leo 1, hw 1
+  10.038556  b3 (follower) orders-0: hw 0 → 1
+  10.038972  c1 unfences b3
+  10.038972    -- Broker 3 has opened its port, so its pod is ready.
+  12.038972  > stop b2
+  12.039447  c1 orders-0: isr 1,2 → 1
+  12.039447  c1 orders-0: elr none → 2
+  12.039447  c1 fences b2
+  12.039827  b2 stops
+  12.039827    -- Kubernetes stops broker 2, and one replica is left in sync.
+  12.139827  > produce orders o7 from=shop
+  12.139827  shop sends 1 record of orders-0 to b1
+  12.140201  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  12.225224  shop sends 1 record of orders-0 to b1
+  12.225598  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  12.432715  shop sends 1 record of orders-0 to b1
+  12.433089  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  12.660452  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  12.660452  b3 (follower) orders-0: hw 1 → 2
+  12.660705  b1 hears that b3 is at 2 of orders-0 (knew 1)
+  12.839320  shop sends 1 record of orders-0 to b1
+  12.839694  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  13.666641  shop sends 1 record of orders-0 to b1
+  13.667015  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  14.536956  shop sends 1 record of orders-0 to b1
+  14.537330  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  15.139827    -- o7 is refused, and the producer keeps retrying.
+  15.282348  b3 copies 2 of orders-0: leo 3, hw 3, epoch 0
+  15.282348  b3 (follower) orders-0: hw 2 → 3
+  15.282601  b1 hears that b3 is at 3 of orders-0 (knew 2)
+  15.490358  shop sends 1 record of orders-0 to b1
+  15.490732  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  16.380343  shop sends 1 record of orders-0 to b1
+  16.380717  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  17.240000  shop sends 1 record of orders-0 to b1
+  17.240374  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  17.904244  b3 copies 3 of orders-0: leo 4, hw 4, epoch 0
+  17.904244  b3 (follower) orders-0: hw 3 → 4
+  17.904497  b1 hears that b3 is at 4 of orders-0 (knew 3)
+  18.090810  shop sends 1 record of orders-0 to b1
+  18.091184  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  18.923604  shop sends 1 record of orders-0 to b1
+  18.923978  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  19.745866  shop sends 1 record of orders-0 to b1
+  19.746240  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  20.526140  b3 copies 4 of orders-0: leo 5, hw 5, epoch 0
+  20.526140  b3 (follower) orders-0: hw 4 → 5
+  20.526393  b1 hears that b3 is at 5 of orders-0 (knew 4)
+  20.729790  shop sends 1 record of orders-0 to b1
+  20.730164  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  21.516693  c1 fences b2
+  21.683407  shop sends 1 record of orders-0 to b1
+  21.683781  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  22.615464  shop sends 1 record of orders-0 to b1
+  22.615838  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  23.148036  b3 copies 5 of orders-0: leo 6, hw 6, epoch 0
+  23.148036  b3 (follower) orders-0: hw 5 → 6
+  23.148289  b1 hears that b3 is at 6 of orders-0 (knew 5)
+  23.587350  shop sends 1 record of orders-0 to b1
+  23.587724  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  24.550451  shop sends 1 record of orders-0 to b1
+  24.550825  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  25.454258  shop sends 1 record of orders-0 to b1
+  25.454632  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
+  25.648702  b3 copies 6 of orders-0: leo 7, hw 7, epoch 0
+  25.648702  b3 (follower) orders-0: hw 6 → 7
+  25.648955  b1 hears that b3 is at 7 of orders-0 (knew 6)
+  25.648955  b1 asks for isr 1 → 1,3 of orders-0
+  25.649408  c1 orders-0: isr 1 → 1,3
+  25.649408  c1 orders-0: elr 2 → none
+  26.272923  shop sends 1 record of orders-0 to b1
+  26.273297  b1 appends 7 of orders-0: leo 8, hw 7, epoch 0
+  26.273715  b3 copies 7 of orders-0: leo 8, hw 7, epoch 0
+  26.273968  b1 hears that b3 is at 8 of orders-0 (knew 7)
+  26.273968  b1 (leader) orders-0: hw 7 → 8
+  26.273968  b1 answers the produce of shop to orders-0: NONE
+  26.274267  shop is told: 1 record acknowledged, from 7 of orders-0
+  26.274267    -- Broker 3 has caught up, and o7 is written at last.

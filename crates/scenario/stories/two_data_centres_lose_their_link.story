@@ -1,0 +1,194 @@
+# With two sites, one of them has the majority of the controllers. The cluster survives the loss of the other site, but not of that one.
+# Source: LeaderState.timeUntilCheckQuorumExpires; ReplicationControlManager.handleBrokerFenced; KIP-595.
+cluster brokers=4 racks=east,east,west,west controllers=3
+topic orders assignment=1,2,3,4 min.insync.replicas=2
+producer shop
+produce orders o0 from=shop
+settle
+begin
+say start "Each of two sites has two replicas." "Controllers decide by majority, and three do not divide evenly. Controllers 1 and 2 are in the east, and controller 3 is in the west."
+focus orders-0 racks quorum
+run 1s
+split rack=east,c1,c2 rack=west,c3
+say split "The link between the sites fails." "Every process still runs. To each site it looks as if the other had gone."
+focus orders-0 racks quorum
+show for 1s
+run until b1.orders-0 isr=1,2
+produce orders o1 from=shop
+run until shop acknowledged=2
+say east "The east goes on alone, and accepts o1." "Its two controllers are a majority, and have taken the western brokers out of the ISR. For now only one site has o1."
+focus orders-0@1 racks quorum
+expect quorum state=active
+expect b3.orders-0 leo=1
+expect b4.orders-0 leo=1
+run 1s
+heal
+run until orders-0 isr=1,2,3,4
+settle
+say healed "The link is back, and the west has caught up." "So the cluster can do without the west. Now the east fails instead."
+focus orders-0@1 racks quorum
+expect b3.orders-0 log=o0,o1
+run 1s
+crash rack=east c1 c2
+say east-down "The east loses two brokers and two controllers." "Brokers 3 and 4 are in sync and have every record. Watch whether one of them is elected."
+focus orders-0 rack=east quorum
+run 1s
+produce orders o2 from=shop
+run 15s
+say stuck "Nobody is elected, and o2 cannot be written." "Only a majority of the controllers can name a leader. The west has one of three."
+focus orders-0 c3 shop racks quorum
+expect quorum state=no-majority
+expect orders-0 leader=1
+expect shop acknowledged=2
+run 20ms
+start c2
+run until shop acknowledged=3
+say end "With a second controller running, the west takes over." "That is what a third site is for. It needs only one controller, and then any one site may fail."
+focus orders-0@2 c2 racks quorum
+expect orders-0 leader=3 isr=3,4 log=o0,o1,o2
+expect b1 state=down
+run 20ms
+---
+   0.000000    -- Each of two sites has two replicas.
+   1.000000  > split rack=east,c1,c2 rack=west,c3
+   1.000000  c1>c3 is cut
+   1.000000  c3>c1 is cut
+   1.000000  c1>b3 is cut
+   1.000000  b3>c1 is cut
+   1.000000  c1>b4 is cut
+   1.000000  b4>c1 is cut
+   1.000000  c2>c3 is cut
+   1.000000  c3>c2 is cut
+   1.000000  c2>b3 is cut
+   1.000000  b3>c2 is cut
+   1.000000  c2>b4 is cut
+   1.000000  b4>c2 is cut
+   1.000000  c3>b1 is cut
+   1.000000  b1>c3 is cut
+   1.000000  b1>b3 is cut
+   1.000000  b3>b1 is cut
+   1.000000  b1>b4 is cut
+   1.000000  b4>b1 is cut
+   1.000000  c3>b2 is cut
+   1.000000  b2>c3 is cut
+   1.000000  b2>b3 is cut
+   1.000000  b3>b2 is cut
+   1.000000  b2>b4 is cut
+   1.000000  b4>b2 is cut
+   1.000000    -- The link between the sites fails.
+   2.718915  c3 is prospective in quorum epoch 1
+   9.339955  c1 appends metadata: leo 37 → 41
+   9.340333  c2 copies metadata: leo 37 → 41
+   9.340806  c1 commits metadata: hw 41
+   9.340806  c1 orders-0: isr 1,2,3,4 → 1,2,4
+   9.340806  c1 fences b3
+   9.340806  c1 orders-0: isr 1,2,4 → 1,2
+   9.340806  c1 fences b4
+   9.341168  > produce orders o1 from=shop
+   9.346168  shop sends 1 record of orders-0 to b1
+   9.346542  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   9.346876  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   9.347294  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   9.347294  b1 (leader) orders-0: hw 1 → 2
+   9.347294  b1 answers the produce of shop to orders-0: NONE
+   9.347593  shop is told: 1 record acknowledged, from 1 of orders-0
+   9.347593    -- The east goes on alone, and accepts o1.
+   9.847628  b2 (follower) orders-0: hw 1 → 2
+  10.347593  > heal
+  10.347593  c1>c3 is whole
+  10.347593  c3>c1 is whole
+  10.347593  c1>b3 is whole
+  10.347593  b3>c1 is whole
+  10.347593  c1>b4 is whole
+  10.347593  b4>c1 is whole
+  10.347593  c2>c3 is whole
+  10.347593  c3>c2 is whole
+  10.347593  c2>b3 is whole
+  10.347593  b3>c2 is whole
+  10.347593  c2>b4 is whole
+  10.347593  b4>c2 is whole
+  10.347593  c3>b1 is whole
+  10.347593  b1>c3 is whole
+  10.347593  c3>b2 is whole
+  10.347593  b2>c3 is whole
+  10.347593  b1>b3 is whole
+  10.347593  b3>b1 is whole
+  10.347593  b1>b4 is whole
+  10.347593  b4>b1 is whole
+  10.347593  b2>b3 is whole
+  10.347593  b3>b2 is whole
+  10.347593  b2>b4 is whole
+  10.347593  b4>b2 is whole
+  10.347856  c2 answers the pre-vote of c3 in epoch 1: has-leader
+  10.348252  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  10.348252  b3 (follower) orders-0: hw 1 → 2
+  10.348505  b1 hears that b3 is at 2 of orders-0 (knew 1)
+  10.348662  c1 answers the pre-vote of c3 in epoch 1: has-leader
+  10.348685  b4 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  10.348685  b4 (follower) orders-0: hw 1 → 2
+  10.349105  b1 hears that b4 is at 2 of orders-0 (knew 1)
+  10.349731  c3 is follower in quorum epoch 1
+  10.349731  c3 copies metadata: leo 20 → 43
+  10.372845  c1 appends metadata: leo 43 → 45
+  10.373174  c3 copies metadata: leo 43 → 45
+  10.373223  c2 copies metadata: leo 43 → 45
+  10.373585  c1 commits metadata: hw 45
+  10.373585  c1 unfences b4
+  10.373585  c1 unfences b3
+  10.848961  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  10.874414  c1 appends metadata: leo 46 → 47
+  10.874743  c3 copies metadata: leo 46 → 47
+  10.874792  c2 copies metadata: leo 46 → 47
+  10.875154  c1 commits metadata: hw 47
+  10.875154  c1 orders-0: isr 1,2 → 1,2,3
+  11.350617  b1 asks for isr 1,2,3 → 1,2,3,4 of orders-0
+  11.376070  c1 appends metadata: leo 48 → 49
+  11.376399  c3 copies metadata: leo 48 → 49
+  11.376448  c2 copies metadata: leo 48 → 49
+  11.376810  c1 commits metadata: hw 49
+  11.376810  c1 orders-0: isr 1,2,3 → 1,2,3,4
+  11.377305    -- The link is back, and the west has caught up.
+  12.377305  > crash rack=east c1 c2
+  12.377305  b1 crashes
+  12.377305  b2 crashes
+  12.377305  c1 crashes
+  12.377305  c2 crashes
+  12.377305    -- The east loses two brokers and two controllers.
+  13.377305  > produce orders o2 from=shop
+  14.224839  c3 is prospective in quorum epoch 1
+  28.377305    -- Nobody is elected, and o2 cannot be written.
+  28.397305  > start c2
+  28.397305  c2 starts
+  28.397305  c2 is follower in quorum epoch 1
+  28.963643  c2 answers the pre-vote of c3 in epoch 1: granted
+  28.963906  c3 is candidate in quorum epoch 2
+  28.964235  c2 is unattached in quorum epoch 2
+  28.964235  c2 answers the vote of c3 in epoch 2: granted
+  28.964498  c3 is leader in quorum epoch 2
+  28.964498  c3 appends metadata: leo 51 → 52
+  28.964827  c2 is follower in quorum epoch 2
+  28.965481  c2 copies metadata: leo 51 → 52
+  28.965841  c3 commits metadata: hw 52
+  28.965841  c3 is the active controller in epoch 2
+  29.148421  b4 learns that c3 leads the quorum
+  29.155304  b3 learns that c3 leads the quorum
+  37.990841  c3 appends metadata: leo 69 → 74
+  37.991104  c2 copies metadata: leo 69 → 74
+  37.991464  c3 commits metadata: hw 74
+  37.991464  c3 orders-0: isr 1,2,3,4 → 2,3,4
+  37.991464  c3 orders-0: leader b1 → b2 in epoch 1, partition epoch 5
+  37.991464  c3 fences b1
+  37.991464  c3 orders-0: isr 2,3,4 → 3,4
+  37.991464  c3 orders-0: leader b2 → b3 in epoch 2, partition epoch 6
+  37.991464  c3 fences b2
+  37.991686  b3 is leader of orders-0 in epoch 2: leo 2, hw 2
+  37.991714  b4 is follower of orders-0 in epoch 2: leo 2, hw 2
+  37.991984  b3 hears that b4 is at 2 of orders-0 (knew -1)
+  38.178645  shop sends 1 record of orders-0 to b3
+  38.179124  b3 appends 2 of orders-0: leo 3, hw 2, epoch 2
+  38.179340  b4 copies 2 of orders-0: leo 3, hw 2, epoch 2
+  38.179610  b3 hears that b4 is at 3 of orders-0 (knew 2)
+  38.179610  b3 (leader) orders-0: hw 2 → 3
+  38.179610  b3 answers the produce of shop to orders-0: NONE
+  38.179993  shop is told: 1 record acknowledged, from 2 of orders-0
+  38.179993    -- With a second controller running, the west takes over.
