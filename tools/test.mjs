@@ -34,7 +34,7 @@ const bindings = {
 const checks = [
   { part: 'rust', name: 'Rust is formatted', lane: 'node', command: 'cargo fmt --all --check', quick: true },
   { part: 'web', name: 'Web format and lint', lane: 'node', command: 'biome check --error-on-warnings', quick: true },
-  repository('Imports follow the order of the layers', 'rooms'),
+  repository('Imports follow the layers and form no cycle', 'imports'),
   repository('Paths and scripts in the docs exist', 'docs'),
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),

@@ -1,0 +1,160 @@
+// Checks that a layer imports only layers before it, and that no files or modules import each other in a cycle.
+//
+// The orders are those of docs/architecture.md and docs/front-end.md. Layers in one pair of braces have the same rank, and
+// do not import each other.
+
+import { execFileSync } from 'node:child_process';
+import { posix } from 'node:path';
+import { root } from '../command.mjs';
+import { files, place, read, report } from './files.mjs';
+
+const crates = order(
+  '{replication paste} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
+);
+const replication = order(
+  'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
+);
+const web = order(
+  '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < lesson < cluster < element',
+);
+
+/**
+ * @typedef {object} Import
+ * @property {string} from The file or module that imports.
+ * @property {string} to What it imports.
+ * @property {string} at The file and line of the import.
+ */
+
+const webImports = typeScriptImports();
+
+report([
+  ...betweenCrates(),
+  ...insideReplication(),
+  ...insideWeb(),
+  ...cycles(webImports),
+  ...cycles(rustImports('explorer')),
+  ...cycles(rustImports('real_kafka')),
+]);
+
+/** Maps each layer to its rank. */
+function order(text) {
+  return new Map(text.split(' < ').flatMap((rank, i) => rank.match(/\w+/g).map((layer) => [layer, i])));
+}
+
+function violation(ranks, from, to) {
+  if (from === to) return undefined;
+  for (const layer of [from, to]) if (!ranks.has(layer)) return `the layer ${layer} has no place in the order`;
+  return ranks.get(to) < ranks.get(from) ? undefined : `${from} must not use ${to}`;
+}
+
+function betweenCrates() {
+  const metadata = execFileSync('cargo', ['metadata', '--no-deps', '--format-version', '1'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  return JSON.parse(metadata).packages.flatMap(({ name, dependencies }) => {
+    const ours = dependencies.filter((dependency) => dependency.path);
+    const problems = ours.map((dependency) => violation(crates, name, dependency.name));
+    if (name === 'replication' && dependencies.length > 0) problems.push('replication must depend on nothing');
+    return problems.filter(Boolean).map((problem) => `crates/${name}/Cargo.toml: ${problem}`);
+  });
+}
+
+function insideReplication() {
+  return rustImports('replication').flatMap(({ from, to, at }) => {
+    // The order is that of the top-level modules.
+    const problem = !from.includes('::') && violation(replication, from, to);
+    return problem ? [`${at}: ${problem}`] : [];
+  });
+}
+
+function insideWeb() {
+  const layerOf = (file) => file.slice('web/src/'.length).split('/')[0];
+  return webImports.flatMap(({ from, to, at }) => {
+    // A page of the docs that is imported as text belongs to no layer.
+    if (to.endsWith('.md?raw')) return [];
+    const layer = layerOf(from);
+    const problem = to.startsWith('web/engine/')
+      ? layer !== 'engine' && `${layer} must not use the glue; web/src/engine does`
+      : violation(web, layer, layerOf(to));
+    return problem ? [`${at}: ${problem}`] : [];
+  });
+}
+
+/**
+ * Describes the shortest cycle that a depth-first search meets. One wrong import often closes dozens.
+ * @param {Import[]} imports
+ */
+function cycles(imports) {
+  const found = [];
+  const visited = new Set();
+  /** @param {string} node @param {Import[]} path The imports that lead to it. */
+  const visit = (node, path) => {
+    const start = path.findIndex(({ from }) => from === node);
+    if (start >= 0) found.push(path.slice(start));
+    else if (!visited.has(node)) {
+      visited.add(node);
+      for (const next of imports) if (next.from === node) visit(next.to, [...path, next]);
+    }
+  };
+  for (const { from } of imports) visit(from, []);
+  const [shortest] = found.sort((a, b) => a.length - b.length);
+  return shortest ? ['These imports form a cycle:', ...shortest.map(({ to, at }) => `  ${at} imports ${to}`)] : [];
+}
+
+/**
+ * The relative imports of web/src, with those of types, the dynamic ones and re-exports.
+ * @returns {Import[]}
+ */
+function typeScriptImports() {
+  const sources = files('web/src/').filter((file) => file.endsWith('.ts'));
+  return sources.flatMap((file) => {
+    const text = read(file);
+    return [...text.matchAll(/(?:\bfrom|\bimport)\s*\(?\s*['"](\.[^'"]+)['"]/g)].map((match) => {
+      const path = posix.join(posix.dirname(file), match[1]);
+      const to = [`${path}.ts`, `${path}/index.ts`].find((candidate) => sources.includes(candidate)) ?? path;
+      return { from: file, to, at: place(file, text, match.index) };
+    });
+  });
+}
+
+/**
+ * The uses of `crate::` and `super::` in a crate, each as an import between two modules that have the same parent: if
+ * `driver::lines` uses `cluster::observe`, then `driver` imports `cluster`. A module and its own submodules are one unit,
+ * since these hold `impl` blocks of its types.
+ * @returns {Import[]}
+ */
+function rustImports(crate) {
+  const top = `crates/${crate}/src/`;
+  const sources = files(top).filter((file) => file.endsWith('.rs') && file !== `${top}lib.rs`);
+  const moduleOf = (file) =>
+    file
+      .slice(top.length)
+      .replace(/(\/mod)?\.rs$/, '')
+      .split('/');
+  return sources.flatMap((file) => {
+    const module = moduleOf(file);
+    const text = read(file).replace(/\/\/.*$/gm, '');
+    // Inside an inline module, such as the tests at the end of a file, the first `super` is the file itself.
+    const inlineModule = text.search(/^mod \w+ \{/m);
+    const uses = text.matchAll(/\b(crate::|(?:super::)+)((?:\w+::)*(?:\w+|\{(?:[^{}]|\{[^{}]*\})*\}))/g);
+    return [...uses].flatMap(({ 1: prefix, 2: tree, index }) => {
+      const levelsUp = prefix.split('::').length - (inlineModule >= 0 && index > inlineModule ? 2 : 1);
+      const base = prefix === 'crate::' ? [] : module.slice(0, module.length - levelsUp);
+      return pathsIn(tree).flatMap((path) => {
+        const target = [...base, ...path];
+        const depth = module.findIndex((name, i) => name !== target[i]) + 1;
+        if (depth === 0 || depth > target.length) return [];
+        const [from, to] = [module, target].map((names) => names.slice(0, depth).join('::'));
+        return [{ from, to, at: place(file, text, index) }];
+      });
+    });
+  });
+}
+
+/** The paths of a `use` tree, without what its inner braces hold: `a::{b, c::{d, e}}` gives `a::b` and `a::c`. */
+function pathsIn(tree) {
+  const [prefix, list = ''] = tree.split(/\{(.*)\}/s);
+  const items = list.replace(/\{[^{}]*\}/g, '').split(',');
+  return items.map((item) => `${prefix}${item.replace(/ as \w+/, '')}`.match(/\w+/g) ?? []);
+}
