@@ -51,7 +51,7 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
   const next = isSolved ? play.context.nextLevel() : null;
   const part = (text: string, index: number) => {
     const isMissed = failed && ending !== null && parts[index] === 'open';
-    const state = isSolved ? 'holds' : isMissed ? 'broken' : (parts[index] ?? 'open');
+    const state = isMissed ? 'broken' : (parts[index] ?? 'open');
     return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.states[state]} </span>${text}</span></li>`;
   };
   const solved = () => (play.isOwnWork ? `${words.solvedIn(moves)} ${par(play.challenge, moves)}`.trim() : words.shown);
@@ -61,6 +61,7 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
     <div role="status" aria-atomic="false">
       <ul>${goals.map(part)}</ul>
       ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
+      ${!outcome && play.isFinishing ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
       ${isSolved && closing ? html`<p class="closing">${explained(closing)}</p>` : nothing}
     </div>
     ${next === null ? nothing : action(frameWords.nextLevel, 'primary', next)}
@@ -102,7 +103,7 @@ function timeControls(play: ChallengePlay, { playing }: State, { time, timeline 
   </div>`;
 }
 
-function help(play: ChallengePlay, { undoes, story }: State, { solvedAt }: Verdict): TemplateResult {
+function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Verdict): TemplateResult {
   const { challenge, context } = play;
   const { hints } = context.notes();
   const own = context.progress()?.solutions[0];
@@ -123,7 +124,7 @@ function help(play: ChallengePlay, { undoes, story }: State, { solvedAt }: Verdi
     </div>
     <div class="help-buttons">
       ${offer}
-      ${action(frameWords.undo, 'plain', () => context.store.send({ want: 'undo' }), undoes !== null)}
+      ${action(frameWords.undo, 'plain', () => context.store.send({ want: 'undo' }), actToUndo !== null)}
       ${action(frameWords.startOver, 'plain', () => play.restart())}
       ${own?.text ? action(words.showOwn, 'plain', () => play.replay(own.text)) : nothing}
     </div>`;

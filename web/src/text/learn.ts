@@ -74,6 +74,7 @@ export const challengeWords = {
   waitFor: (micros: number) => `Wait ${duration(micros)}`,
   elapsed: (seconds: string) => `at ${seconds} s`,
   test: 'Put it to the test',
+  testIsRunning: 'The test is not over yet. Let time run until the verdict appears.',
   hint: 'Give me a hint',
   anotherHint: 'Another hint',
   showSolution: 'Show me a solution',
