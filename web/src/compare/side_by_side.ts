@@ -41,7 +41,8 @@ export class SideBySide {
   }
 
   /** Called with every state while it is open. */
-  open(store: Store): void {
+  open(): void {
+    const store = this.#store;
     const { whatIf, shown } = store.state;
     if (whatIf === null || shown === null || store.state === this.#drawn) return;
     this.#drawn = store.state;
@@ -86,7 +87,7 @@ export class SideBySide {
     }
     this.#clear();
     const result = store.read((run) => {
-      const result = store.engine.whatIf(run.text(), change);
+      const result = store.engine.whatIf(run.session.text(), change);
       if (result.report) store.comparison = new Comparison(store.engine, result.report, live, () => this.#moved());
       return result;
     });
@@ -121,13 +122,13 @@ export class SideBySide {
   }
 
   #createStage(side: number, host: HTMLElement): StageView {
-    const see = (viewport: Viewport) => {
+    const setViewport = (viewport: Viewport) => {
       this.#viewports[side] = viewport;
       this.#drawStage(side);
     };
     const open = (partition: string) => this.#send({ want: 'open-partition', partition });
-    const intents = { select() {}, menu() {}, open, see, download: this.#store.download };
-    return new StageView(host, intents, () => {});
+    const intents = { select() {}, menu() {}, send() {}, open, setViewport, download: this.#store.download };
+    return new StageView(host, intents);
   }
 
   #drawStage(side: number): void {
@@ -136,7 +137,7 @@ export class SideBySide {
       if (comparison === null || state.shown === null) return null;
       const shown = comparison.shownAt(side, comparison.time, this.#viewports[side] ?? emptyViewport, state.shown);
       const { playing, partition: openPartition } = comparison;
-      const plain = { selected: null, also: [], internals: false, passing: null, openedAtSetUp: false };
+      const plain = { selected: null, alsoSelected: [], internals: false, skipping: null, openedAtSetUp: false };
       return frameOf({ ...state, ...plain, playing, openPartition }, shown, false);
     });
     if (frame !== null) this.#stages[side]?.update(frame);

@@ -1,7 +1,6 @@
 // The dialog for settings, rules and story text. It is loaded on demand, and its only state is input not yet applied.
 
-import { html, type TemplateResult } from 'lit/html.js';
-import type { StoryError } from '../engine/view';
+import { html } from 'lit/html.js';
 import type { Editing } from '../model/intent';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
@@ -15,37 +14,34 @@ import { StoryText } from './story';
 
 type Tab = Editing['tab'];
 
-const tabs = ['settings', 'rules', 'story'] as const satisfies readonly Tab[];
-
 export class EditDialog {
   readonly #root: ShadowRoot;
   readonly #dialog: TabbedDialog<Tab>;
-  readonly #settings = new Settings(
-    () => this.#draw(),
-    (text, error) => this.#asText(text, error),
-  );
-  readonly #rules = new Rules(() => this.#draw());
-  readonly #story = new StoryText(
-    () => this.#draw(),
-    () => this.#store?.send({ want: 'edit', editing: null }),
-  );
-  #store: Store | null = null;
+  readonly #panels: { settings: Settings; rules: Rules; story: StoryText };
   #tab: Tab | null = null;
   #opening: State['opening'] = null;
 
-  constructor(root: ShadowRoot) {
+  constructor(root: ShadowRoot, store: Store) {
+    const closed = () => store.send({ want: 'edit', editing: null });
     this.#root = root;
+    this.#panels = {
+      settings: new Settings(store, this.#draw, (text, error) => {
+        this.#turn('story');
+        this.#panels.story.turnTo(text, error);
+        this.#draw();
+      }),
+      rules: new Rules(store, this.#draw),
+      story: new StoryText(store, this.#draw, closed),
+    };
     this.#dialog = new TabbedDialog(root, {
-      ...{ name: 'edit', tabs, words, style },
+      ...{ name: 'edit', tabs: ['settings', 'rules', 'story'], words, style, closed },
       turn: (tab) => this.#turn(tab),
-      closed: () => this.#store?.send({ want: 'edit', editing: null }),
-      panel: (tab) => html`${progress(this.#opening, (intent) => this.#store?.send(intent))}${this.#panel(tab)}`,
+      panel: (tab) => html`${progress(this.#opening, (intent) => store.send(intent))}${this.#panels[tab].draw()}`,
     });
   }
 
-  open(store: Store, { tab, of }: Editing): void {
-    this.#store = store;
-    if (of !== null) this.#settings.turnTo(of);
+  open({ tab, of }: Editing): void {
+    if (of !== null) this.#panels.settings.turnTo(of);
     this.#turn(tab);
     this.#root.querySelector<HTMLElement>('.edit [data-first]')?.focus();
   }
@@ -58,40 +54,18 @@ export class EditDialog {
   }
 
   close(): void {
-    this.#tab = null;
-    this.#draw();
+    this.#turn(null);
   }
 
   end(): void {
     this.#dialog.end();
   }
 
-  #turn(tab: Tab): void {
+  #turn(tab: Tab | null): void {
     this.#tab = tab;
-    if (tab === 'story' && this.#store !== null) this.#story.open(this.#store);
+    if (tab === 'story') this.#panels.story.open();
     this.#draw();
   }
 
-  #asText(text: string, error: StoryError): void {
-    this.#turn('story');
-    this.#story.turnTo(text, error);
-    this.#draw();
-  }
-
-  #draw(): void {
-    this.#dialog.draw(this.#tab);
-  }
-
-  #panel(tab: Tab): TemplateResult {
-    const store = this.#store;
-    if (store === null) return html``;
-    switch (tab) {
-      case 'settings':
-        return this.#settings.draw(store);
-      case 'rules':
-        return this.#rules.draw(store);
-      case 'story':
-        return this.#story.draw(store);
-    }
-  }
+  readonly #draw = (): void => this.#dialog.draw(this.#tab);
 }

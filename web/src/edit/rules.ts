@@ -10,19 +10,19 @@ import { ruleWords } from '../text/edit';
 import { matches } from './changes';
 
 export class Rules {
+  readonly #store: Store;
   readonly #redraw: () => void;
-  #listings: readonly RuleListing[] = [];
   #query = '';
   #fault: { rule: string; error: StoryError } | null = null;
 
-  constructor(redraw: () => void) {
+  constructor(store: Store, redraw: () => void) {
+    this.#store = store;
     this.#redraw = redraw;
   }
 
-  draw(store: Store): TemplateResult {
-    if (this.#listings.length === 0) this.#listings = store.engine.rules();
-    const off = store.state.shown?.board.rulesOff ?? [];
-    const found = this.#listings.filter(({ name, says, without, source }) =>
+  draw(): TemplateResult {
+    const off = this.#store.state.shown?.board.rulesOff ?? [];
+    const found = this.#store.state.rules.switches.filter(({ name, says, without, source }) =>
       matches(this.#query, name, says, without, source),
     );
     const search = (event: Event) => {
@@ -33,13 +33,13 @@ export class Rules {
       <div class="edit-ways"><input type="search" class="input" aria-label=${ruleWords.search} placeholder=${ruleWords.search}
         .value=${live(this.#query)} maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} /></div>
       ${found.length === 0 ? html`<p class="quiet">${ruleWords.none}</p>` : nothing}
-      <ul class="edit-rules">${found.map((rule) => this.#rule(rule, !off.includes(rule.name), store))}</ul>`;
+      <ul class="edit-rules">${found.map((rule) => this.#rule(rule, !off.includes(rule.name)))}</ul>`;
   }
 
-  #rule({ name, says, without, source, since }: RuleListing, isOn: boolean, store: Store): TemplateResult {
+  #rule({ name, says, without, source, since }: RuleListing, isOn: boolean): TemplateResult {
     const fault = this.#fault?.rule === name ? this.#fault.error : null;
     const turn = () => {
-      const error = store.act(`rule ${name} ${isOn ? 'off' : 'on'}`);
+      const error = this.#store.act(`rule ${name} ${isOn ? 'off' : 'on'}`);
       this.#fault = error === null ? null : { rule: name, error };
       this.#redraw();
     };

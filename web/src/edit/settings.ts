@@ -19,7 +19,6 @@ interface Row {
   listing: ConfigListing;
   of: string;
   key: string;
-  store: Store;
 }
 
 /** Why a value was rejected. `written` is the changed story, if running that is what failed. */
@@ -29,6 +28,7 @@ interface Fault {
 }
 
 export class Settings {
+  readonly #store: Store;
   readonly #redraw: () => void;
   readonly #asText: (text: string, error: StoryError) => void;
   #listings: readonly ConfigListing[] = [];
@@ -42,7 +42,8 @@ export class Settings {
   /** Values sent to the controller, by setting and owner, with the act that sent them. */
   #sent = new Map<string, { value: string; line: string }>();
 
-  constructor(redraw: () => void, asText: (text: string, error: StoryError) => void) {
+  constructor(store: Store, redraw: () => void, asText: (text: string, error: StoryError) => void) {
+    this.#store = store;
     this.#redraw = redraw;
     this.#asText = asText;
   }
@@ -55,9 +56,9 @@ export class Settings {
     this.#status = '';
   }
 
-  draw(store: Store): TemplateResult {
-    if (this.#listings.length === 0) this.#listings = store.engine.configs();
-    const views = store.read((run) => run.configs()) ?? [];
+  draw(): TemplateResult {
+    if (this.#listings.length === 0) this.#listings = this.#store.engine.configs();
+    const views = this.#store.read((run) => run.session.configs()) ?? [];
     const isInScope = ({ scope }: ConfigListing) => this.#scope === 'all' || this.#scope === scope;
     const found = this.#listings.filter((one) => isInScope(one) && matches(this.#query, one.name, one.meaning));
     const filters = (['all', ...scopes] as const).map((scope) => [scope, words.scopes[scope]] as const);
@@ -81,12 +82,11 @@ export class Settings {
           scope,
           found.filter((one) => one.scope === scope),
           views,
-          store,
         ),
       )}`;
   }
 
-  #group(scope: ConfigScope, listings: readonly ConfigListing[], views: readonly ConfigView[], store: Store): unknown {
+  #group(scope: ConfigScope, listings: readonly ConfigListing[], views: readonly ConfigView[]): unknown {
     if (listings.length === 0) return nothing;
     const all = owners(views, scope);
     // At first a topic rather than the cluster's default, but all brokers rather than one.
@@ -100,7 +100,7 @@ export class Settings {
     };
     const folded = this.#query === '' ? listings.filter(({ name }) => !(`${scope} ${name}` in commonSettings)) : [];
     const row = (listing: ConfigListing) =>
-      this.#setting({ listing, of, key: `${scope} ${of} ${listing.name}`, store }, views);
+      this.#setting({ listing, of, key: `${scope} ${of} ${listing.name}` }, views);
     return html`<section class="edit-group" aria-labelledby="settings-${scope}">
       <div class="edit-group-head">
         ${title}${select(
@@ -162,8 +162,8 @@ export class Settings {
   }
 
   /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
-  #requested({ key, store }: Row): string | undefined {
-    const { shown } = store.state;
+  #requested({ key }: Row): string | undefined {
+    const { shown } = this.#store.state;
     const sent = this.#sent.get(key);
     const isUnderWay = shown?.timeline.acts.some(
       ({ line, position, time }) => line === sent?.line && position <= shown.position && time === shown.board.time,
@@ -171,24 +171,21 @@ export class Settings {
     return isUnderWay ? sent?.value : undefined;
   }
 
-  #applyNow({ listing, of, key, store }: Row, value: string): void {
+  #applyNow({ listing, of, key }: Row, value: string): void {
     const line = lineNow(listing, of, value) ?? '';
     if (listing.dynamic) this.#sent.set(key, { value, line });
-    const error = store.act(line);
+    const error = this.#store.act(line);
     this.#finish(key, error && { error, written: null }, words.done(listing.name, value));
   }
 
   /** Reruns the story with the value in its setup. */
   #applyFromStart(row: Row, value: string): void {
-    const { listing, of, key, store } = row;
+    const { listing, of, key } = row;
     try {
-      const changed = store.read((run) => {
-        const written = run.written();
-        return {
-          ...written,
-          text: store.engine.withSetting(written.text, setupLineOwner(listing, of), listing.name, value),
-        };
-      });
+      const changed = this.#store.read((run) => ({
+        text: this.#store.engine.withSetting(run.story, setupLineOwner(listing, of), listing.name, value),
+        byHand: run.byHand(),
+      }));
       if (changed !== null) void this.#rerun(row, changed);
     } catch (error) {
       if (!isStoryError(error)) throw error;
@@ -197,13 +194,13 @@ export class Settings {
   }
 
   /** The story's `expect` lines may no longer hold. It then runs without them. */
-  async #rerun({ listing, key, store }: Row, written: RunSource): Promise<void> {
-    const head = changedHead(store.state.story);
-    let error = await store.rerun(written, head, 'here');
+  async #rerun({ listing, key }: Row, written: RunSource): Promise<void> {
+    const head = changedHead(this.#store.state.story);
+    let error = await this.#store.rerun(written, head, 'here');
     const isChecked = error?.code !== 'expectation-failed';
     if (!isChecked) {
-      const text = store.read(() => store.engine.withoutExpectations(written.text)) ?? written.text;
-      error = await store.rerun({ ...written, text }, head, 'here');
+      const text = this.#store.read(() => this.#store.engine.withoutExpectations(written.text)) ?? written.text;
+      error = await this.#store.rerun({ ...written, text }, head, 'here');
     }
     this.#finish(key, error && { error, written }, words.rerun(listing.name, isChecked));
   }

@@ -22,7 +22,8 @@ const askBeforeLeaving = (event: Event) => event.preventDefault();
 export class StoryText {
   readonly #redraw: () => void;
   readonly #done: () => void;
-  #store: Store | null = null;
+  readonly #store: Store;
+  #wasOpened = false;
   #text = '';
   /** The run's text when it was last loaded into the editor; null if the text is from before a reload. */
   #loaded: string | null = '';
@@ -36,15 +37,16 @@ export class StoryText {
   #isDraggedOver = false;
 
   /** `done` is called when the text has been run without an error. */
-  constructor(redraw: () => void, done: () => void) {
+  constructor(store: Store, redraw: () => void, done: () => void) {
+    this.#store = store;
     this.#redraw = redraw;
     this.#done = done;
   }
 
   /** Loads the run's text, unless the editor holds unsaved changes. */
-  open(store: Store): void {
-    const stored = this.#store === null ? store.storage.read(STORAGE_KEY) : null;
-    this.#store = store;
+  open(): void {
+    const stored = this.#wasOpened ? null : this.#store.storage.read(STORAGE_KEY);
+    this.#wasOpened = true;
     this.#status = '';
     if (typeof stored === 'string') {
       this.#loaded = null;
@@ -60,8 +62,8 @@ export class StoryText {
     if (this.#mistakes.length === 0) this.#runError = error;
   }
 
-  draw(store: Store): TemplateResult {
-    const run = store.storyText ?? '';
+  draw(): TemplateResult {
+    const run = this.#store.storyText ?? '';
     const isChanged = this.#text !== run;
     const errors = this.#runError === null ? this.#mistakes : [this.#runError];
     const drag = (over: boolean) => (event: DragEvent) => {
@@ -80,7 +82,7 @@ export class StoryText {
         <div class="editor-page">
           <div class="editor-lines" aria-hidden="true">${guard([this.#text, this.#mistakes, this.#runError], () => this.#highlighted(errors).map(styledLine))}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
-            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adoptStyle)}
+            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adoptTextArea)}
             @input=${this.#typed} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
         </div>
         ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
@@ -100,18 +102,18 @@ export class StoryText {
   /** A text that has not been run is stored for a reload. If the browser refuses that, it asks before the page is left. */
   #setText(text: string): void {
     this.#text = text;
-    const isSafe = this.#store?.storage.write(STORAGE_KEY, text === this.#loaded ? null : text) ?? true;
+    const isSafe = this.#store.storage.write(STORAGE_KEY, text === this.#loaded ? null : text);
     if (isSafe) removeEventListener('beforeunload', askBeforeLeaving);
     else addEventListener('beforeunload', askBeforeLeaving);
   }
 
   #highlighted(errors: readonly StoryError[]): Piece[][] {
     const places = Uint32Array.from(errors.flatMap(({ line, column }) => [line, column]));
-    return this.#store?.read(() => this.#store?.engine.highlight(this.#text, places)) ?? [[['', this.#text]]];
+    return this.#store.read(() => this.#store.engine.highlight(this.#text, places)) ?? [[['', this.#text]]];
   }
 
   /** Moves the caret to the top; setting the value leaves it at the end. */
-  readonly #adoptStyle = (element: Element | undefined): void => {
+  readonly #adoptTextArea = (element: Element | undefined): void => {
     this.#area = (element as HTMLTextAreaElement | undefined) ?? null;
     this.#area?.setSelectionRange(0, 0);
   };
@@ -145,7 +147,7 @@ export class StoryText {
   };
 
   #loadRunText(): void {
-    this.#loaded = this.#store?.storyText ?? '';
+    this.#loaded = this.#store.storyText ?? '';
     this.#setText(this.#loaded);
     this.#check();
     this.#propose();
@@ -158,14 +160,12 @@ export class StoryText {
   };
 
   #check(): void {
-    const { engine } = this.#store ?? {};
     this.#runError = null;
-    this.#mistakes = (engine && this.#store?.read(() => engine.mistakes(this.#text))) ?? [];
+    this.#mistakes = this.#store.read(() => this.#store.engine.mistakes(this.#text)) ?? [];
   }
 
   async #run(): Promise<void> {
     const store = this.#store;
-    if (store === null) return;
     clearTimeout(this.#checkTimer);
     this.#check();
     const [first] = this.#mistakes;
@@ -222,12 +222,12 @@ export class StoryText {
   #propose(): void {
     const store = this.#store;
     const before = this.#text.slice(0, this.#area?.selectionStart ?? 0);
-    this.#help = store?.read(() => store.engine.complete(before)) ?? this.#help;
+    this.#help = store.read(() => store.engine.complete(before)) ?? this.#help;
   }
 
   #proposals(): TemplateResult {
     const { proposals } = this.#help;
-    const command = this.#store?.state.commands.find(({ name }) => name === this.#help.command) ?? null;
+    const command = this.#store.state.commands.find(({ name }) => name === this.#help.command) ?? null;
     return html`<div class="editor-help">
       <p title=${command?.help ?? ''}>${command === null ? html`<span class="quiet">${words.language}</span>` : html`<code>${command.usage}</code> <span class="quiet">${command.summary}</span>`}</p>
       <ul class="editor-proposals chips" aria-label=${words.propose} title=${words.proposeKeys}>

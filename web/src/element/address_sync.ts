@@ -1,10 +1,8 @@
 // Keeps the page's address in step with the state: whenever playback pauses, the fragment becomes a link to the moment shown.
 // The code that reads and writes links is loaded on demand.
 
-import type { Engine, EngineHost } from '../engine/engine';
+import type { Engine } from '../engine/engine';
 import { lastAct } from '../model/branch';
-import type { OpenedLink } from '../model/link_content';
-import { showsPastedNames } from '../model/pasted_names';
 import { hasWork } from '../model/saved_work';
 import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
@@ -20,15 +18,10 @@ export interface LinkedElement extends HTMLElement {
   readonly link: string | null;
 }
 
-interface LinkOnReel {
-  host: EngineHost;
-  opened: OpenedLink;
-}
-
 /** Also true when a story is started over. A link is in the address already, however long it took to open. */
 function beginsAnotherStory(before: State, now: State): boolean {
-  const isStartedOver = now.branch !== before.branch && !now.touched;
-  const isLinkOpening = now.fromLink && !now.touched;
+  const isStartedOver = now.branch !== before.branch && !now.hasInteracted;
+  const isLinkOpening = now.fromLink && !now.hasInteracted;
   return (
     !isLinkOpening &&
     (isStartedOver || now.story?.title !== before.story?.title || now.story?.level !== before.story?.level)
@@ -47,38 +40,20 @@ export class AddressSync {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `navigated` is called when the address asks for something else. */
-  constructor(host: LinkedElement, navigated: () => void) {
+  constructor(host: LinkedElement, navigated: () => void, signal: AbortSignal) {
     this.#host = host;
-    this.#history = new PageHistory(host, navigated);
+    this.#history = new PageHistory(host, navigated, signal);
+    signal.addEventListener('abort', () => this.#cancelWrite());
   }
 
   get remembered(): HistoryEntryState {
     return this.#history.remembered;
   }
 
-  end(): void {
-    this.#history.end();
-    this.#cancelWrite();
-  }
-
-  /** Opens a link on its story's reel. Null if the link needs the engine. */
-  async readOnReel(
-    share: typeof import('../share/open'),
-    link: string,
-    reelOf: (story: string) => Promise<EngineHost | null>,
-  ): Promise<LinkOnReel | null> {
-    const linked = await share.linkedStory(link);
-    const story = linked?.hasActs === false ? linked.name : null;
-    const engineHost = story === null ? null : await reelOf(story);
-    if (engineHost === null) return null;
-    const opened = await share.openLink(link, engineHost.engine);
-    return 'trouble' in opened || opened.head.name !== story ? null : { host: engineHost, opened };
-  }
-
   /** Called with every state that is drawn. */
   update(state: State, store: Store): void {
     const before = this.#lastState;
-    const { playing, touched, shown, story, trouble } = state;
+    const { playing, hasInteracted, shown, story, trouble } = state;
     this.#lastState = state;
     if (trouble !== before.trouble && trouble?.kind === 'engine-stopped') void this.#makePanicLink(store, trouble);
     if (!this.#host.hasAttribute('fragment') || this.isOpening || shown === null) {
@@ -104,7 +79,7 @@ export class AddressSync {
     this.#cancelWrite();
     // Free play that was only watched keeps the plain address, which opens it playing.
     const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
-    const differsFromQuery = touched || showsPastedNames(store) || this.#history.needsLinkFor(story?.name ?? null);
+    const differsFromQuery = hasInteracted || store.showsPastedNames || this.#history.needsLinkFor(story?.name ?? null);
     if (differsFromQuery && (act !== undefined || (playing === null && !isOnlyWatched)))
       this.#timer = setTimeout(() => void this.#write(store), WRITE_DELAY_MS);
   }
@@ -125,7 +100,7 @@ export class AddressSync {
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeLink(store);
     if (!link || store.state.branch !== branch) return;
-    if (showsPastedNames(store)) this.#history.remember({ privateLink: link });
+    if (store.showsPastedNames) this.#history.remember({ privateLink: link });
     else this.replaceLink(link);
   }
 
@@ -133,7 +108,7 @@ export class AddressSync {
   async #makePanicLink(store: Store, trouble: State['trouble']): Promise<void> {
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeFaultLink(store);
-    if (link && store.state.trouble === trouble && !showsPastedNames(store))
-      store.faultLink = pageAddress(this.#host) + link;
+    if (link && store.state.trouble === trouble && !store.showsPastedNames)
+      store.set({ faultLink: pageAddress(this.#host) + link });
   }
 }

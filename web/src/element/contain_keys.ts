@@ -5,9 +5,7 @@ import { isTyping } from '../panel/keys';
 
 const ADJUSTS_A_CONTROL = /^(Arrow\w+|Page\w+|Home|End)$/;
 
-/** Returns a function that stops it. */
-export function containKeys(root: ShadowRoot): () => void {
-  const listening = new AbortController();
+export function containKeys(root: ShadowRoot, signal: AbortSignal): void {
   // Some sites act on `keypress` or `keyup`, so these follow what was decided at `keydown`.
   const contained = new Set<string>();
   const contain = (event: Event) => {
@@ -18,9 +16,7 @@ export function containKeys(root: ShadowRoot): () => void {
     }
     if (contained.has(event.code)) event.stopPropagation();
   };
-  for (const type of ['keydown', 'keypress', 'keyup'])
-    root.addEventListener(type, contain, { signal: listening.signal });
-  return () => listening.abort();
+  for (const type of ['keydown', 'keypress', 'keyup']) root.addEventListener(type, contain, { signal });
 }
 
 /** Whether one of our handlers took the key, or the browser is about to apply it to one of our controls. */

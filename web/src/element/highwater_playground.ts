@@ -76,7 +76,7 @@ export class HighwaterPlayground extends Base {
 
   /** Steps applied since the run began, at the moment shown; undefined until a story is shown. */
   get position(): number | undefined {
-    return this.#mounted?.position;
+    return this.#mounted?.store?.state.shown?.position;
   }
 
   /**
@@ -84,12 +84,12 @@ export class HighwaterPlayground extends Base {
    * undefined until the engine has loaded.
    */
   get digest(): string | undefined {
-    return this.#mounted?.digest;
+    return this.#mounted?.store?.digest ?? undefined;
   }
 
   /** The run as story text, including the user's actions. */
   get text(): string | undefined {
-    return this.#mounted?.text;
+    return this.#mounted?.store?.storyText ?? undefined;
   }
 
   /** The link to open: the attribute `link`, or with `fragment` the one in the page's address. */
@@ -107,7 +107,7 @@ export class HighwaterPlayground extends Base {
 
   /** The direction of play; undefined while paused. */
   get playing(): 'forwards' | 'backwards' | undefined {
-    return this.#mounted?.playing;
+    return this.#mounted?.store?.state.playing ?? undefined;
   }
 
   play(direction: 'forwards' | 'backwards' = 'forwards'): void {

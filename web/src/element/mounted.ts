@@ -13,7 +13,7 @@ import type { State } from '../model/state';
 import { initialState } from '../model/state';
 import { Store } from '../model/store';
 import type { StoryRequest } from '../model/story_opener';
-import { noStorage, type TabStorage, tabStorage } from '../model/tab_storage';
+import { noStorage, type TabStorage, tabStorage, tryStorage } from '../model/tab_storage';
 import { fallback } from '../panel/fallback';
 import { clickerKey } from '../panel/keys';
 import { fetchPanels, onDemand, onPanelsLoaded, panelsStyle } from '../panel/on_demand';
@@ -27,7 +27,6 @@ import { partLoading, partMissing, type Trouble, troubleText } from '../text/tro
 import { tokens } from '../tokens/tokens';
 import { AddressSync, type LinkedElement } from './address_sync';
 import { containKeys } from './contain_keys';
-import { rememberDetails, wereDetailsOpen } from './details_preference';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { ElementEvents } from './events';
 import { Loader, type PrefetchedReel } from './loader';
@@ -37,6 +36,9 @@ import { listenForPastes } from './pastes';
 import { PictureHost } from './picture_host';
 import { StorySource } from './story_source';
 import { WorkKeeper } from './work_keeper';
+
+/** The full page remembers under this key whether the details are open. */
+const DETAILS_KEY = 'highwater-details';
 
 /** What the entry script passes in. Importing these instead would make the bundler split off another file. */
 export interface EntryScript {
@@ -59,27 +61,24 @@ export class MountedPlayground {
   readonly #address: AddressSync;
   readonly #storage: TabStorage;
   readonly #work: WorkKeeper;
-  readonly #dialogs: Dialogs;
-  readonly #stopFollowingTheme: () => void;
-  readonly #releasePastes: () => void;
-  readonly #releaseKeys: () => void;
+  /** These belong to the store, and end with it. */
+  #dialogs: Dialogs | null = null;
+  /** Removes all listeners and observers. */
+  readonly #unmounting = new AbortController();
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
   #pictureHost: PictureHost | null = null;
   #queued: Intent[] = [];
   /** The story is still being computed, so `highwater-ready` has not been dispatched yet. */
   #isReadyDue = false;
-  #wasFinding = false;
+  #wasFinderOpen = false;
   readonly #events: ElementEvents;
   /** Numbers the loads, so that the result of a superseded one is ignored. */
   #loadCount = 0;
-  readonly #stopListening = onPanelsLoaded(() => {
-    this.#adoptPanelStyles();
-    this.#redraw();
-  });
 
   constructor(host: LinkedElement, { reelFiles, opensFreePlay }: EntryScript, prefetched: PrefetchedReel | null) {
-    this.#source = new StorySource(host, () => this.#open());
+    const { signal } = this.#unmounting;
+    this.#source = new StorySource(host, () => this.#open(), signal);
     this.#opensFreePlay = opensFreePlay;
     this.#host = host;
     const callbacks = {
@@ -91,24 +90,29 @@ export class MountedPlayground {
     // The full page always needs the engine. Request it now, while the network is idle.
     if (this.#isPage && !this.#isMinimal) void this.#loader.engine();
     this.#events = new ElementEvents(host);
-    this.#address = new AddressSync(host, () => this.#open());
+    this.#address = new AddressSync(host, () => this.#open(), signal);
     // A page in a frame is an embed.
     this.#storage = this.#isPage && !this.#isMinimal && window === window.top ? tabStorage : noStorage;
-    this.#work = new WorkKeeper(this.#storage, this.#address, () => this.#store);
+    this.#work = new WorkKeeper(this.#storage, this.#address, () => this.#store, signal);
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     // Remove the placeholder that showed the fallback content.
     this.#root.querySelector('slot')?.remove();
     fitRemTo(this.#root);
     this.#root.adoptedStyleSheets = [sheet(tokens + style)];
     this.#adoptPanelStyles();
-    this.#dialogs = dialogsOf(host, this.#root, (link) => this.#address.replaceLink(link));
-    this.#stopFollowingTheme = followPageTheme(this.#root);
-    this.#releasePastes = listenForPastes(host, (intent) => this.send(intent));
-    this.#releaseKeys = containKeys(this.#root);
-    this.#reducedMotion.addEventListener('change', this.#motionChanged);
-    host.addEventListener('fullscreenchange', this.#redraw);
-    addEventListener('keydown', this.#pageKey);
-    if (this.#isPage && !this.#isMinimal && wereDetailsOpen()) this.#queued.push({ want: 'details', open: true });
+    followPageTheme(this.#root, signal);
+    listenForPastes(host, (intent) => this.send(intent), signal);
+    containKeys(this.#root, signal);
+    const stopWatchingPanels = onPanelsLoaded(() => {
+      this.#adoptPanelStyles();
+      this.#redraw();
+    });
+    signal.addEventListener('abort', stopWatchingPanels);
+    this.#reducedMotion.addEventListener('change', this.#motionChanged, { signal });
+    host.addEventListener('fullscreenchange', this.#redraw, { signal });
+    addEventListener('keydown', this.#pageKey, { signal });
+    if (this.#isPage && !this.#isMinimal && tryStorage(() => localStorage.getItem(DETAILS_KEY)))
+      this.#queued.push({ want: 'details', open: true });
     if (language && host.matches('[data-free-play]')) {
       document.documentElement.lang = language.tag;
       document.title = documentTitle;
@@ -116,20 +120,9 @@ export class MountedPlayground {
     this.#open();
   }
 
-  get position(): number | undefined {
-    return this.#store?.state.shown?.position;
-  }
-
-  get digest(): string | undefined {
-    return this.#store?.digest ?? undefined;
-  }
-
-  get text(): string | undefined {
-    return this.#store?.storyText ?? undefined;
-  }
-
-  get playing(): 'forwards' | 'backwards' | undefined {
-    return this.#store?.state.playing ?? undefined;
+  /** Null while no story is open. */
+  get store(): Store | null {
+    return this.#store;
   }
 
   /** Intents are queued until a story is ready. */
@@ -144,24 +137,20 @@ export class MountedPlayground {
   }
 
   unmount(): void {
-    this.#work.end();
+    this.#work.save();
     this.#isReadyDue = false;
     this.#loadCount += 1;
-    this.#stopListening();
-    this.#reducedMotion.removeEventListener('change', this.#motionChanged);
-    this.#pictureHost?.end();
-    this.#source.end();
-    this.#host.removeEventListener('fullscreenchange', this.#redraw);
-    removeEventListener('keydown', this.#pageKey);
-    this.#store?.close();
-    // A download that arrives later must not make the closed store draw again.
-    this.#store = null;
-    this.#address.end();
-    this.#stopFollowingTheme();
-    this.#releaseKeys();
-    this.#releasePastes();
-    for (const dialog of this.#dialogs) dialog.end();
+    this.#closeStore();
+    this.#unmounting.abort();
     render(html``, this.#root);
+  }
+
+  /** The store is forgotten too, so that a download which arrives later cannot make it draw again. */
+  #closeStore(): void {
+    this.#pictureHost?.end();
+    this.#store?.close();
+    for (const dialog of this.#dialogs ?? []) dialog.end();
+    this.#pictureHost = this.#store = this.#dialogs = null;
   }
 
   #open(): void {
@@ -180,8 +169,7 @@ export class MountedPlayground {
 
   /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
   async #loadWork(work: SavedWork): Promise<void> {
-    this.#loadCount += 1;
-    const load = this.#loadCount;
+    const load = ++this.#loadCount;
     render(html`<slot></slot>${loading()}`, this.#root);
     const name = work.branches.heads.find((head) => head?.name)?.name;
     const engine = await (name ? this.#loader.engineFor({ name }) : this.#loader.engine());
@@ -197,8 +185,7 @@ export class MountedPlayground {
   }
 
   async #loadFromAttributes(): Promise<void> {
-    this.#loadCount += 1;
-    const load = this.#loadCount;
+    const load = ++this.#loadCount;
     // The fallback content stays until the story can be shown.
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('story'))}`, this.#root);
     const page = this.#host.getAttribute('learn');
@@ -213,8 +200,7 @@ export class MountedPlayground {
 
   /** Opening a link replays it in the engine, unless it points to a recorded moment of an unchanged shipped story. */
   async #loadLink(link: string): Promise<void> {
-    this.#loadCount += 1;
-    const load = this.#loadCount;
+    const load = ++this.#loadCount;
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('link'))}`, this.#root);
     const isInAddress = link === location.hash;
     // After a failure the address follows the run on screen again, so another try puts the link back.
@@ -235,13 +221,12 @@ export class MountedPlayground {
     const engine = await (story === null ? this.#loader.engine() : this.#loader.engineFor(story));
     if (load !== this.#loadCount) return;
     if ('failed' in engine) return this.#showDownloadError(engine.failed, retry);
-    const { host: engineHost } = engine;
-    const opened = await share.openLink(link, engineHost.engine);
+    const opened = await share.openLink(link, engine.host.engine);
     const level = 'text' in opened ? await this.#source.levelWithText(opened.text) : undefined;
     if (load !== this.#loadCount) return;
-    this.#store ??= this.#makeStore(engineHost);
+    this.#store ??= this.#makeStore(engine.host);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
-    else this.#store.openLink(engineHost, level ? { ...opened, head: { ...opened.head, level } } : opened);
+    else this.#store.openLink(engine.host, level ? { ...opened, head: { ...opened.head, level } } : opened);
     this.#ready();
     this.#prefetchWhenIdle(load);
   }
@@ -254,13 +239,16 @@ export class MountedPlayground {
     );
   }
 
+  /** False if the link needs the engine. */
   async #showLinkOnReel(share: typeof import('../share/open'), link: string, load: number): Promise<boolean> {
-    const found = await this.#address.readOnReel(share, link, (story) => this.#loader.reel(story));
-    if (found === null || load !== this.#loadCount) return false;
-    this.#store = this.#makeStore(found.host);
-    if (!this.#store.openLinkOnReel(found.host, found.opened)) {
-      this.#store.close();
-      this.#store = null;
+    const linked = await share.linkedStory(link);
+    const reel = linked?.hasActs === false ? await this.#loader.reel(linked.name) : null;
+    if (reel === null) return false;
+    const opened = await share.openLink(link, reel.engine);
+    if ('trouble' in opened || opened.head.name !== linked?.name || load !== this.#loadCount) return false;
+    this.#store = this.#makeStore(reel);
+    if (!this.#store.openLinkOnReel(reel, opened)) {
+      this.#closeStore();
       return false;
     }
     this.#ready();
@@ -269,8 +257,7 @@ export class MountedPlayground {
   }
 
   async #load(request: StoryRequest, at: string | null): Promise<void> {
-    this.#loadCount += 1;
-    const load = this.#loadCount;
+    const load = ++this.#loadCount;
     const isOwn = request !== null && 'text' in request;
     const reel =
       isOwn && request.text !== FREE_PLAY
@@ -319,7 +306,7 @@ export class MountedPlayground {
 
   async #loadStoryList(): Promise<void> {
     const stories = await this.#loader.stories();
-    if (this.#store !== null && stories.length > 0) this.#store.stories = stories;
+    if (this.#store !== null && stories.length > 0) this.#store.set({ stories });
   }
 
   #begin(engineHost: EngineHost, request: StoryRequest, at: string | null): void {
@@ -355,10 +342,7 @@ export class MountedPlayground {
     if (failure !== this.#store?.state.trouble) this.#events.trouble(failure);
     const { title, text } = troubleText(failure);
     console.warn(`${title} ${text}`, this.#host);
-    this.#pictureHost?.end();
-    this.#pictureHost = null;
-    this.#store?.close();
-    this.#store = null;
+    this.#closeStore();
     render(fallback(failure, retry), this.#root);
   }
 
@@ -399,7 +383,10 @@ export class MountedPlayground {
         state,
         this.#isMinimal,
         (intent) => {
-          if (intent.want === 'details' && this.#storage !== noStorage) rememberDetails(intent.open);
+          if (intent.want === 'details' && this.#storage !== noStorage)
+            tryStorage(() =>
+              intent.open ? localStorage.setItem(DETAILS_KEY, 'open') : localStorage.removeItem(DETAILS_KEY),
+            );
           this.#store?.send(intent);
         },
         canOpenInFull(this.#host) ? this.#openInFull : null,
@@ -409,11 +396,12 @@ export class MountedPlayground {
     const { shown } = state;
     if (this.#store !== null) {
       this.#address.update(state, this.#store);
-      for (const dialog of this.#dialogs) dialog.update(state, this.#store);
+      this.#dialogs ??= dialogsOf(this.#host, this.#root, this.#store, (link) => this.#address.replaceLink(link));
+      for (const dialog of this.#dialogs) dialog.update(state);
     }
     this.#events.update(state);
-    const opensFinder = state.finding && !this.#wasFinding;
-    this.#wasFinding = state.finding;
+    const opensFinder = state.finderOpen && !this.#wasFinderOpen;
+    this.#wasFinderOpen = state.finderOpen;
     if (opensFinder) void this.#loadStoryList();
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
@@ -435,7 +423,7 @@ export class MountedPlayground {
       clickerKey(event, this.#store.state, (intent) => this.send(intent));
   };
 
-  readonly #motionChanged = () => this.#store?.setReducedMotion(this.#reducedMotion.matches);
+  readonly #motionChanged = () => this.#store?.set({ reducedMotion: this.#reducedMotion.matches });
 }
 
 /** Defers work until the browser has finished drawing. */

@@ -2,7 +2,6 @@
 
 import { inTime } from '../engine/download';
 import { isServedFromPackage } from '../engine/package_url';
-import { showsPastedNames } from '../model/pasted_names';
 import type { Store } from '../model/store';
 import { pageAddress, placeOf } from '../share/address';
 
@@ -23,7 +22,7 @@ export async function openInFull(host: HTMLElement, store: Store): Promise<void>
 }
 
 async function addressOf(host: HTMLElement, store: Store): Promise<string | null> {
-  if (showsPastedNames(store)) return null;
+  if (store.showsPastedNames) return null;
   const address = new URL(pageAddress(host));
   const { story, shown } = store.state;
   // Only the engine can make a link. Without it, the run is a shipped story as recorded, which its name identifies.

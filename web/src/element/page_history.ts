@@ -21,16 +21,12 @@ export class PageHistory {
   #address = new URL(location.href);
 
   /** `navigated` is called when the user goes to an address that shows something else. */
-  constructor(host: HTMLElement, navigated: () => void) {
+  constructor(host: HTMLElement, navigated: () => void, signal: AbortSignal) {
     this.#host = host;
     this.#navigated = navigated;
     this.#mirrored = PARAMETERS.filter((name) => host.getAttribute(name) === this.#address.searchParams.get(name));
     // Browsers also fire this when only the fragment is changed.
-    addEventListener('popstate', this.#popped);
-  }
-
-  end(): void {
-    removeEventListener('popstate', this.#popped);
+    addEventListener('popstate', this.#popped, { signal });
   }
 
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */

@@ -1,8 +1,8 @@
 // The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx with Furo,
 // reveal.js); there, light text around the element means a dark page.
 
-/** Keeps a style sheet of the root in step with the page. Returns the function that stops it. */
-export function followPageTheme(root: ShadowRoot): () => void {
+/** Keeps a style sheet of the root in step with the page. */
+export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   const dark = new CSSStyleSheet({ media: 'screen', disabled: true });
   dark.replaceSync(':host(:not([theme])){color-scheme:dark}');
   root.adoptedStyleSheets.push(dark);
@@ -16,13 +16,9 @@ export function followPageTheme(root: ShadowRoot): () => void {
   // A theme switch sets an attribute or follows the system, and may then load a style sheet or fade its colours.
   const observer = new MutationObserver(update);
   for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });
-  const stop = new AbortController();
-  const options = { signal: stop.signal, capture: true };
+  signal.addEventListener('abort', () => observer.disconnect());
+  const options = { signal, capture: true };
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => requestAnimationFrame(update), options);
   document.head.addEventListener('load', update, options);
   document.addEventListener('transitionend', ({ target }) => (target as Node).contains(root.host) && update(), options);
-  return () => {
-    observer.disconnect();
-    stop.abort();
-  };
 }

@@ -2,9 +2,7 @@
 
 import type { Send } from '../model/intent';
 
-/** Returns the function that stops listening. */
-export function listenForPastes(host: HTMLElement, send: Send): () => void {
-  const listening = new AbortController();
+export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
   const isOurs = (event: Event, hasFiles: boolean) => {
     const path = event.composedPath();
     // Dialogs and text fields take pastes themselves.
@@ -23,7 +21,6 @@ export function listenForPastes(host: HTMLElement, send: Send): () => void {
     event.preventDefault();
     send({ want: 'your-cluster', open: true, pasted: { content } });
   };
-  const { signal } = listening;
   document.addEventListener('paste', (event) => forward(event, event.clipboardData), { signal });
   document.addEventListener('drop', (event) => forward(event, event.dataTransfer), { signal });
   document.addEventListener(
@@ -33,5 +30,4 @@ export function listenForPastes(host: HTMLElement, send: Send): () => void {
     },
     { signal },
   );
-  return () => listening.abort();
 }

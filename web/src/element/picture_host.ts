@@ -34,13 +34,14 @@ export class PictureHost {
     this.#store = store;
     this.#canAct = canAct;
     this.#intents = {
+      send: (intent) => store.send(intent),
       select: (entity, add) => store.send({ want: 'select', entity, add }),
       open: (partition) => store.send({ want: 'open-partition', partition }),
       menu: (entity, at) => store.send(canAct() ? { want: 'menu', target: entity, at } : { want: 'select', entity }),
       setViewport: (stage) => this.#setViewport({ stage }),
       download: store.download,
     };
-    this.#stage = new StageView(this.#stageElement, this.#intents, (intent) => store.send(intent));
+    this.#stage = new StageView(this.#stageElement, this.#intents);
     onLinkDragged(
       this.#stageElement,
       (entity) => this.#connectionOf(entity),

@@ -8,22 +8,22 @@ import { fetchStory } from './story_file';
 
 export class StorySource {
   readonly #host: HTMLElement;
-  readonly #observer: MutationObserver;
   #text: string | undefined;
 
   /** `changed` is called when the content is another story: frameworks reuse an element from one page to the next. */
-  constructor(host: HTMLElement, changed: () => void) {
+  constructor(host: HTMLElement, changed: () => void, signal: AbortSignal) {
     this.#host = host;
     reclaimContent(host);
     this.#text = inlineStory<Node>(host)?.text;
-    this.#observer = new MutationObserver(() => {
+    const observer = new MutationObserver(() => {
       const text = inlineStory<Node>(host)?.text;
       // Highlighters and theme switches rebuild the code without changing it.
       if (text === this.#text) return;
       this.#text = text;
       changed();
     });
-    this.#observer.observe(host, { childList: true, characterData: true, subtree: true });
+    observer.observe(host, { childList: true, characterData: true, subtree: true });
+    signal.addEventListener('abort', () => observer.disconnect());
   }
 
   async story(): Promise<StoryRequest | { problem: string }> {
@@ -46,10 +46,6 @@ export class StorySource {
     const name = this.#host.getAttribute('learn');
     const level = name ? await this.level(name) : null;
     return level !== null && 'text' in level && level.text === text ? level.level : undefined;
-  }
-
-  end(): void {
-    this.#observer.disconnect();
   }
 }
 

@@ -11,16 +11,14 @@ export class WorkKeeper {
   readonly #storage: TabStorage;
   readonly #address: AddressSync;
   readonly #store: () => Store | null;
-  readonly #listening = new AbortController();
 
-  constructor(storage: TabStorage, address: AddressSync, store: () => Store | null) {
+  constructor(storage: TabStorage, address: AddressSync, store: () => Store | null, signal: AbortSignal) {
     this.#storage = storage;
     this.#address = address;
     this.#store = store;
-    const { signal } = this.#listening;
-    addEventListener('pagehide', this.#save, { signal });
+    addEventListener('pagehide', this.save, { signal });
     // Phones discard a hidden page without another event.
-    document.addEventListener('visibilitychange', () => document.hidden && this.#save(), { signal });
+    document.addEventListener('visibilitychange', () => document.hidden && this.save(), { signal });
   }
 
   /** The work that belongs to this entry of the browser's history. */
@@ -35,12 +33,7 @@ export class WorkKeeper {
     this.#storage.write(KEY, null);
   }
 
-  end(): void {
-    this.#save();
-    this.#listening.abort();
-  }
-
-  readonly #save = (): void => {
+  readonly save = (): void => {
     const store = this.#store();
     const { entryId } = this.#address.remembered;
     // Work that has not been restored yet stays as it is.

@@ -49,3 +49,15 @@ export async function download(address: string | URL): Promise<ReadableStream<Ui
 export function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
   return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
 }
+
+/** Loads once per page; after a failure the next call tries again. */
+export function loadingOnce<T>(load: () => Promise<T>): () => Promise<T> {
+  let loading: Promise<T> | undefined;
+  return () => {
+    loading ??= load();
+    loading.catch(() => {
+      loading = undefined;
+    });
+    return loading;
+  };
+}

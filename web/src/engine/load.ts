@@ -1,6 +1,6 @@
 // Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
 
-import { inTime } from './download';
+import { inTime, loadingOnce } from './download';
 import type { EngineHost } from './engine';
 import { engineModule } from './module';
 import { type EngineExports, withStories } from './stories';
@@ -10,22 +10,15 @@ export type EngineLoad =
   | { host: EngineHost }
   | { failed: { kind: 'no-webassembly' } | { kind: 'engine-did-not-load'; detail: string } };
 
-let loading: Promise<EngineLoad> | undefined;
-/** Kept when only the glue fails, so that another try does not download the module again. */
-let compiling: Promise<WebAssembly.Module> | undefined;
+/** Cached separately, so that the module is not downloaded again if only the glue fails. */
+const loadModule = loadingOnce(engineModule);
+const loadHost = loadingOnce(start);
 const listeners = new Set<() => void>();
 
 /** An engine that knows no shipped story. Never rejects; after a failure the next call tries again. */
 export async function loadEngine(): Promise<EngineLoad> {
   if (typeof WebAssembly !== 'object') return { failed: { kind: 'no-webassembly' } };
-  loading ??= start().then(
-    (host) => ({ host }),
-    (error: unknown) => {
-      loading = undefined;
-      return failedLoad(error);
-    },
-  );
-  return loading;
+  return loadHost().then((host) => ({ host }), failedLoad);
 }
 
 export function failedLoad(error: unknown): EngineLoad {
@@ -33,12 +26,8 @@ export function failedLoad(error: unknown): EngineLoad {
 }
 
 async function start(): Promise<EngineHost> {
-  compiling ??= engineModule().catch((error: unknown) => {
-    compiling = undefined;
-    throw error;
-  });
   const [module, glue] = await Promise.all([
-    compiling,
+    loadModule(),
     inTime("the engine's script", import('../../engine/engine.js')),
   ]);
   await glue.default({ module_or_path: module });
@@ -52,9 +41,7 @@ async function start(): Promise<EngineHost> {
       listeners.add(rebuild);
       return () => listeners.delete(rebuild);
     },
-    isDead(error) {
-      return error instanceof WebAssembly.RuntimeError;
-    },
+    isDead: (error) => error instanceof WebAssembly.RuntimeError,
   };
   warmUp(host);
   return host;

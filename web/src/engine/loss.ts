@@ -1,10 +1,11 @@
 // The page's client for the search for a lost record, which runs in a worker.
 
+import { loadingOnce } from './download';
 import { lossModule } from './loss_module';
 import { type LossInput, serve } from './loss_service';
 import LossWorker from './loss_worker?worker&inline';
 import type { LossReport } from './plan';
-import { loadingOnce, WorkerClient } from './worker_client';
+import { WorkerClient } from './worker_client';
 
 export const loadLossSearch = loadingOnce(lossModule);
 

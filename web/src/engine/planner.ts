@@ -1,10 +1,11 @@
 // The page's client for the planner, which runs in a worker.
 
+import { loadingOnce } from './download';
 import type { AnswerView, Columns, Overview, Question } from './plan';
 import { plannerModule } from './planner_module';
 import { type PlannerCall, type PlannerInput, serve } from './planner_service';
 import PlannerWorker from './planner_worker?worker&inline';
-import { loadingOnce, WorkerClient } from './worker_client';
+import { WorkerClient } from './worker_client';
 
 let isLoaded = false;
 

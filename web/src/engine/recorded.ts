@@ -1,10 +1,11 @@
-// Implements the engine's interface over a reel. That is enough to play one story; everything else waits for the real engine
-// (`EngineHost.recorded`).
+// Implements the part of the engine's interface that it takes to play one story from a reel. The other methods are missing: the
+// store never calls them, because it queues whatever needs them until the real engine has loaded (`EngineHost.recorded`).
 
 import type { Engine, EngineHost, PendingRun, Session } from './engine';
 import type { Answer, ExplainedMetric, LogLine, Narration } from './explain';
 import type { Question } from './question';
 import type { RecordedAct, Reel, ReelFrame } from './reel';
+import { lastWhere } from './sorted';
 import type { Board, Lanes, Mark, StoryListing, TimedEvent, TimelinePart } from './view';
 import type { Viewport } from './viewport';
 
@@ -25,40 +26,25 @@ export function hostForReel(
 
 function engineForReel(reel: Reel, stories: readonly StoryListing[]): Engine {
   const known = [reel.listing, ...(reel.next === null ? [] : [reel.next])];
-  return {
+  const engine: Partial<Engine> = {
     engineVersion: () => reel.engine,
     stories: () => (stories.length > 0 ? [...stories] : known),
     commands: () => [],
-    configs: () => [],
-    mistakes: () => [],
-    withSetting: throwNeedsEngine,
-    withoutExpectations: throwNeedsEngine,
-    withControllers: throwNeedsEngine,
-    whatIf: throwNeedsEngine,
-    hasPastedNames: throwNeedsEngine,
-    withReplacedNames: throwNeedsEngine,
-    complete: throwNeedsEngine,
-    highlight: throwNeedsEngine,
-    isImported: throwNeedsEngine,
-    storySummary: throwNeedsEngine,
     momentKinds: () => reel.kinds,
     purposes: () => [],
     rules: () => [],
     eventRules: () => [],
     storyText: () => reel.text,
-    open: () => new RecordedSession(reel),
+    open: () => new RecordedSession(reel) as Partial<Session> as Session,
   };
+  return engine as Engine;
 }
 
-/** Thrown for what only the engine can do. The store loads the engine before it makes such a call. */
 const needsEngine = () => new Error('This is not on the reel; it needs the engine.');
-const throwNeedsEngine = (): never => {
-  throw needsEngine();
-};
 
 type StartedAct = PendingRun & { act: RecordedAct };
 
-export class RecordedSession implements Session {
+export class RecordedSession implements Partial<Session> {
   #reel: Reel;
   #frame: ReelFrame;
 
@@ -103,11 +89,11 @@ export class RecordedSession implements Session {
     const frame = this.#at(position);
     if (frame?.position !== position) throw needsEngine();
     this.#frame = frame;
-    return clipToViewport(frame.board, viewport);
+    return clipToViewport(frame.content().board, viewport);
   }
 
   positionAt(time: number): Mark {
-    const { position, time: at } = this.#last((frame) => frame.time <= time) ?? this.#frame;
+    const { position, time: at } = lastWhere(this.#reel.frames, (frame) => frame.time <= time) ?? this.#frame;
     return { position, time: at };
   }
 
@@ -125,12 +111,12 @@ export class RecordedSession implements Session {
     // A line that later events extend is recorded again at each of them. Only its newest form counts.
     const isExtendedBy = (line: LogLine, next?: LogLine) =>
       next !== undefined && next.position <= line.lastPosition && next.lastPosition > line.lastPosition;
-    return frames.flatMap(({ lines }) => lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
+    return frames.flatMap(({ content }) => content().lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
   }
 
   answer(question: Question): Answer | null {
     const isRecorded = question.kind === 'high-watermark' && question.broker === undefined;
-    return isRecorded ? (this.#frame.why[question.partition] ?? null) : null;
+    return isRecorded ? (this.#frame.content().why[question.partition] ?? null) : null;
   }
 
   inspect(): null {
@@ -138,22 +124,10 @@ export class RecordedSession implements Session {
   }
 
   narration(position: number): Narration | null {
-    return this.#at(position)?.narration ?? null;
+    return this.#at(position)?.content().narration ?? null;
   }
 
   suggestion(): null {
-    return null;
-  }
-
-  asks(): [] {
-    return [];
-  }
-
-  challenge(): null {
-    return null;
-  }
-
-  judge(): null {
     return null;
   }
 
@@ -165,39 +139,10 @@ export class RecordedSession implements Session {
     return this.#reel.byHand ?? '';
   }
 
-  configs(): never {
-    throw needsEngine();
-  }
-
   partitionFor(): undefined {}
-
-  outcomeDigest(): never {
-    throw needsEngine();
-  }
-
-  ledger(): never {
-    throw needsEngine();
-  }
-
-  explainLedger = throwNeedsEngine;
-  exportText = throwNeedsEngine;
-  exportDiagram = throwNeedsEngine;
-  nextTimer = throwNeedsEngine;
 
   explainMetrics(): ExplainedMetric[] {
     return [];
-  }
-
-  print(): never {
-    throw needsEngine();
-  }
-
-  digest(): never {
-    throw needsEngine();
-  }
-
-  act(): never {
-    throw needsEngine();
   }
 
   placeOfRecorded(line: string): Mark | null {
@@ -209,14 +154,7 @@ export class RecordedSession implements Session {
     const line = lines.split('\n').at(-1);
     const act = this.#reel.firstActs?.find((act) => act.line === line && act.at.position === position);
     if (act === undefined) throw needsEngine();
-    return {
-      act,
-      advance: () => true,
-      advanceUntil: () => true,
-      progress: () => 100,
-      finish: throwNeedsEngine,
-      free() {},
-    };
+    return { act, advance: () => true, free() {} } as Partial<StartedAct> as StartedAct;
   }
 
   finishAct(_position: number, { act }: StartedAct): Mark {
@@ -224,42 +162,10 @@ export class RecordedSession implements Session {
     return act.end;
   }
 
-  undoTo(): never {
-    throw needsEngine();
-  }
-
-  runOn(): never {
-    throw needsEngine();
-  }
-
-  reach(): never {
-    throw needsEngine();
-  }
-
-  scheduled(): never {
-    throw needsEngine();
-  }
-
-  fork(): never {
-    throw needsEngine();
-  }
-
   free(): void {}
 
   #at(position: number): ReelFrame | undefined {
-    return this.#last((frame) => frame.position <= position);
-  }
-
-  /** Binary search for the last frame that satisfies `isBefore`. */
-  #last(isBefore: (frame: ReelFrame) => boolean): ReelFrame | undefined {
-    const { frames } = this.#reel;
-    let [low, high] = [0, frames.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (isBefore(frames[middle] as ReelFrame)) low = middle + 1;
-      else high = middle;
-    }
-    return frames[low - 1];
+    return lastWhere(this.#reel.frames, (frame) => frame.position <= position);
   }
 }
 

@@ -40,13 +40,18 @@ export interface ReelFrame {
   time: number;
   /** The time of the next position, where that is not on the reel. */
   lasts: number;
-  readonly board: Board;
+  /** Decodes the frame when it is first called. */
+  content(): FrameContent;
+}
+
+interface FrameContent {
+  board: Board;
   /** Why each partition's high watermark is where it is, by the partition's name. */
-  readonly why: Record<string, Answer>;
+  why: Record<string, Answer>;
   /** The log lines that end at this position. Like `why`, they hold text instead of messages. */
-  readonly lines: LogLine[];
+  lines: LogLine[];
   /** Only after a recorded act; as text too. */
-  readonly narration?: Narration | null | undefined;
+  narration?: Narration | null;
 }
 
 interface EncodedReel extends Omit<Reel, 'frames'> {
@@ -81,23 +86,18 @@ export function readFirstActs(text: string, story: Reel): RecordedAct[] {
 
 /** The first frame is a delta against `start`. */
 function decodeReel({ times, frames, ...reel }: EncodedReel, start?: ReelFrame): Reel {
-  const decoded: Pick<ReelFrame, 'board' | 'why' | 'lines' | 'narration'>[] = [];
+  const decoded: FrameContent[] = [];
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
-  let current: unknown = {
-    board: start?.board ?? null,
-    why: start?.why ?? null,
-    lines: start?.lines ?? null,
-    narration: null,
-  };
+  let current: unknown = { board: null, why: null, lines: null, ...start?.content(), narration: null };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
   const decode = (nth: number) => {
     for (const [, time, delta] of frames.slice(decoded.length, nth + 1)) {
       clock.now = time;
       current = applyDelta(current, delta, clock, slots);
-      decoded.push(current as ReelFrame);
+      decoded.push(current as FrameContent);
     }
-    return decoded[nth] as ReelFrame;
+    return decoded[nth] as FrameContent;
   };
   return {
     ...reel,
@@ -105,18 +105,7 @@ function decodeReel({ times, frames, ...reel }: EncodedReel, start?: ReelFrame):
       position,
       time,
       lasts,
-      get board() {
-        return decode(nth).board;
-      },
-      get lines() {
-        return decode(nth).lines;
-      },
-      get why() {
-        return decode(nth).why;
-      },
-      get narration() {
-        return decode(nth).narration;
-      },
+      content: () => decode(nth),
     })),
   };
 }

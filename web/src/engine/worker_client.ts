@@ -23,18 +23,6 @@ export interface Service<Input, Call> {
   serve(request: WorkerRequest<Input, Call>): Promise<WorkerReply>;
 }
 
-/** Loads a module once per page; after a failure the next call tries again. */
-export function loadingOnce(load: () => Promise<WebAssembly.Module>): () => Promise<WebAssembly.Module> {
-  let compiling: Promise<WebAssembly.Module> | undefined;
-  return () => {
-    compiling ??= load();
-    compiling.catch(() => {
-      compiling = undefined;
-    });
-    return compiling;
-  };
-}
-
 /** Calls about the same input wait their turn. One about another input stops them, and their promises never settle. */
 export class WorkerClient<Input, Call> {
   readonly #service: Service<Input, Call>;

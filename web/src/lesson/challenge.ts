@@ -31,7 +31,7 @@ export class ChallengePlay {
     if (this.#judged?.position !== position) this.notice = '';
     this.#judged = { timeline, position };
     const before = this.verdict;
-    this.verdict = store.read((run) => run.withSession((session) => session.judge(position)));
+    this.verdict = store.read((run) => run.session.judge(position));
     if (!isDecided(this.verdict) || isDecided(before)) return;
     if (store.state.playing === 'forwards') queueMicrotask(() => store.send({ want: 'pause' }));
     if (this.verdict?.solvedAt && this.isOwnWork) this.#report(this.verdict.moves);

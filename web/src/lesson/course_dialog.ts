@@ -8,6 +8,7 @@ import { pack, unpack } from '../share/packed';
 import { courseWords as words } from '../text/learn';
 import { page } from '../text/page';
 import { faultWords } from '../text/trouble';
+import { largeDialog } from './large_dialog';
 
 /** The fragment of a link that carries progress. */
 export const PROGRESS_LINK = '#progress.';
@@ -22,7 +23,7 @@ export interface CourseHost {
 }
 
 export class CourseDialog {
-  readonly #dialog = document.createElement('dialog');
+  readonly #dialog: HTMLDialogElement;
   readonly #host: CourseHost;
   #chapters: readonly Chapter[] = [];
   #current: string | undefined;
@@ -31,12 +32,7 @@ export class CourseDialog {
 
   constructor(root: ShadowRoot, host: CourseHost) {
     this.#host = host;
-    this.#dialog.className = 'course';
-    this.#dialog.setAttribute('aria-labelledby', 'course-title');
-    this.#dialog.setAttribute('closedby', 'any');
-    // The event comes a frame late, when the dialog may have been opened again.
-    this.#dialog.addEventListener('close', () => this.#dialog.open || host.dismiss());
-    root.append(this.#dialog);
+    this.#dialog = largeDialog(root, 'course', host.dismiss);
   }
 
   open(chapters: readonly Chapter[], current: string | undefined, notice: string): void {

@@ -28,30 +28,32 @@ interface Form {
 export class FindLossDialog {
   readonly #root: ShadowRoot;
   readonly #dialog: TabbedDialog<Form['tab']>;
-  readonly #search = new LossSearch(() => this.#dialog.draw(this.#store === null ? null : this.#form.tab));
+  readonly #search = new LossSearch(() => this.#dialog.draw(this.#isOpen ? this.#form.tab : null));
   #form: Form = { tab: 'stage', paste: '', acks: { stage: '', paste: '' }, allow: [...KINDS], faults: '3' };
-  /** Null while the dialog is closed. */
-  #store: Store | null = null;
+  readonly #store: Store;
+  #isOpen = false;
 
-  constructor(root: ShadowRoot) {
+  constructor(root: ShadowRoot, store: Store) {
+    this.#store = store;
     this.#root = root;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'loss', tabs, words, style },
       turn: (tab) => this.#change({ tab }),
-      closed: () => this.#store?.send({ want: 'find-loss', request: null }),
+      closed: () => this.#store.send({ want: 'find-loss', request: null }),
       panel: () => this.#panel(),
     });
   }
 
-  open(store: Store, { paste }: { paste?: string }): void {
-    this.#store = store;
+  open({ paste }: { paste?: string }): void {
+    const { shown, draft } = this.#store.state;
+    this.#isOpen = true;
     // Free play has a producer for each value of acks. The current one is that of the send button.
-    const acks = { ...this.#form.acks, stage: store.state.shown?.live ? store.state.draft.acks : '' };
+    const acks = { ...this.#form.acks, stage: shown?.live ? draft.acks : '' };
     this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
   }
 
   close(): void {
-    this.#store = null;
+    this.#isOpen = false;
     this.#search.clear();
   }
 
@@ -67,9 +69,9 @@ export class FindLossDialog {
 
   readonly #start = async (): Promise<void> => {
     const { tab, paste, acks, allow, faults } = this.#form;
-    const position = this.#store?.state.shown?.position ?? 0;
+    const position = this.#store.state.shown?.position ?? 0;
     const [text, source]: [string, LossSource] =
-      tab === 'paste' ? [paste, { kind: 'paste' }] : [this.#store?.storyText ?? '', { kind: 'run', position }];
+      tab === 'paste' ? [paste, { kind: 'paste' }] : [this.#store.storyText ?? '', { kind: 'run', position }];
     await this.#search.run(text, { source, allow, faults: Number(faults), diskFaults: null, acks: acks[tab] || null });
     revealResult(this.#root);
   };
@@ -82,9 +84,8 @@ export class FindLossDialog {
         @change=${() => this.#change({ allow: KINDS.filter((one) => allow.includes(one) !== (one === kind)) })} />${words.kinds[kind]}</label>`;
     const counts = asOptions(['1', '2', '3', '4', '5', '6']);
     const play = (text: string) => {
-      const store = this.#store;
-      store?.send({ want: 'find-loss', request: null });
-      store?.send({ want: 'own-story', text, title: words.storyTitle });
+      this.#store.send({ want: 'find-loss', request: null });
+      this.#store.send({ want: 'own-story', text, title: words.storyTitle });
     };
     return html`<p>${words.about}</p>
       ${tab === 'paste' ? this.#pasteField() : nothing}

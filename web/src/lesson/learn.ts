@@ -44,7 +44,6 @@ export class Learn {
 
   constructor(host: HTMLElement, root: ShadowRoot, store: Store) {
     [this.#host, this.#root, this.#store] = [host, root, store];
-    root.adoptedStyleSheets.push(sheet(style));
     const isStored = store.storage !== noStorage;
     this.#progress = new SavedProgress(isStored ? () => localStorage : null, storageKey('progress'));
     this.#course = {
@@ -59,6 +58,7 @@ export class Learn {
       dismiss: () => store.state.learn === '' && store.send({ want: 'learn', page: null }),
     };
     this.#dialog = new CourseDialog(root, this.#course);
+    root.adoptedStyleSheets.push(sheet(style));
     store.intercept = (intent) => this.#intercept(intent);
     const { signal } = this.#listening;
     root.addEventListener('keydown', (event) => this.#key(event as KeyboardEvent), { signal });
@@ -70,9 +70,6 @@ export class Learn {
   open(): void {
     this.update();
   }
-
-  /** Nothing to do: `update` closes the dialog. */
-  close(): void {}
 
   end(): void {
     this.#listening.abort();
@@ -191,7 +188,7 @@ export class Learn {
         this.#host.dispatchEvent(new CustomEvent(name, { detail: { level: this.#level?.name ?? null, ...detail } })),
       nextLevel: () => (this.#level ? () => this.#goBy(1) : null),
     };
-    const challenge = store.read((run) => run.withSession((session) => session.challenge()));
+    const challenge = store.read((run) => run.session.challenge());
     this.#lesson = challenge ? new ChallengePlay(context, challenge) : new Questions(context);
   }
 

@@ -27,26 +27,26 @@ const SLICE_MS = 30;
 export class MetricCharts {
   readonly #dialog: TabbedDialog<Tab>;
   #tab: Tab = 'alerts';
-  #store: Store | null = null;
+  readonly #store: Store;
   /** Null while the dialog is closed. */
   #history: MetricHistory | null = null;
   #isComplete = false;
 
-  constructor(root: ShadowRoot) {
+  constructor(root: ShadowRoot, store: Store) {
+    this.#store = store;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'charts', tabs, words, style },
       turn: (tab) => {
         this.#tab = tab;
         this.#dialog.draw(tab);
       },
-      closed: () => this.#store?.send({ want: 'metrics', open: false }),
+      closed: () => this.#store.send({ want: 'metrics', open: false }),
       panel: (tab) => this.#panel(tab),
     });
   }
 
-  async open(store: Store): Promise<void> {
-    const history = new MetricHistory();
-    this.#store = store;
+  async open(): Promise<void> {
+    const [store, history] = [this.#store, new MetricHistory()];
     this.#history = history;
     const times = store.read(readingTimes) ?? [];
     while (this.#history === history && times.length > 0) {
@@ -74,7 +74,7 @@ export class MetricCharts {
   }
 
   #panel(tab: Tab): TemplateResult {
-    const shown = this.#store?.state.shown;
+    const shown = this.#store.state.shown;
     if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
     const chosen = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
@@ -89,8 +89,8 @@ export class MetricCharts {
       value === null ? '' : `M${x(from)} 1V${1 - value / (peak.value || 1)}H${x(changes[i + 1]?.time ?? end.time)}V1`,
     );
     const goToPeak = () => {
-      this.#store?.send({ want: 'metrics', open: false });
-      this.#store?.send({ want: 'go', position: peak.position });
+      this.#store.send({ want: 'metrics', open: false });
+      this.#store.send({ want: 'go', position: peak.position });
     };
     return html`<li>
       <div class="chart-head"><h3 title=${mbean}>${name}</h3>

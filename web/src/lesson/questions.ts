@@ -24,7 +24,7 @@ export class Questions {
   /** Holds the story at a question that has no answer yet. Going on from there skips it, as a presenter's clicker does. */
   update(shown: Shown): void {
     const { store } = this.#context;
-    if (shown.timeline !== this.#timeline) this.#asks = store.read((run) => run.withSession((one) => one.asks())) ?? [];
+    if (shown.timeline !== this.#timeline) this.#asks = store.read((run) => run.session.asks()) ?? [];
     this.#timeline = shown.timeline;
     const [before, { answers }] = [this.#position, this.#context.notes()];
     const reached = this.#asks.find(
@@ -33,7 +33,7 @@ export class Questions {
     this.#position = reached?.at.position ?? shown.position;
     // The store is still drawing. A microtask comes before the browser paints what lies beyond the question.
     if (reached) queueMicrotask(() => store.send({ want: 'go', ...reached.at }));
-    else if (shown.next === 'story' && store.state.touched && this.#context.progress()?.done === false)
+    else if (shown.next === 'story' && store.state.hasInteracted && this.#context.progress()?.done === false)
       this.#context.record({ done: true });
   }
 

@@ -10,30 +10,24 @@ import { icon } from '../panel/icon';
 import { sheet } from '../render/sheet';
 import { page } from '../text/page';
 import { finderWords as words } from '../text/story_finder';
+import { largeDialog } from './large_dialog';
 import { storySearch } from './search';
 import style from './story_finder.css?inline';
 
 export class StoryFinder {
-  readonly #dialog = document.createElement('dialog');
-  #store: Store | null = null;
+  readonly #dialog: HTMLDialogElement;
+  readonly #store: Store;
   #stories: readonly ListedStory[] = [];
   #search = storySearch([]);
   #query = '';
 
-  constructor(root: ShadowRoot) {
+  constructor(root: ShadowRoot, store: Store) {
+    this.#store = store;
+    this.#dialog = largeDialog(root, 'stories', () => this.#dismiss());
     root.adoptedStyleSheets.push(sheet(style));
-    this.#dialog.className = 'stories';
-    this.#dialog.setAttribute('aria-labelledby', 'stories-title');
-    this.#dialog.setAttribute('closedby', 'any');
-    this.#dialog.addEventListener('close', () => {
-      // The event comes a frame late, when the dialog may have been opened again.
-      if (!this.#dialog.open) this.#dismiss();
-    });
-    root.append(this.#dialog);
   }
 
-  open(store: Store, stories: readonly ListedStory[]): void {
-    this.#store = store;
+  open(stories: readonly ListedStory[]): void {
     this.#stories = stories;
     this.#search = storySearch(stories);
     this.#show(this.#query);
@@ -51,12 +45,12 @@ export class StoryFinder {
   }
 
   #dismiss(): void {
-    this.#store?.send({ want: 'find-story', open: false });
+    this.#store.send({ want: 'find-story', open: false });
   }
 
   #choose(listing: ListedStory): void {
     this.#dismiss();
-    this.#store?.send({ want: 'story', listing });
+    this.#store.send({ want: 'story', listing });
   }
 
   #show(query: string): void {
@@ -108,7 +102,7 @@ export class StoryFinder {
 
   #card(story: ListedStory): TemplateResult {
     const { name, question, title, summary, picture, steps, minutes = 1 } = story;
-    const isCurrent = name === this.#store?.state.story?.name;
+    const isCurrent = name === this.#store.state.story?.name;
     const facts = [steps !== undefined && words.length(steps, minutes), isCurrent && words.current];
     // The picture is markup from our own build. It holds numbers only, no text of any story.
     return html`<button type="button" class="story-card" data-story=${name} aria-current=${isCurrent} @click=${() => this.#choose(story)}>

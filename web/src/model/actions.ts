@@ -4,43 +4,31 @@ import { isStoryError } from '../engine/engine';
 import type { Board, Mark, StoryError } from '../engine/view';
 import { produceLine } from '../text/story_line';
 import type { StoryHead } from './branch';
-import { isSameStory } from './branch';
-import type { Arrival, Branches } from './branches';
+import { changedHead, isSameStory } from './branch';
+import type { Arrival } from './branches';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
 import { FREE_PLAY_TOPIC, isFreePlay } from './free_play';
 import type { Draft } from './intent';
-import type { Player } from './player';
-import type { Presenter } from './presenter';
-import type { PlayedAct, Run, RunSource } from './run';
+import { paused } from './player';
+import type { PlayedAct, RunSource } from './run';
 import type { SavedBranch, SavedWork } from './saved_work';
-import { type OpenResult, preparing, type SliceRunner } from './slices';
+import { type OpenResult, preparing } from './slices';
 import type { Shown } from './state';
-import { openedViews } from './state';
+import { StorePart } from './store_part';
 import { listsOf } from './story_opener';
 import { freeOnFailure, runToEnd, type Work } from './work';
 
 /** A line that was run on a copy, with the place at which the user acted; or its error. */
 type ActResult = { played: PlayedAct; at: Mark } | { error: StoryError | null };
 
-export class Actions {
-  readonly #presenter: Presenter;
-  readonly #player: Player;
-  readonly #branches: Branches;
-  readonly #slices: SliceRunner;
+export class Actions extends StorePart {
   /** The slice runner is computing an action. That depends on the current branches, so the next action cancels it. */
   #isBusy = false;
 
-  constructor(presenter: Presenter, player: Player, branches: Branches, slices: SliceRunner) {
-    this.#presenter = presenter;
-    this.#player = player;
-    this.#branches = branches;
-    this.#slices = slices;
-  }
-
   /** Sends one record to a partition, with the form's key, value and acks. */
   sendRecord(name: string, losesAnswer = false): void {
-    const { shown, draft } = this.#presenter.state;
+    const { shown, draft } = this.presenter.state;
     const single = this.#singleRecordTo(name);
     if (single === null || shown === null) return;
     const leader = shown.board.partitions.find((partition) => partition.name === name)?.leader ?? null;
@@ -51,16 +39,16 @@ export class Actions {
   /** The line that `sendRecord` would run. */
   lineToSend(name: string): string | null {
     const single = this.#singleRecordTo(name);
-    return single && this.#produceLine({ ...this.#presenter.state.draft, ...single });
+    return single && this.#produceLine({ ...this.presenter.state.draft, ...single });
   }
 
   #singleRecordTo(name: string): Partial<Draft> | null {
-    const found = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
+    const found = this.presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
     return found ? { topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' } : null;
   }
 
   #produceLine(draft: Draft): string | null {
-    const { shown } = this.#presenter.state;
+    const { shown } = this.presenter.state;
     return shown === null || draft.topic === ''
       ? null
       : produceLine({ ...draft, from: chooseProducer(shown.board, draft.acks) });
@@ -68,7 +56,7 @@ export class Actions {
 
   /** A consumer without a group reads only what it is assigned. Free play's is assigned the partitions added to its topic. */
   #assignNewPartitions(topic: string): string {
-    const { shown } = this.#presenter.state;
+    const { shown } = this.presenter.state;
     if (shown === null || topic !== FREE_PLAY_TOPIC || !isFreePlay(shown.timeline)) return '';
     const consumer = shown.board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
     const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
@@ -78,35 +66,34 @@ export class Actions {
 
   /** `before` is story text that runs first. */
   produce(instead: Partial<Draft> = {}, before = ''): void {
-    const { draft: entered } = this.#presenter.state;
-    const draft = { ...entered, ...instead };
+    const { draft: typed } = this.presenter.state;
+    const draft = { ...typed, ...instead };
     const line = this.#produceLine(draft);
     if (line === null) return;
     const error = this.act(this.#assignNewPartitions(draft.topic) + before + line);
     if (error !== null) {
-      this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
-      this.#presenter.ask();
+      this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
       return;
     }
-    this.#presenter.set({ draft: { ...entered, key: nextDraft(draft).key }, draftError: null });
-    this.#player.play('forwards');
+    this.presenter.set({ draft: { ...typed, key: nextDraft(draft).key }, draftError: null });
+    this.player.play('forwards');
   }
 
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
-    if (this.#isBusy) this.#slices.stop();
-    return this.#adoptStyle(runToEnd(this.#tryLine(line)));
+    if (this.#isBusy) this.slices.stop();
+    return this.#adopt(runToEnd(this.#tryLine(line)));
   }
 
   /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
   actInSlices(line: string, done: (error: StoryError | null) => void, stopped?: () => void): boolean {
-    return this.#inSlices(this.#tryLine(line), (result) => done(this.#adoptStyle(result)), stopped);
+    return this.#inSlices(this.#tryLine(line), (result) => done(this.#adopt(result)), stopped);
   }
 
   #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
-    if (this.#isBusy) this.#slices.stop();
-    const isLong = this.#slices.start(
-      this.#presenter.host,
+    if (this.#isBusy) this.slices.stop();
+    const isLong = this.slices.start(
+      this.presenter.host,
       work,
       (result) => {
         this.#isBusy = false;
@@ -119,13 +106,13 @@ export class Actions {
     );
     if (!isLong) return false;
     this.#isBusy = true;
-    this.#player.pause();
+    this.player.pause();
     return true;
   }
 
   *#tryLine(line: string): Work<ActResult> {
-    const { run } = this.#presenter;
-    const { shown } = this.#presenter.state;
+    const { run } = this.presenter;
+    const { shown } = this.presenter.state;
     if (run === null || shown === null) return { error: null };
     const until = waitBeforeAct(shown);
     const wait = until === undefined ? '' : `run to ${until}us\n`;
@@ -139,46 +126,67 @@ export class Actions {
     }
   }
 
-  #adoptStyle(result: ActResult): StoryError | null {
+  #adopt(result: ActResult): StoryError | null {
     if ('error' in result) return result.error;
     const { played, at } = result;
     // The user has moved to another position meanwhile.
-    if (this.#presenter.state.shown !== at) this.#player.go(at);
-    const end = this.#branches.forkAndChange((run) => run.adoptStyle(played));
+    if (this.presenter.state.shown !== at) this.player.go(at);
+    const end = this.branches.forkAndChange((run) => run.adopt(played));
     // Show a newly created topic on the stage.
-    const topic = this.#presenter.run?.timeline.acts.find(
-      (act) => act.position > at.position && act.newTopic,
-    )?.newTopic;
-    if (topic !== undefined) this.#presenter.set({ openPartition: `${topic}-0` });
-    this.#presenter.furthestPosition = end.position;
-    this.#presenter.replan();
-    this.#presenter.place(end);
+    const topic = this.presenter.run?.timeline.acts.find((act) => act.position > at.position && act.newTopic)?.newTopic;
+    if (topic !== undefined) this.presenter.set({ openPartition: `${topic}-0` });
+    this.presenter.furthestPosition = end.position;
+    this.presenter.replan();
+    this.presenter.place(end);
     return null;
+  }
+
+  /** Runs a line from a menu or the stage, and plays what follows. An error reopens the menu. */
+  actAndPlay(line: string): void {
+    const { menu } = this.presenter.state;
+    this.presenter.set({ menu: null });
+    this.actInSlices(line, (error) => {
+      if (error !== null) return this.presenter.set({ menu: menu && { ...menu, error } });
+      this.presenter.set({ menu: null, tab: 'happened', isAddingToSelection: false });
+      this.player.play('forwards');
+    });
+  }
+
+  /** The story's expectations were written for its old text, so they are removed. */
+  setControllers(count: number, combined: boolean): void {
+    const { run, host, state } = this.presenter;
+    if (run === null) return;
+    const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
+    this.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
+      const { menu, shown } = this.presenter.state;
+      if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
+      else if (shown?.live) this.player.play('forwards');
+    });
   }
 
   /** Goes to another run; the one on screen is kept. */
   returnTo(branch: number): void {
-    this.#switch(branch, () => this.#branches.goTo(branch), true);
+    this.#switch(branch, () => this.branches.goTo(branch), true);
   }
 
   /** Goes to just before the user's last action. The run with that action is kept as a branch. */
   undo(): void {
-    if (this.#isBusy) this.#slices.stop();
-    else this.#switch(this.#branches.undoesTo, () => this.#branches.undo());
+    if (this.#isBusy) this.slices.stop();
+    else this.#switch(this.branches.undoesTo, () => this.branches.undo());
   }
 
   /** Restores the action that was undone last. */
   redo(): void {
-    this.#switch(this.#presenter.state.undone, () => this.#branches.redo());
+    this.#switch(this.presenter.state.undone, () => this.branches.redo());
   }
 
   /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
   #switch(branch: number | null, go: () => Arrival | null, keepsTime = false): void {
     const arrive = () => {
-      this.#player.halt();
+      this.player.halt();
       this.#arrive(go());
     };
-    const to = this.#branches.destination(branch);
+    const to = this.branches.destination(branch);
     if (to === null) arrive();
     else this.#inSlices(preparing(to.run, keepsTime ? to.time : 0), arrive);
   }
@@ -193,80 +201,65 @@ export class Actions {
     at: 'here' | 'begin',
     done: (error: StoryError | null) => void,
   ): void {
-    this.#slices.open(
-      this.#presenter.host,
+    this.slices.open(
+      this.presenter.host,
       [text, byHand],
       (opened) => {
         if ('error' in opened) return done(opened.error);
         const { run } = opened;
-        this.#player.halt();
-        const time = this.#presenter.state.shown?.time ?? 0;
-        this.#presenter.set({ ...this.#branches.begin(run, story, true), trouble: null });
-        this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
+        this.player.halt();
+        const time = this.presenter.state.shown?.time ?? 0;
+        this.presenter.set({ ...this.branches.begin(run, story, true), trouble: null });
+        this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.reachTime(time), story });
         done(null);
       },
-      at === 'here' ? this.#presenter.state.shown?.time : 0,
+      at === 'here' ? this.presenter.state.shown?.time : 0,
     );
   }
 
   /** Shows what was saved before a reload. `done` is told whether the engine could play it. */
   restore({ branches, view }: SavedWork, done: (isRestored: boolean) => void): void {
     const { text, byHand, at } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
-    const { host } = this.#presenter;
+    const { host } = this.presenter;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return done(false);
       opened.run.reach(at.position);
       if (opened.run.timeline.end.position < at.position) return done(false);
-      const arrival = this.#branches.restore(branches, opened.run);
-      this.#presenter.set({ ...listsOf(host.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
-      if (view.selected !== null) this.#presenter.set({ tab: 'inspector' });
+      const arrival = this.branches.restore(branches, opened.run);
+      this.presenter.set({ ...listsOf(host.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
+      if (view.selected !== null) this.presenter.set({ tab: 'inspector' });
       this.#arrive(arrival);
       done(true);
     };
-    this.#slices.open(host, [branches.texts[text] ?? '', byHand], show, at.time);
+    this.slices.open(host, [branches.texts[text] ?? '', byHand], show, at.time);
   }
 
   #arrive(arrival: Arrival | null): void {
     if (arrival === null) return;
     const { place, story } = arrival;
-    const { tab } = this.#presenter.state;
-    const isOther = !isSameStory(story, this.#presenter.state.story);
-    const selection = isOther
-      ? {
-          selected: null,
-          also: [],
-          tab: tab === 'inspector' ? 'happened' : tab,
-          openPartition: null,
-          draftError: null,
-          ...openedViews(this.#presenter.state),
-        }
-      : {};
-    this.#presenter.set({
-      story,
-      ...selection,
-      playing: null,
-      passing: null,
-      stopped: null,
-      menu: null,
-      touched: true,
-    });
-    this.#presenter.replan();
-    this.#presenter.place(place);
-    this.#presenter.speak();
+    const { tab } = this.presenter.state;
+    const isOther = !isSameStory(story, this.presenter.state.story);
+    if (isOther) {
+      this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
+      if (tab === 'inspector') this.presenter.set({ tab: 'happened' });
+    }
+    this.presenter.set({ story, ...paused, menu: null, hasInteracted: true });
+    this.presenter.replan();
+    this.presenter.place(place);
+    this.presenter.speak();
   }
 
   /** Opens the produce form for one partition. */
   produceTo(name: string): void {
-    const partition = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
+    const partition = this.presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
     if (partition === undefined) return;
-    this.#presenter.set({
-      draft: { ...this.#presenter.state.draft, topic: partition.topic, partition: partition.partition },
+    this.presenter.updatePanels({
+      draft: { ...this.presenter.state.draft, topic: partition.topic, partition: partition.partition },
       openPartition: name,
       sideOpen: true,
       tab: 'produce',
       menu: null,
     });
-    this.#presenter.ask();
   }
 }
 
@@ -278,14 +271,6 @@ export function waitBeforeAct({ live, lesson, time, board, timeline }: Shown): n
   return (live || lesson === 'challenge') && time >= board.time + 1
     ? Math.floor(time) - timeline.begin.time
     : undefined;
-}
-
-/** The position at this time in another run, clamped to that run. */
-function timeIn(run: Run, time: number): Mark {
-  run.reachTime(time);
-  const { begin, end } = run.timeline;
-  const at = Math.min(Math.max(begin.time, time), end.time);
-  return { position: run.positionAt(at, begin.position, end.position), time: at };
 }
 
 /** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */

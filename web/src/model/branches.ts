@@ -3,33 +3,20 @@
 // from their story and actions when needed.
 
 import type { EngineHost } from '../engine/engine';
-import type { ActMark, Mark } from '../engine/view';
+import type { Mark } from '../engine/view';
 import type { StoryHead } from './branch';
 import { actsAfter, type Branch, type ForkPoint, isSameStory, isWorthKeeping, lastAct } from './branch';
 import type { Presenter } from './presenter';
 import { Run } from './run';
-import type { SavedBranches } from './saved_work';
+import type { BranchFields, SavedBranches } from './saved_work';
 import type { State } from './state';
 
 /** How many runs, besides the one on screen, stay in the engine's memory. */
 const MAX_RUNS_IN_MEMORY = 3;
 
-interface BranchRecord {
-  id: number;
-  story: StoryHead | null;
-  title: string | null;
-  parted: ForkPoint | null;
-  run: Run;
-  /** The user's actions after the fork, as of when it was left. */
-  acts: readonly ActMark[];
-  /** Where it was left, and the last position that was shown of it. */
-  at: Mark;
-  seen: number;
-  /** Made by undo. It is a prefix of another branch, so it is not listed. */
-  isPrefix: boolean;
-}
+type BranchRecord = BranchFields & { story: StoryHead | null; run: Run };
 
-type BranchState = Pick<State, 'branches' | 'branch' | 'compared' | 'undoes' | 'undone'>;
+type BranchState = Pick<State, 'branches' | 'branch' | 'compared' | 'actToUndo' | 'undone'>;
 
 /** Where to show a run after switching to it. */
 export interface Arrival {
@@ -248,9 +235,9 @@ export class Branches {
     });
     branches.sort((a, b) => a.id - b.id);
     const compared = shown.findLast((one) => one !== here && isSameStory(one.story, here?.story ?? null));
-    const undoes = here?.run.lastAction ?? null;
+    const actToUndo = here?.run.lastAction ?? null;
     const undone = this.#undone.at(-1) ?? null;
-    return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, undoes, undone };
+    return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, actToUndo, undone };
   }
 
   #listen(): void {
@@ -324,6 +311,5 @@ function placeIn(to: BranchRecord, here: BranchRecord, { position, time }: Mark)
     one.parted?.from === other.id && position <= one.parted.position;
   to.run.reachTime(time);
   if (isBefore(to, here) || isBefore(here, to)) return { position, time };
-  const { begin, end } = to.run.timeline;
-  return { position: to.run.positionAt(time, begin.position, end.position), time };
+  return { position: to.run.positionOf(time), time };
 }

@@ -52,8 +52,7 @@ function planAhead(presenter: Presenter, micros: number): Mark | null {
   const { end } = run.timeline;
   const time = Math.max(shown.time, Math.min(wanted, end.time));
   const target = { position: run.positionAt(time, shown.position, end.position), time };
-  presenter.visited = target;
-  presenter.replan();
+  presenter.replan(target);
   presenter.refresh();
   return target;
 }

@@ -83,7 +83,7 @@ export class Comparison {
     // The stage draws anew whenever the board is another object.
     const board = this.#boards.get(whole) ?? { ...whole, producers };
     this.#boards.set(whole, board);
-    const happened = run.happened(position, eventsNeeded(timeline, board));
+    const happened = run.session.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
     return { ...original, timeline, position, time, board, happened, focus, caption: null, narration: null };
   }

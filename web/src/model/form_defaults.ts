@@ -34,6 +34,18 @@ export function formDefaults(
     case 'slow':
     case 'slow-disk':
       return { by: ['200ms', '0ms', '20ms', '200ms', '2s'] };
+    case 'bandwidth':
+      return { rate: ['10MB/s', '1MB/s', '10MB/s', '100MB/s', 'off'] };
+    case 'capacity':
+      return { size: ['100MB', '10MB', '100MB', '1GB', 'off'] };
+    case 'config broker':
+      return Object.fromEntries(
+        ['leader', 'follower'].map((side) => [`${side}.replication.throttled.rate`, [1e6, 1e5, 1e6, 1e7]]),
+      );
+    case 'split': {
+      const [first = '', ...others] = board.brokers.map(({ node }) => node);
+      return { side: [first], other: [others.join(',')] };
+    }
     case 'topic':
       return {
         name: [freeName('topic', topicsOf(partitions))],
@@ -51,7 +63,7 @@ export function formDefaults(
     case 'consumer':
       return { name: [freeClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
     case 'produce':
-      return { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''] };
+      return { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''], size: ['', '1KB', '100KB', '500KB'] };
     case 'rate':
       return { 'per-second': [10, 0, 1, 10, 100] };
     case 'consume':
@@ -62,7 +74,7 @@ export function formDefaults(
       return { partition: [board.consumers.find(({ node }) => node === subject)?.partitions[0]?.partition ?? ''] };
     }
     case 'reassign':
-      return { replicas: [partition?.assigned.join(',') ?? ''] };
+      return { replicas: [partition?.assigned.join(',') ?? ''], throttle: ['', '100KB/s', '1MB/s', '10MB/s'] };
     case 'retention':
       return { below: [Math.max(0, ...(partition?.replicas.map(({ highWatermark }) => highWatermark ?? 0) ?? []))] };
     case 'hold-replica':

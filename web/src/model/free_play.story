@@ -7,7 +7,7 @@ producer producer-acks-1 acks=1
 producer producer-acks-0 acks=0
 produce orders value=order from=producer-acks-0
 produce orders value=order from=producer-acks-1
-produce orders value=order count=4
+produce orders value=order count=1
 consume orders-0
 settle
 run 6s
@@ -20,5 +20,5 @@ slow b1-b3 by=190ms
 slow b2-b3 by=180ms
 run 1030ms
 begin
-say free-play "Kafka keeps three copies of this log." "Send a record and watch it travel. Then crash the leader."
+say free-play "Kafka keeps three copies of this log." "Send a record, then crash the leader."
 run 3s

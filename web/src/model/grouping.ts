@@ -1,10 +1,10 @@
 // Chooses the moments worth showing and groups the repeated ones. A cluster does most things once per replica, per partition
 // or per retry; each such series is shown as one moment with a count.
 
+import { firstWhere } from '../engine/sorted';
 import { type Moment, stopOf, type Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
 import { isInternal } from './partition_name';
-import { firstWhere } from './sorted';
 
 /** Moments that are shown as one. */
 export interface MomentGroup {

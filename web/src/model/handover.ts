@@ -50,7 +50,7 @@ export class Handover {
 
   /** Where the reel has a recording of this act. An act must not overtake one that waits. */
   placeOfRecorded(line: string): Mark | null {
-    return this.#waiting.some(isAct) ? null : (this.#presenter.run?.placeOfRecorded(line) ?? null);
+    return this.#waiting.some(isAct) ? null : (this.#presenter.run?.session.placeOfRecorded?.(line) ?? null);
   }
 
   /** The acts that wait, in a form that can be sent again. */
@@ -126,6 +126,9 @@ export class Handover {
     presenter.set(listsOf(host.engine));
     if (presenter.state.trouble?.kind === 'engine-did-not-load') presenter.set({ trouble: null });
     presenter.refresh();
+    const { deferred } = presenter;
+    presenter.deferred = null;
+    if (run !== null && deferred?.position === presenter.state.shown?.position) deferred?.work(run);
     return waited;
   }
 

@@ -14,6 +14,7 @@ export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
 export type Acks = '0' | '1' | 'all';
 
 export interface Draft {
+  size?: string;
   topic: string;
   key: string;
   value: string;

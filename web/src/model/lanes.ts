@@ -52,11 +52,9 @@ export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): L
     edges[2 * column] = Math.floor(place?.time ?? 0);
     edges[2 * column + 1] = place?.least ?? 0;
   }
-  const others = drawn(rows).map(({ place }) => place);
-  return joinRecreatedTopic(
-    run.lanes(edges, PER_MARK, rows.open === null ? [] : [rows.open, ...rows.successors], others),
-    rows,
-  );
+  const full = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
+  const others = Uint32Array.from(drawn(rows), ({ place }) => place);
+  return joinRecreatedTopic(run.session.lanes(edges, PER_MARK, full, others), rows);
 }
 
 /** A topic that was deleted and created again is drawn as one lane. */

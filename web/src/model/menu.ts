@@ -62,10 +62,10 @@ export function menuOf(
   context: MenuContext,
   commands: readonly CommandListing[],
   target: Target,
-  entered: FormValues,
+  formValues: FormValues,
 ): Menu {
   const { board } = context;
-  const sections = subjectsOf(board, target, entered)
+  const sections = subjectsOf(board, target, formValues)
     .map((subject) => ({
       subject,
       offers:
@@ -80,16 +80,16 @@ export type FormValues = Readonly<Record<string, string>>;
 
 export const enteredKey = (offer: string, field: string): string => `${offer} | ${field}`;
 
-export function fieldValue(entered: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
-  const isReplaced = replacedBy[name]?.some((other) => entered[enteredKey(key, other)]);
-  return isReplaced ? '' : (entered[enteredKey(key, name)] ?? initial);
+export function fieldValue(formValues: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
+  const isReplaced = replacedBy[name]?.some((other) => formValues[enteredKey(key, other)]);
+  return isReplaced ? '' : (formValues[enteredKey(key, name)] ?? initial);
 }
 
 /** The story line for a menu entry. */
-export function lineOf(offer: MenuEntry, entered: FormValues): string {
+export function lineOf(offer: MenuEntry, formValues: FormValues): string {
   const { command, filled, fields } = offer;
   const values = {
-    ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(entered, offer, one).trim()])),
+    ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(formValues, offer, one).trim()])),
     ...filled,
   };
   // An argument that may be positional or named is written named.
@@ -108,7 +108,7 @@ export function isPlain({ fields }: MenuEntry): boolean {
 
 // ── subjects ──
 
-function subjectsOf(board: Board, target: Target, entered: FormValues): Subject[] {
+function subjectsOf(board: Board, target: Target, formValues: FormValues): Subject[] {
   const broker = (id: number): Subject[] => named('broker', board.brokers.find((broker) => broker.id === id)?.node);
   const partition = (name: string): Subject[] => [
     ...named('partition', name),
@@ -127,7 +127,8 @@ function subjectsOf(board: Board, target: Target, entered: FormValues): Subject[
         { of: 'controller', name: target.node },
       ];
     case 'group':
-      return [{ of: 'group', name: target.name }];
+    case 'rack':
+      return [{ of: target.kind, name: target.name }];
     case 'producer':
     case 'consumer':
       return [{ of: target.kind, name: target.node }];
@@ -137,7 +138,7 @@ function subjectsOf(board: Board, target: Target, entered: FormValues): Subject[
     case 'replica':
       return [...broker(target.broker), ...partition(target.partition)];
     case 'connection':
-      return [{ of: 'connection', name: connectionName(target, entered) }];
+      return [{ of: 'connection', name: connectionName(target, formValues) }];
     case 'message':
     case 'parked':
       return [];
@@ -149,10 +150,10 @@ function named(of: string, name: string | undefined): Subject[] {
 }
 
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
-function connectionName({ from, to }: { from: string; to: string | null }, entered: FormValues): string {
+function connectionName({ from, to }: { from: string; to: string | null }, formValues: FormValues): string {
   if (to === null) return from;
-  const way = entered[own.way] ?? 'both';
-  const purpose = entered[own.purpose] ?? '';
+  const way = formValues[own.way] ?? 'both';
+  const purpose = formValues[own.purpose] ?? '';
   const ends = way === 'both' ? `${from}-${to}` : way === 'there' ? `${from}>${to}` : `${to}>${from}`;
   return purpose === '' ? ends : `${ends}:${purpose}`;
 }
@@ -245,6 +246,8 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
       filled[arg.name] = name;
     // The console has the dry run.
     if (arg.name === 'execute') filled[arg.name] = 'true';
+    if (of === 'rack' && ['broker', 'server', 'connection'].includes(arg.kind)) filled[arg.name] = `rack:${name}`;
+    if (of === 'cluster' && arg.kind === 'connection') filled[arg.name] = '';
     if (of === 'group' && arg.name === 'group') filled[arg.name] = name;
     if (of === 'connection' && arg.kind === 'connection') filled[arg.name] = name;
     if (of === 'topic' && arg.kind === 'topic') filled[arg.name] = name;

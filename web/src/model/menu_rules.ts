@@ -24,6 +24,8 @@ export function isApplicable(
       command === 'groups describe' ||
       (board.groups ?? []).some((group) => group.name === name && group.state === 'Empty')
     );
+  if (of === 'rack')
+    return board.brokers.some(({ rack, state }) => rack === name && (processCommands(state)[command] ?? true));
   const server = of === 'broker' ? [...board.brokers, ...board.controllers].find(isSubject) : undefined;
   const isLoneController = board.quorum === undefined && board.controllers.some(isSubject);
   if (isLoneController && /-disk$|^power-loss$/.test(command)) return false;

@@ -41,7 +41,7 @@ export class MetricHistory {
     const { position, time, brokers, controllers } = run.board(run.positionOf(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
-    for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.metrics(node))) {
+    for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.session.explainMetrics(node))) {
       const key = `${mbean} ${name}`;
       const others = totals.get(key) ?? 0;
       totals.set(key, name === 'MaxLag' ? Math.max(others, value) : others + value);

@@ -23,6 +23,6 @@ export function suggestionAt(run: Run, shown: Omit<Shown, 'suggestion'>): Sugges
   if (narration.urgent !== null || next === 'step' || timeline.end.time <= time) return narration.urgent;
   const moments = firstFrom(timeline.moments, position + 1);
   if (cached.get(timeline)?.moments !== moments)
-    cached.set(timeline, { moments, suggestion: run.suggestion(position) });
+    cached.set(timeline, { moments, suggestion: run.session.suggestion(position) });
   return cached.get(timeline)?.suggestion ?? null;
 }

@@ -4,7 +4,7 @@
 import type { NextTimer } from '../engine/explain';
 import type { Mark, ScheduledEvent } from '../engine/view';
 import { groupsOf, mayShowAfter } from './grouping';
-import type { Run } from './run';
+import { LOOK_AHEAD, type Run } from './run';
 
 /** Playing stopped at the end of the run. */
 export interface IdleStop {
@@ -23,7 +23,7 @@ const MIN_STEADY_SLICE_MICROS = 1_000_000;
 
 /** Extends the run by one slice at steady pace. False if it cannot go on. */
 export function extendAtSteadyPace(run: Run, rate: number): boolean {
-  return run.playOn(Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000)) || run.playOn(run.lookAheadFor);
+  return run.playOn(Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000)) || run.playOn(LOOK_AHEAD);
 }
 
 /** Searches one more slice for the next moment. */
@@ -44,12 +44,5 @@ export function searchNextMoment(run: Run, openRow: string | null): 'found' | 'n
 
 export function describeStop(run: Run, place: Mark): IdleStop {
   const timers = run.scheduledAfter(place);
-  return { at: place.time, looked: timers.next === null || run.isOver ? null : run.lookAheadFor, ...timers };
-}
-
-/** Plays on to a time, and gives the place there. */
-export function extendTo(run: Run, time: number): Mark {
-  while (run.timeline.end.time < time && run.playOn(time - run.timeline.end.time));
-  const { begin, end } = run.timeline;
-  return { position: run.positionAt(time, begin.position, end.position), time: Math.min(time, end.time) };
+  return { at: place.time, looked: timers.next === null || run.isOver ? null : LOOK_AHEAD, ...timers };
 }

@@ -52,12 +52,8 @@ export class Playback {
     const ended = forwards ? next >= this.#target : next <= this.#target;
     this.#wall = ended ? this.#target : next;
     const place = placeAt(this.#schedule, this.#wall);
-    if (place === undefined) {
-      this.#schedule = null;
-      return null;
-    }
-    if (ended) this.#schedule = null;
-    return { place, ended };
+    if (ended || place === undefined) this.#schedule = null;
+    return place === undefined ? null : { place, ended };
   }
 }
 

@@ -1,6 +1,7 @@
 // The plan for playing a run at a pace: its end, its schedule, and the moments to stop at. It is rebuilt when the run or the
 // pace changes, and only read during playback.
 
+import { firstWhere, lastWhere } from '../engine/sorted';
 import { stopOf, type Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import { freePlaySchedule, isFreePlay } from './free_play';
@@ -8,7 +9,6 @@ import { groupsOf, type MomentGroup } from './grouping';
 import { eventSchedule, type Pace, steadySchedule } from './pacing';
 import type { Run } from './run';
 import type { PlaybackSchedule } from './schedule';
-import { firstWhere } from './sorted';
 
 export interface PlaybackPlan {
   timeline: Timeline;
@@ -53,10 +53,7 @@ function planFreePlay(run: Run, open: string | null, visited: Mark | null): Play
   const { begin } = timeline;
   const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= LIVE_WEIGHT);
   const time = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time) + LIVE_TAIL;
-  const end =
-    time < timeline.end.time
-      ? { position: run.positionAt(time, begin.position, timeline.end.position), time }
-      : timeline.end;
+  const end = time < timeline.end.time ? { position: run.positionOf(time), time } : timeline.end;
   return { timeline, end, schedule: freePlaySchedule(begin, end, groups), groups, open, live: true, lesson: null };
 }
 
@@ -66,7 +63,7 @@ function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timelin
   const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL;
   if (visited !== null && visited.time > last) return visited.position > end.position ? end : visited;
   if (end.time <= last) return end;
-  return { position: run.positionAt(last, begin.position, end.position), time: last };
+  return { position: run.positionOf(last), time: last };
 }
 
 /** Where "next" leads from a position: to the next caption, or where there is none to the next moment. */
@@ -101,7 +98,7 @@ export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { positi
   if (by > 0) return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
-  return groups[firstWhere(groups, ({ place }) => !before(place)) - 1]?.place ?? timeline.begin;
+  return lastWhere(groups, ({ place }) => before(place))?.place ?? timeline.begin;
 }
 
 /** Where "back" leads: to the caption before, or after an act of the user to the moment before. */

@@ -3,9 +3,9 @@
 import type { Mark } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
 import { eventSpeeds, glide, idleRoundSchedule, type Pace, ROUTINE, steadyRates } from './pacing';
-import { describeStop, extendAtSteadyPace, extendTo, searchNextMoment } from './play_past_end';
+import { describeStop, extendAtSteadyPace, searchNextMoment } from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
-import { adjacentMoment, nextStop, stopBefore } from './playback_plan';
+import { nextStop } from './playback_plan';
 import type { Presenter } from './presenter';
 import type { Run } from './run';
 import { placeAt, type SchedulePoint, type Segment, wallOf } from './schedule';
@@ -15,7 +15,7 @@ import type { Shown, State } from './state';
 const REDUCED_MOTION_INTERVAL_MS = 250;
 
 /** The state without playback and its labels. */
-const paused: Partial<State> = { playing: null, passing: null, stopped: null };
+export const paused: Partial<State> = { playing: null, skipping: null, stopped: null };
 
 /** One press of "next" plays for at most this long, however much lies between two captions. */
 const MAX_STEP_MS = 7000;
@@ -61,7 +61,7 @@ export class Player {
     this.#showsIdleAtEnd = this.#playsPastEnd && nextStop(shown, shown.position) === null;
     this.#isShowingIdle = false;
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallOf(shown.schedule, until) - wall) / MAX_STEP_MS);
-    this.#presenter.set({ playing: direction, stopped: null, touched: true });
+    this.#presenter.set({ playing: direction, stopped: null, hasInteracted: true });
     if (isAtEnd) {
       this.#playback.stop();
       this.#paintsFirst = true;
@@ -74,7 +74,7 @@ export class Player {
 
   pause(): void {
     this.halt();
-    this.#presenter.set({ playing: null, passing: null });
+    this.#presenter.set({ playing: null, skipping: null });
     this.#presenter.speak();
   }
 
@@ -88,7 +88,7 @@ export class Player {
 
   go(place: Mark): void {
     this.halt();
-    this.#presenter.set({ ...paused, touched: true });
+    this.#presenter.set({ ...paused, hasInteracted: true });
     this.#presenter.place(place);
     this.#presenter.speak();
   }
@@ -97,9 +97,8 @@ export class Player {
   goAhead(time: number): void {
     const { run } = this.#presenter;
     if (run === null) return;
-    const place = extendTo(run, time);
-    this.#presenter.visited = place;
-    this.#presenter.replan();
+    const place = run.reachTime(time);
+    this.#presenter.replan(place);
     this.go(place);
   }
 
@@ -109,11 +108,8 @@ export class Player {
     const place = placeAt(shown.schedule, wall);
     if (place === undefined) return;
     this.halt();
-    this.#presenter.set({ ...paused, touched: true });
-    this.#presenter.place({
-      position: this.#presenter.run.positionAt(place.time, place.least, place.most),
-      time: place.time,
-    });
+    this.#presenter.set({ ...paused, hasInteracted: true });
+    this.#placeAt(place.time, place);
   }
 
   step(by: 1 | -1): void {
@@ -128,10 +124,7 @@ export class Player {
       return;
     }
     const to = { position, time: this.#presenter.timeOf(position) };
-    if (position > shown.end.position) {
-      this.#presenter.visited = to;
-      this.#presenter.replan();
-    }
+    if (position > shown.end.position) this.#presenter.replan(to);
     // Paused between two positions, the first step back is to the position itself.
     const target = by < 0 && shown.time > shown.board.time ? { position: shown.position, time: shown.board.time } : to;
     if (by < 0 || this.#presenter.state.reducedMotion || this.#presenter.state.playing !== null) {
@@ -139,13 +132,8 @@ export class Player {
       return;
     }
     this.#playback.start(glide({ position: shown.position, time: shown.time }, target), shown, 'forwards');
-    this.#presenter.set({ ...paused, touched: true });
+    this.#presenter.set({ ...paused, hasInteracted: true });
     this.#frames.request();
-  }
-
-  toMoment(by: 1 | -1): void {
-    const { shown } = this.#presenter.state;
-    if (shown !== null) this.go(adjacentMoment(shown, shown, by));
   }
 
   /** Plays to the next caption, or where there is none to the next moment; pressed again on the way, it jumps there. */
@@ -156,11 +144,6 @@ export class Player {
     if (target === null) this.play('forwards');
     else if (this.#presenter.state.playing === null) this.play('forwards', target);
     else this.go(target);
-  }
-
-  back(): void {
-    const { shown } = this.#presenter.state;
-    if (shown !== null) this.go(stopBefore(shown, shown));
   }
 
   changePace(by: 1 | -1): void {
@@ -176,7 +159,7 @@ export class Player {
     this.#presenter.replan();
     const { shown } = this.#presenter.state;
     if (shown === null) return;
-    this.#presenter.place({ position: shown.position, time: shown.time });
+    this.#presenter.refresh();
     if (this.#presenter.plan !== null) this.#playback.follow(this.#presenter.plan.schedule, shown);
   }
 
@@ -221,21 +204,17 @@ export class Player {
 
   /** Labels what playback is skipping: a long wait, or repeated moments that are shown as one. */
   #labelSkipped({ mode, from, to, group }: Segment): void {
-    const before = this.#presenter.state.passing;
+    const before = this.#presenter.state.skipping;
     const [fold, crowd] = [mode === 'fold' ? to.time - from.time : null, group ?? null];
     if (fold === (before?.fold ?? null) && crowd === (before?.crowd ?? null)) return;
-    this.#presenter.set({ passing: fold === null && crowd === null ? null : { fold, crowd } });
+    this.#presenter.set({ skipping: fold === null && crowd === null ? null : { fold, crowd } });
   }
 
   /** At the end of the schedule, playback without a target extends the run. Any other stops. */
   #finishSchedule(): void {
     const { shown, playing } = this.#presenter.state;
-    if (playing === 'forwards' && shown !== null && this.#playsPastEnd) {
-      this.#onEndReached();
-      return;
-    }
-    this.#presenter.set({ playing: null, passing: null });
-    this.#presenter.speak();
+    if (playing === 'forwards' && shown !== null && this.#playsPastEnd) this.#onEndReached();
+    else this.pause();
   }
 
   /** Starts to extend the run past its end. */
@@ -255,14 +234,13 @@ export class Player {
     if (found === 'nothing' && this.#showsIdleAtEnd && this.#playIdleRound(run, shown)) return;
     if (found === 'nothing') {
       this.#searching = false;
-      this.#presenter.set({ playing: null, passing: null, stopped: describeStop(run, shown) });
-      this.#presenter.refresh();
+      this.#presenter.refresh({ playing: null, skipping: null, stopped: describeStop(run, shown) });
       this.#presenter.speak();
       return;
     }
     if (found === 'found') {
       this.#presenter.replan();
-      this.#presenter.place({ position: shown.position, time: shown.time });
+      this.#presenter.refresh();
       this.play('forwards');
     }
     this.#frames.request();
@@ -283,9 +261,8 @@ export class Player {
     const stopped = describeStop(run, { position, time });
     const timer = stopped.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? stopped.scheduled[0];
     if (timer === undefined || stopped.looked === null) return false;
-    const to = extendTo(run, timer.time + ROUTINE);
-    this.#presenter.visited = to;
-    this.#presenter.replan();
+    const to = run.reachTime(timer.time + ROUTINE);
+    this.#presenter.replan(to);
     this.#presenter.set({ stopped });
     this.#searching = false;
     this.#isShowingIdle = true;

@@ -37,6 +37,8 @@ export class Presenter {
   #furthest: Mark = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
+  /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
+  deferred: { position: number; work(run: Run): void } | null = null;
   #cachedLanes: (Pick<Shown, 'rows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null =
     null;
   /** The part of the board that the picture needs. Compared by identity. */
@@ -68,8 +70,9 @@ export class Presenter {
     }
   }
 
-  /** Rebuilds the playback plan, after the run or the pace has changed. */
-  replan(): void {
+  /** Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place. */
+  replan(visited = this.visited): void {
+    this.visited = visited;
     if (this.run === null) return;
     this.plan = planPlayback(this.run, this.state.pace, this.openRow, this.visited);
     this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
@@ -96,12 +99,15 @@ export class Presenter {
       this.state = { ...this.state, draft: { ...this.state.draft, acks } };
     const shownTime = Math.max(run.within(position, time), board.time);
     const isNarrated = actSince(plan.timeline, position) !== null;
-    const narration = !isNew ? before.narration : isNarrated ? run.narration(position) : null;
+    const narration = !isNew ? before.narration : isNarrated ? run.session.narration(position) : null;
     const narrated = narration && (isNew ? captionOf(narration) : before.caption);
     const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
     if (position >= this.furthestPosition) this.#furthest = { position, time };
+    const { topic, key } = this.state.draft;
+    const happened = isNew ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.happened;
     const shown: Omit<Shown, 'suggestion'> = {
+      ...(isNew ? this.#sidePanel(run, board, focus) : before),
       ...plan,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
@@ -114,17 +120,20 @@ export class Presenter {
       narration,
       caption: narrated ?? captionAt(plan.timeline, position),
       focus,
-      happened: isNew ? run.happened(position, eventsNeeded(plan.timeline, board)) : before.happened,
-      ...(isNew ? this.#sidePanel(run, board, focus) : sideOf(before)),
+      happened,
       printed: this.#printed(plan, board, position),
-      aim: this.#partitionForKey(run),
+      keyPartition: key === '' ? null : (run.session.partitionFor(topic, key) ?? null),
       ledger: this.#ledger(isNew ? null : before.ledger),
       next: this.#nextKind(plan, position),
     };
     this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
     // During playback, screen readers also get the narration of the user's act.
-    if (narrated !== null && this.state.playing === 'forwards' && !this.state.spoken.startsWith(narrated.headline))
-      this.set({ spoken: `${narrated.headline} ${narrated.text}` });
+    if (
+      narrated !== null &&
+      this.state.playing === 'forwards' &&
+      !this.state.announcement.startsWith(narrated.headline)
+    )
+      this.set({ announcement: `${narrated.headline} ${narrated.text}` });
   }
 
   /** Cached until the schedule or the visible rows change. */
@@ -138,8 +147,9 @@ export class Presenter {
     return this.#cachedLanes;
   }
 
-  /** Derives the state again at the same place. */
-  refresh(): void {
+  /** Applies a change, if any, and derives the state again at the same place. */
+  refresh(change?: Partial<State>): void {
+    if (change !== undefined) this.set(change);
     const { shown } = this.state;
     if (shown !== null) this.place({ position: shown.position, time: shown.time });
   }
@@ -147,26 +157,25 @@ export class Presenter {
   select(selected: Entity | null): void {
     const { tab } = this.state;
     const nextTab = selected === null ? (tab === 'inspector' ? 'happened' : tab) : tab === 'why' ? tab : 'inspector';
-    this.set({ selected, also: [], adding: false, asked: null, tab: nextTab });
-    this.ask();
+    this.updatePanels({ selected, alsoSelected: [], isAddingToSelection: false, userQuestion: null, tab: nextTab });
   }
 
   /** Toggles a process in the selection. Only brokers and controllers can be selected together. */
   selectAlso(entity: Entity): void {
-    const { selected, also } = this.state;
+    const { selected, alsoSelected } = this.state;
     if (selected === null || !isServer(selected) || !isServer(entity)) {
       this.select(entity);
       return;
     }
-    const all = [selected, ...also];
+    const all = [selected, ...alsoSelected];
     const others = all.filter((one) => !sameEntity(one, entity));
     const [first = null, ...rest] = others.length < all.length ? others : [...all, entity];
-    this.set({ selected: first, also: rest, asked: null });
-    this.ask();
+    this.updatePanels({ selected: first, alsoSelected: rest, userQuestion: null });
   }
 
-  /** Updates answers, lanes and the running log after the selection or the question changed, or the side opened. */
-  ask(): void {
+  /** Applies a change of the selection, the question or the open panels, and updates answers, lanes and the log for it. */
+  updatePanels(change: Partial<State>): void {
+    this.set(change);
     const { run, plan } = this;
     const { shown } = this.state;
     if (shown === null || run === null || plan === null) return;
@@ -184,9 +193,9 @@ export class Presenter {
   speak(): void {
     const { shown } = this.state;
     if (shown === null || this.run === null) return;
-    const lines = this.run.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
+    const lines = this.run.session.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
     const caption = captionMarking(shown.timeline, shown.position) ?? null;
-    this.set({ spoken: spokenMoment(shown.time, caption, lines) });
+    this.set({ announcement: spokenMoment(shown.time, caption, lines) });
   }
 
   timeOf(position: number): number {
@@ -197,11 +206,6 @@ export class Presenter {
     const { stories, story } = this.state;
     const i = stories.findIndex(({ name }) => name === story?.name);
     return i < 0 ? undefined : stories[i + 1];
-  }
-
-  #partitionForKey(run: Run): number | null {
-    const { topic, key } = this.state.draft;
-    return key === '' ? null : (run.partitionFor(topic, key) ?? null);
   }
 
   /** At the position that the board was asked for last. */
@@ -216,7 +220,9 @@ export class Presenter {
   /** At the position of the last board. `known` is a cached result. */
   #ledger(known: ExplainedLedger | null): ExplainedLedger | null {
     const { ledger } = this.state;
-    return ledger === null || this.run === null ? null : (known ?? this.run.explainLedger(ROWS, ledger.row));
+    return ledger === null || this.run === null
+      ? null
+      : (known ?? this.run.session.explainLedger(ROWS, ledger.row?.producer, ledger.row?.n));
   }
 
   /** Expands a row of the open ledger, or none. */
@@ -236,23 +242,23 @@ export class Presenter {
   /** Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again. */
   #log(run: Run, position: number): Shown['log'] {
     const { shown } = this.state;
-    const lastEvent = run.happened(position, 1).at(-1)?.position;
+    const lastEvent = run.session.happened(position, 1).at(-1)?.position;
     const isSame = shown?.timeline === run.timeline && shown.log.at(-1)?.lastPosition === lastEvent;
-    return isSame ? shown.log : run.log(position, LOG_LINES);
+    return isSame ? shown.log : run.session.log(position, LOG_LINES);
   }
 
   /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
   #sidePanel(run: Run, board: Board, focus: readonly string[]): SidePanel {
-    const { selected, asked, openPartition, sideOpen } = this.state;
+    const { selected, userQuestion, openPartition, sideOpen } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspected: null, metrics: [] };
     const log = this.#log(run, board.position);
-    const inspected = selected === null ? null : run.inspect(board.position, this.viewport, selected);
+    const inspected = selected === null ? null : run.session.inspect(board.position, this.viewport, selected);
     const open = partitionInView(board, selected, openPartition, focus);
-    let question = asked ?? inspected?.questions[0]?.question ?? null;
-    let answer = question === null ? null : run.answer(question);
+    let question = userQuestion ?? inspected?.questions[0]?.question ?? null;
+    let answer = question === null ? null : run.session.answer(question);
     if (!answer?.chain.length && open !== null) {
       question = { kind: 'high-watermark', partition: open.name };
-      answer = run.answer(question);
+      answer = run.session.answer(question);
     }
     return { log, question, answer, inspected, metrics: metricsOf(run, selected) };
   }
@@ -260,17 +266,9 @@ export class Presenter {
 
 type SidePanel = Pick<Shown, 'log' | 'question' | 'answer' | 'inspected' | 'metrics'>;
 
-const sideOf = ({ log, question, answer, inspected, metrics }: SidePanel): SidePanel => ({
-  log,
-  question,
-  answer,
-  inspected,
-  metrics,
-});
-
 function metricsOf(run: Run, selected: Entity | null): ExplainedMetric[] {
-  if (selected?.kind === 'broker') return run.metrics(`b${selected.id}`);
-  return selected?.kind === 'controller' ? run.metrics(selected.node) : [];
+  if (selected?.kind === 'broker') return run.session.explainMetrics(`b${selected.id}`);
+  return selected?.kind === 'controller' ? run.session.explainMetrics(selected.node) : [];
 }
 
 export function isServer({ kind }: { kind: string }): boolean {

@@ -1,37 +1,12 @@
 // An engine session, with the story and actions needed to rebuild it in a fresh engine.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
-import type {
-  Answer,
-  Arg,
-  DiagramLine,
-  ExplainedLedger,
-  ExplainedMetric,
-  InspectorContent,
-  LogLine,
-  Narration,
-  NextTimer,
-  Printed,
-  Suggestion,
-} from '../engine/explain';
-import type { Question } from '../engine/question';
+import type { NextTimer, Printed } from '../engine/explain';
 import { mergeTimeline, type Timeline } from '../engine/timeline';
-import type {
-  ActMark,
-  Board,
-  ConfigView,
-  Lanes,
-  Ledger,
-  Mark,
-  MomentKindView,
-  RunExtension,
-  ScheduledEvent,
-  TimedEvent,
-} from '../engine/view';
+import type { ActMark, Board, Mark, MomentKindView, RunExtension, ScheduledEvent } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { emptyViewport } from '../engine/viewport';
 import { actsAfter, lastAct } from './branch';
-import type { Entity } from './entity';
 import { freeOnFailure, opening, PIECE, reaching, runToEnd, trying, type Work } from './work';
 
 export interface Act {
@@ -51,7 +26,7 @@ export type EngineCall = TriedLine | { until: number };
 type TriedLine = { position: number; line: string };
 
 /** How far event pace searches for the next moment (µs of model time). */
-const LOOK_AHEAD = 360_000_000;
+export const LOOK_AHEAD = 360_000_000;
 /** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
 const MIN_SLICE = 5_000_000;
 const MAX_SLICE = 20_000_000;
@@ -82,9 +57,9 @@ export class Run {
   #acts: readonly Act[] = [];
   #kinds: readonly MomentKindView[] | null = null;
   /** The run has reached its limit, or nothing is scheduled. */
-  #isOver = false;
-  #pendingCall: EngineCall | null = null;
-  readonly lookAheadFor = LOOK_AHEAD;
+  isOver = false;
+  /** The call during which the engine panicked. The next call replaces it. */
+  pendingCall: EngineCall | null = null;
 
   constructor(engine: Engine, story: string, byHand = '', session: Session | null = engine.open(story, byHand)) {
     this.#engine = engine;
@@ -109,15 +84,11 @@ export class Run {
 
   /** An independent copy of the run. */
   fork(): Run {
-    const fork = new Run(this.#engine, this.story, this.#byHand, this.#session.fork());
+    const fork = new Run(this.#engine, this.story, this.#byHand, this.session.fork());
     fork.#acts = this.#acts;
     fork.#timeline = this.timeline;
     fork.#timelineValidUntil = this.#timelineValidUntil;
     return fork;
-  }
-
-  get isOver(): boolean {
-    return this.#isOver;
   }
 
   get acts(): readonly Act[] {
@@ -136,7 +107,7 @@ export class Run {
 
   get timeline(): Timeline {
     if (this.#timeline === null || this.#timelineValidUntil < Number.POSITIVE_INFINITY) {
-      this.#timeline = this.#readTimeline(this.#session, this.#timeline, this.#timelineValidUntil);
+      this.#timeline = this.#readTimeline(this.session, this.#timeline, this.#timelineValidUntil);
       this.#timelineValidUntil = Number.POSITIVE_INFINITY;
     }
     return this.#timeline;
@@ -145,7 +116,7 @@ export class Run {
   /** Cached until the position or the request changes. */
   board(position: number, viewport: Viewport): Board {
     if (this.#board?.position !== position || this.#viewport !== viewport) {
-      this.#board = this.#session.board(position, viewport);
+      this.#board = this.session.board(position, viewport);
       this.#viewport = viewport;
     }
     return this.#board;
@@ -154,143 +125,64 @@ export class Run {
   /** The last position whose time is not after `time`, between two positions. */
   positionAt(time: number, least: number, most: number): number {
     if (least >= most) return least;
-    return Math.min(most, Math.max(least, this.#session.positionAt(Math.floor(time)).position));
+    return Math.min(most, Math.max(least, this.session.positionAt(Math.floor(time)).position));
   }
 
   /** The last position of what has been played whose time is not after `time`. The session then stands there. */
   positionOf(time: number): number {
-    return Math.max(this.timeline.begin.position, this.#session.positionAt(Math.floor(time)).position);
+    return Math.max(this.timeline.begin.position, this.session.positionAt(Math.floor(time)).position);
   }
 
   /** Whether the position can be shown: a reel does not have every one. */
   holds(position: number): boolean {
-    return this.#session.holds?.(position) ?? true;
-  }
-
-  /** Where the reel has a recording of this act, if it has one. */
-  placeOfRecorded(line: string): Mark | null {
-    return this.#session.placeOfRecorded?.(line) ?? null;
+    return this.session.holds?.(position) ?? true;
   }
 
   /** Clamps a time to the span that a position covers. On a reel the next position may be missing. */
   within(position: number, time: number): number {
-    const lasts = this.#session.lasts?.(position);
+    const lasts = this.session.lasts?.(position);
     return lasts === undefined ? time : Math.min(time, lasts - 1);
-  }
-
-  happened(position: number, count: number): TimedEvent[] {
-    return this.#session.happened(position, count);
-  }
-
-  log(position: number, count: number): LogLine[] {
-    return this.#session.log(position, count);
-  }
-
-  exportText(from: number, to: number): Arg[] {
-    return this.#session.exportText(from, to);
-  }
-
-  exportDiagram(from: number, to: number, routine: boolean): DiagramLine[] {
-    return this.#session.exportDiagram(from, to, routine);
-  }
-
-  answer(question: Question): Answer | null {
-    return this.#session.answer(question);
-  }
-
-  inspect(position: number, viewport: Viewport, entity: Entity): InspectorContent | null {
-    return this.#session.inspect(position, viewport, entity);
-  }
-
-  narration(position: number): Narration | null {
-    return this.#session.narration(position);
-  }
-
-  suggestion(position: number): Suggestion | null {
-    return this.#session.suggestion(position);
-  }
-
-  metrics(process: string): ExplainedMetric[] {
-    return this.#session.explainMetrics(process);
-  }
-
-  explainLedger(newest: number, expanded: { producer: string; n: number } | null): ExplainedLedger {
-    return this.#session.explainLedger(newest, expanded?.producer, expanded?.n);
-  }
-
-  ledger(newest: number): Ledger {
-    return this.#session.ledger(newest);
-  }
-
-  configs(): ConfigView[] {
-    return this.#session.configs();
-  }
-
-  partitionFor(topic: string, key: string): number | undefined {
-    return this.#session.partitionFor(topic, key);
   }
 
   /** Empty if the line names something that does not exist at this position. */
   print(line: string): Printed[] {
     try {
-      return this.#session.print(line);
+      return this.session.print(line);
     } catch (error) {
       if (isStoryError(error)) return [];
       throw error;
     }
   }
 
-  /** For the console's shell, which reads the session at the position on screen. */
-  withSession<T>(work: (session: Session) => T): T {
-    return work(this.#session);
-  }
-
-  lanes(edges: Float64Array, perMark: number, full: readonly number[], others: readonly number[]): Lanes {
-    return this.#session.lanes(edges, perMark, Uint32Array.from(full), Uint32Array.from(others));
-  }
-
   /** The pending timers at a place, and the most notable one in words. */
   scheduledAfter({ position, time }: Mark): { scheduled: ScheduledEvent[]; next: NextTimer | null } {
     this.board(position, this.#viewport ?? emptyViewport);
     this.#board = null;
-    return { scheduled: this.#session.scheduled(), next: this.#session.nextTimer(time) };
+    return { scheduled: this.session.scheduled(), next: this.session.nextTimer(time) };
   }
 
   digest(position: number): string {
     // Planning moves the session, so seek back even if the board is cached.
-    this.#session.board(position, emptyViewport);
-    return this.#session.digest();
+    this.session.board(position, emptyViewport);
+    return this.session.digest();
   }
 
   /** The outcome digest at a place, and how many later positions have the same time. */
   outcomeAt({ position, time }: Mark): { outcome: string; back: number } {
-    const last = this.#session.positionAt(Math.floor(time)).position;
+    const last = this.session.positionAt(Math.floor(time)).position;
     // `positionAt` moved the session, so seek back even if the board is cached.
-    this.#session.board(position, emptyViewport);
-    return { outcome: this.#session.outcomeDigest(), back: Math.max(0, last - position) };
-  }
-
-  written(): RunSource {
-    return { text: this.story, byHand: this.byHand() };
-  }
-
-  text(): string {
-    return this.#session.text();
+    this.session.board(position, emptyViewport);
+    return { outcome: this.session.outcomeDigest(), back: Math.max(0, last - position) };
   }
 
   /** All the user's actions, including those that came with a link. */
   byHand(): string {
-    return this.#session.byHand();
+    return this.session.byHand();
   }
 
-  /** Throws a `StoryError` and leaves the run as it was when the line is wrong. */
-  act(position: number, line: string): Mark {
-    return this.adoptStyle(runToEnd(this.trying(position, line)));
-  }
-
-  /** The long part of `act`. It leaves the run as it is. */
+  /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
   *trying(position: number, line: string): Work<PlayedAct> {
-    const session = this.#session;
+    const session = this.session;
     let panicked = false;
     try {
       return { position, line, copy: yield* trying(session, position, line) };
@@ -298,11 +190,11 @@ export class Run {
       panicked = !isStoryError(error);
       throw error;
     } finally {
-      this.#pendingCall = panicked ? { position, line } : null;
+      this.pendingCall = panicked ? { position, line } : null;
     }
   }
 
-  adoptStyle({ position, line, copy }: PlayedAct): Mark {
+  adopt({ position, line, copy }: PlayedAct): Mark {
     this.forgetAhead();
     const end = this.#recordingCall({ position, line }, (session) => session.finishAct(position, copy));
     this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line }];
@@ -313,34 +205,29 @@ export class Run {
   /** Goes back to a position, as if nothing had been done after it. */
   undoTo(position: number): void {
     this.forgetAhead();
-    const end = this.#session.undoTo(position);
+    const end = this.session.undoTo(position);
     this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line: null }];
     this.#changedFrom(Math.min(position, end.position));
   }
 
   // ── panics ──
 
-  /** The call during which the engine panicked. The next call replaces it. */
-  get tried(): EngineCall | null {
-    return this.#pendingCall;
-  }
-
   #recordingCall<T>(tried: EngineCall, work: (session: Session) => T): T {
-    const session = this.#session;
-    this.#pendingCall = tried;
+    const session = this.session;
+    this.pendingCall = tried;
     try {
       const done = work(session);
-      this.#pendingCall = null;
+      this.pendingCall = null;
       return done;
     } catch (error) {
-      if (isStoryError(error)) this.#pendingCall = null;
+      if (isStoryError(error)) this.pendingCall = null;
       throw error;
     }
   }
 
   /** The user's actions, followed by the line that caused the panic. */
   byHandWith({ position, line }: TriedLine): string {
-    const fork = this.#session.fork();
+    const fork = this.session.fork();
     // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
     const lines = fork.byHand().split('\n');
@@ -352,18 +239,25 @@ export class Run {
 
   /** Extends the run by this much model time. False if nothing is scheduled or the run is at its limit. */
   playOn(micros: number): boolean {
-    this.forgetAhead();
-    const before = this.timeline.end.position;
-    const until = this.timeline.end.time + micros;
-    const { end, over } = this.#recordingCall({ until }, (session) => session.runOn(micros));
-    this.#changedFrom(before);
-    this.#isOver = over;
-    return end.position > before;
+    const { end } = this.timeline;
+    return this.#extend(end, end.time + micros).end.position > end.position;
   }
 
-  /** Plays on until a time (µs) has come, or until nothing is scheduled before it. */
-  reachTime(time: number): void {
+  /** Plays from the run's end towards a time (µs), for a bounded number of steps. */
+  #extend(end: Mark, until: number): RunExtension {
+    this.forgetAhead();
+    const played = this.#recordingCall({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
+    this.#changedFrom(end.position);
+    this.isOver = played.over;
+    return played;
+  }
+
+  /** Plays on until a time (µs) has come, or until nothing is scheduled before it. Returns the nearest place in the run. */
+  reachTime(time: number): Mark {
     runToEnd(this.reachingTime(time));
+    const { begin, end } = this.timeline;
+    const at = Math.min(Math.max(begin.time, time), end.time);
+    return { position: this.positionOf(at), time: at };
   }
 
   *reachingTime(time: number): Work {
@@ -372,11 +266,7 @@ export class Run {
     // The stride (µs) adapts, so that each takes about one piece of work.
     for (let stride = 100_000; played.time < time && !played.over; ) {
       const { end } = played;
-      const until = Math.ceil(Math.min(time, played.time + stride));
-      this.forgetAhead();
-      played = this.#recordingCall({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
-      this.#changedFrom(end.position);
-      this.#isOver = played.over;
+      played = this.#extend(end, Math.ceil(Math.min(time, played.time + stride)));
       const steps = played.end.position - end.position;
       stride = steps < PIECE ? 2 * stride : Math.ceil((stride * PIECE) / steps);
       if (steps > PIECE / 2) yield Math.floor((100 * (played.time - from.time)) / (time - from.time));
@@ -388,10 +278,10 @@ export class Run {
     const before = this.timeline.end.position;
     if (position <= before) return;
     this.forgetAhead();
-    let played = this.#session.reach(position);
-    while (played.end.position < position && !played.over) played = this.#session.reach(position);
+    let played = this.session.reach(position);
+    while (played.end.position < position && !played.over) played = this.session.reach(position);
     this.#changedFrom(before);
-    this.#isOver = played.over;
+    this.isOver = played.over;
   }
 
   /**
@@ -400,7 +290,7 @@ export class Run {
    */
   lookAhead(): Timeline | null {
     const { end } = this.timeline;
-    this.#ahead ??= { session: this.#session.fork(), played: { end, time: end.time, over: false } };
+    this.#ahead ??= { session: this.session.fork(), played: { end, time: end.time, over: false } };
     const { session, played } = this.#ahead;
     const looked = played.time - end.time;
     if (played.over || looked >= LOOK_AHEAD) return null;
@@ -415,12 +305,12 @@ export class Run {
   keepAhead(): void {
     if (this.#ahead === null) return;
     const before = this.timeline.end.position;
-    free(this.#session);
+    free(this.session);
     this.#loaded = this.#ahead.session;
     const { over } = this.#ahead.played;
     this.#ahead = null;
     this.#changedFrom(before);
-    this.#isOver = over;
+    this.isOver = over;
   }
 
   forgetAhead(): void {
@@ -462,7 +352,8 @@ export class Run {
     this.#savedByHand = byHand;
   }
 
-  get #session(): Session {
+  /** Replays the run first if it is unloaded. Callers may read the session, but change it only through this class. */
+  get session(): Session {
     return this.#loaded ?? runToEnd(this.loading());
   }
 
@@ -491,7 +382,7 @@ export class Run {
 
   /** Invalidates what is cached after this position. */
   #changedFrom(position: number): void {
-    this.#isOver = false;
+    this.isOver = false;
     this.#timelineValidUntil = Math.min(this.#timelineValidUntil, position);
     this.#board = null;
   }

@@ -2,27 +2,27 @@
 // written with a delay.
 
 import type { ActMark, Mark } from '../engine/view';
-import type { StoryHead } from './branch';
-import { type ForkPoint, lastAct } from './branch';
+import type { Branch, StoryHead } from './branch';
+import { lastAct } from './branch';
 import type { Intent } from './intent';
+import type { Run } from './run';
 import type { State } from './state';
 
-export interface SavedBranch {
-  id: number;
+/** What a branch has besides its story and its run. */
+export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'parted'> {
+  /** The user's actions after the fork, as of when it was left. */
+  acts: readonly ActMark[];
+  /** Where it was left, and the furthest position that was shown. */
+  at: Mark;
+  seen: number;
+  /** Made by undo. It is a prefix of another branch, so it is not listed. */
+  isPrefix: boolean;
+}
+
+export interface SavedBranch extends BranchFields, ReturnType<Run['saved']> {
   /** Indexes into `heads` and `texts`, which most branches share. */
   head: number;
   text: number;
-  /** As `Session.byHand` writes it. */
-  byHand: string;
-  /** The last position that had been computed. */
-  played: number;
-  title: string | null;
-  parted: ForkPoint | null;
-  acts: readonly ActMark[];
-  at: Mark;
-  /** The furthest position that was shown. */
-  seen: number;
-  isPrefix: boolean;
 }
 
 export interface SavedBranches {

@@ -1,9 +1,9 @@
 // A schedule maps wall time to places in the run and back, as a chain of linear segments. Playback moves along it in either
 // direction, and the scrubber and the lanes are drawn along it.
 
+import { firstWhere } from '../engine/sorted';
 import type { Mark } from '../engine/view';
 import type { MomentGroup } from './grouping';
-import { firstWhere } from './sorted';
 
 export type SegmentMode =
   /** Model time passes: messages travel. */
@@ -64,18 +64,9 @@ export class ScheduleBuilder {
   /** Adds a pause at a moment. */
   hold(group: MomentGroup, wall: number): void {
     if (wall <= 0) return;
-    const { place } = group;
-    const segment: Segment = {
-      mode: 'hold',
-      from: place,
-      to: place,
-      most: place.position,
-      starts: this.#wall,
-      ends: this.#wall + wall,
-    };
-    this.#segments.push(group.count > 1 ? { ...segment, group } : segment);
-    this.#wall += wall;
-    this.#place = place;
+    this.#place = group.place;
+    this.go('hold', group.place, wall);
+    if (group.count > 1) (this.#segments.at(-1) as Segment).group = group;
   }
 
   build(): PlaybackSchedule {

@@ -135,7 +135,7 @@ export function* preparing(run: Run, time: number): Work {
 }
 
 /** Unlike a timer, a message is neither delayed when nested nor throttled in a background tab. */
-function inNextTask(work: () => void): void {
+export function inNextTask(work: () => void): void {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = () => {
     port1.close();

@@ -88,7 +88,7 @@ function restartWith(all: PartitionView[]): string {
     .replace(WELCOME, RESTARTED);
 }
 
-const WELCOME = '"Kafka keeps three copies of this log." "Send a record and watch it travel. Then crash the leader."';
+const WELCOME = '"Kafka keeps three copies of this log." "Send a record, then crash the leader."';
 const RESTARTED =
   '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
 

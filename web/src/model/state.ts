@@ -70,7 +70,7 @@ export interface Shown extends PlaybackPlan {
   /** Null while the ledger is closed. */
   ledger: ExplainedLedger | null;
   /** The partition that the produce form's key hashes to; null without a key. */
-  aim: number | null;
+  keyPartition: number | null;
   /** What *Next* does. */
   next: 'step' | 'story' | 'play-on';
 }
@@ -84,158 +84,97 @@ export interface OpenMenu {
   error: StoryError | null;
 }
 
-export interface State {
-  stories: StoryListing[];
-  commands: CommandListing[];
+/** The initial values are those before any story is open. A state is never changed: the presenter replaces it by a copy. */
+export class State {
+  stories: StoryListing[] = [];
+  commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
-  purposes: string[];
+  purposes: string[] = [];
   /** The rules that events follow, and those of them that can be switched off. */
-  rules: { statement: EventRule[]; switches: RuleListing[] };
-  story: StoryHead | null;
-  shown: Shown | null;
-  trouble: Trouble | null;
+  rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
+  story: StoryHead | null = null;
+  shown: Shown | null = null;
+  trouble: Trouble | null = null;
   /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
-  faultLink: string | null;
-  playing: Direction | null;
-  pace: Pace;
+  faultLink: string | null = null;
+  playing: Direction | null = null;
+  pace: Pace = { kind: 'event', speed: 1 };
   /** What playback is skipping: a wait of `fold` µs, or a group of moments that are shown as one. */
-  passing: { fold: number | null; crowd: MomentGroup | null } | null;
+  skipping: { fold: number | null; crowd: MomentGroup | null } | null = null;
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
-  stopped: IdleStop | null;
+  stopped: IdleStop | null = null;
   /** The user has played or moved in this story. */
-  touched: boolean;
+  hasInteracted = false;
   /** A story that is not shipped was opened at the end of its setup. */
-  openedAtSetUp: boolean;
+  openedAtSetUp = false;
   /** The story on screen was opened by a link. */
-  fromLink: boolean;
-  selected: Entity | null;
+  fromLink = false;
+  selected: Entity | null = null;
   /** Brokers and controllers selected together with it, to act on all. */
-  also: readonly Entity[];
+  alsoSelected: readonly Entity[] = [];
   /** The next process that is chosen on the stage is selected as well, instead of opening its menu. */
-  adding: boolean;
+  isAddingToSelection = false;
   /** The user's question, which replaces the default one. */
-  asked: Question | null;
-  openPartition: string | null;
+  userQuestion: Question | null = null;
+  openPartition: string | null = null;
   /** The first of the other partitions that is visible in the time line. */
-  firstLane: number;
+  firstLane = 0;
   /** The details: lanes in the time bar, and the panels beside the picture. */
-  lanesOpen: boolean;
-  sideOpen: boolean;
+  lanesOpen = false;
+  sideOpen = false;
   /** Whether the overview of all partitions is shown; null until the user chooses. */
-  overview: boolean | null;
+  overview: boolean | null = null;
   /** The stage's layer of offsets, metadata and single messages. */
-  internals: boolean;
-  menu: OpenMenu | null;
+  internals = false;
+  menu: OpenMenu | null = null;
   /** What was put into menus' forms; it stays when a menu closes. */
-  entered: FormValues;
-  console: OpenConsole | null;
+  formValues: FormValues = {};
+  console: OpenConsole | null = null;
   /** The rule whose popover is open, and its anchor. */
-  rule: { name: string; at: ScreenRect } | null;
-  ledger: OpenLedger | null;
+  rule: { name: string; at: ScreenRect } | null = null;
+  ledger: OpenLedger | null = null;
   /** The runs that one can go to, the one on screen among them. */
-  branches: Branch[];
+  branches: Branch[] = [];
   /** The branch on screen; `compared` is the one shown before it. */
-  branch: number | null;
-  compared: number | null;
+  branch: number | null = null;
+  compared: number | null = null;
   /** The first line of the action that undo takes back. */
-  undoes: ActMark | null;
+  actToUndo: ActMark | null = null;
   /** The branch that redo returns to. */
-  undone: number | null;
-  draft: Draft;
-  draftError: StoryError | null;
-  tab: Tab;
-  helpOpen: boolean;
-  metricsOpen: boolean;
-  findingLoss: { paste?: string } | null;
+  undone: number | null = null;
+  draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };
+  draftError: StoryError | null = null;
+  tab: Tab = 'happened';
+  helpOpen = false;
+  metricsOpen = false;
+  findingLoss: { paste?: string } | null = null;
   /** The story finder is open. */
-  finding: boolean;
+  finderOpen = false;
   /** The course is open: empty for its list, or the name of a level that is no story. */
-  learn: string | null;
+  learn: string | null = null;
   /** "Your cluster" is shown in the place of the stage. */
-  clusterOpen: boolean;
-  pasted: PastedContent | null;
+  clusterOpen = false;
+  pasted: PastedContent | null = null;
   /** The run is compared with a changed one, in the place of the stage. */
-  whatIf: WhatIfRequest | null;
+  whatIf: WhatIfRequest | null = null;
   /** The dialog with links and exports is open. */
-  sharing: boolean;
+  sharing = false;
   /** The dialog that changes the run as a whole is open. */
-  editing: Editing | null;
-  idleMessages: boolean;
+  editing: Editing | null = null;
+  idleMessages = false;
   /** How far each log is flushed is marked on the stage. */
-  diskLayer: boolean;
-  reducedMotion: boolean;
+  diskLayer = false;
+  reducedMotion = false;
   /** An intent is waiting for a download. */
-  waiting: boolean;
+  waiting = false;
   /** How many of the waiting intents are acts. */
-  actsWaiting: number;
+  actsWaiting = 0;
   /** A part of the page that the user waits for. */
-  loading: Part | null;
+  loading: Part | null = null;
   /** Percent computed of a long run that is being opened. */
-  opening: number | null;
+  opening: number | null = null;
   /** For the live region: changes on step, pause and stop only. */
-  spoken: string;
+  announcement = '';
 }
 
-export const initialState: State = {
-  stories: [],
-  commands: [],
-  purposes: [],
-  rules: { statement: [], switches: [] },
-  story: null,
-  shown: null,
-  trouble: null,
-  faultLink: null,
-  playing: null,
-  pace: { kind: 'event', speed: 1 },
-  passing: null,
-  stopped: null,
-  touched: false,
-  openedAtSetUp: false,
-  fromLink: false,
-  selected: null,
-  also: [],
-  adding: false,
-  asked: null,
-  openPartition: null,
-  firstLane: 0,
-  lanesOpen: false,
-  sideOpen: false,
-  overview: null,
-  internals: false,
-  menu: null,
-  entered: {},
-  console: null,
-  rule: null,
-  ledger: null,
-  branches: [],
-  branch: null,
-  compared: null,
-  undoes: null,
-  undone: null,
-  draft: { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' },
-  draftError: null,
-  tab: 'happened',
-  helpOpen: false,
-  metricsOpen: false,
-  findingLoss: null,
-  finding: false,
-  learn: null,
-  clusterOpen: false,
-  pasted: null,
-  whatIf: null,
-  sharing: false,
-  editing: null,
-  idleMessages: false,
-  diskLayer: false,
-  reducedMotion: false,
-  waiting: false,
-  actsWaiting: 0,
-  loading: null,
-  opening: null,
-  spoken: '',
-};
-
-/** The views that stay open in the next story. The overview is reset, because it depends on the size of the cluster. */
-export function openedViews({ lanesOpen, sideOpen, internals }: State): Partial<State> {
-  return { lanesOpen, sideOpen, internals, overview: null };
-}
+export const initialState = new State();

@@ -17,7 +17,8 @@ import { Handover } from './handover';
 import type { Intent } from './intent';
 import type { OpenedLink } from './link_content';
 import { LinkOpener } from './link_opener';
-import { Menus } from './menus';
+import { openMenu } from './open_menu';
+import { adjacentMoment, stopBefore } from './playback_plan';
 import { Player } from './player';
 import { Presenter } from './presenter';
 import type { EngineCall, Run, RunSource } from './run';
@@ -43,10 +44,10 @@ export class Store {
   readonly #opener: StoryOpener;
   readonly #links: LinkOpener;
   readonly #actions: Actions;
-  readonly #menus: Menus;
   readonly #handover: Handover;
   #stopListening: () => void;
-  #tried: EngineCall | null = null;
+  /** The call during which the engine panicked. */
+  failedCall: EngineCall | null = null;
 
   constructor(host: EngineHost, show: (state: State) => void, reducedMotion = false, storage = noStorage) {
     this.storage = storage;
@@ -66,11 +67,12 @@ export class Store {
       },
       (work, host) => this.#withPanicRecovery(work, host),
     );
+    const parts = [this.#presenter, this.#player, this.#branches, this.#slices] as const;
+    this.#opener = new StoryOpener(...parts);
     // Only the full page has a storage.
-    this.#opener = new StoryOpener(this.#presenter, this.#player, this.#branches, this.#slices, storage !== noStorage);
-    this.#links = new LinkOpener(this.#presenter, this.#player, this.#opener, this.#branches, this.#slices);
-    this.#actions = new Actions(this.#presenter, this.#player, this.#branches, this.#slices);
-    this.#menus = new Menus(this.#presenter, this.#player, this.#actions);
+    this.#opener.isPage = storage !== noStorage;
+    this.#links = new LinkOpener(...parts);
+    this.#actions = new Actions(...parts);
     this.#stopListening = host.onRestart(() => this.#rebuild());
   }
 
@@ -83,7 +85,7 @@ export class Store {
   }
 
   get storyText(): string | null {
-    return this.#withPanicRecovery(() => this.#presenter.run?.text() ?? null) ?? null;
+    return this.#withPanicRecovery(() => this.#presenter.run?.session.text() ?? null) ?? null;
   }
 
   /** The picture needs another part of the board. */
@@ -93,40 +95,38 @@ export class Store {
     this.refresh();
   }
 
-  open(wanted: StoryRequest, at: string | null = null): void {
-    this.#withPanicRecovery(() => this.#opener.open(wanted, at));
+  open(request: StoryRequest, at: string | null = null): void {
+    this.#withPanicRecovery(() => this.#opener.open(request, at));
   }
 
   /** Opens a story on a reel or in the engine. */
-  openIn(host: EngineHost, wanted: StoryRequest, at: string | null = null): void {
-    this.#switchHost(host);
+  openIn(host: EngineHost, request: StoryRequest, at: string | null = null): void {
     this.#withPanicRecovery(() => {
-      this.#handover.forget();
-      this.#opener.open(wanted, at);
-    });
+      this.#startOn(host);
+      this.#opener.open(request, at);
+    }, host);
   }
 
-  /** The list of stories arrives after the first picture. */
-  set stories(stories: State['stories']) {
-    this.#presenter.set({ stories });
+  /** Sets what does not come from the run or from an intent. */
+  set(change: Partial<Pick<State, 'stories' | 'faultLink' | 'reducedMotion'>>): void {
+    this.#presenter.set(change);
+  }
+
+  /** Whether the story is somebody's own cluster, whose names must not reach a link unasked. */
+  get showsPastedNames(): boolean {
+    return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
   openLink(host: EngineHost, link: OpenedLink): void {
-    const beforeShow = () => {
-      this.#switchHost(host);
-      this.#handover.forget();
-    };
-    this.#withPanicRecovery(() => this.#links.open(host, link, beforeShow), host);
+    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startOn(host)), host);
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
   openLinkOnReel(host: EngineHost, link: OpenedLink): boolean {
-    const beforeShow = () => {
-      this.#switchHost(host);
-      this.#handover.forget();
-    };
-    return this.#withPanicRecovery(() => this.#links.openOnReel(host.engine, link, beforeShow), host) ?? false;
+    return (
+      this.#withPanicRecovery(() => this.#links.openOnReel(host.engine, link, () => this.#startOn(host)), host) ?? false
+    );
   }
 
   refuseLink(words: TroubleText): void {
@@ -162,15 +162,6 @@ export class Store {
         for (const intent of work.waiting) this.#handle(intent);
       }),
     );
-  }
-
-  /** The call during which the engine panicked. */
-  get tried(): EngineCall | null {
-    return this.#tried;
-  }
-
-  set faultLink(faultLink: string) {
-    this.#presenter.set({ faultLink });
   }
 
   /** Queries the current run directly. Null while there is no run or no engine. */
@@ -215,10 +206,6 @@ export class Store {
     else this.#withPanicRecovery(() => this.#handle(intent));
   }
 
-  setReducedMotion(reducedMotion: boolean): void {
-    this.#presenter.set({ reducedMotion });
-  }
-
   /** The engine has loaded. It takes over from the reel when playback pauses. */
   engineLoaded(host: EngineHost): void {
     this.#handover.offer(host);
@@ -253,215 +240,97 @@ export class Store {
 
   // ── intents ──
 
-  #handle(intent: Intent): void {
-    const presenter = this.#presenter;
-    const { run, state } = presenter;
-    switch (intent.want) {
-      case 'play':
-        this.#player.play(intent.direction);
-        return;
-      case 'play-on':
-        this.#player.playPastEnd();
-        return;
-      case 'pause':
-        this.#player.pause();
-        return;
-      case 'step':
-        this.#player.step(intent.by);
-        return;
-      case 'moment':
-        this.#player.toMoment(intent.by);
-        return;
-      case 'next':
-        this.#next();
-        return;
-      case 'back':
-        this.#player.back();
-        return;
-      case 'go':
-        this.#player.go({ position: intent.position, time: intent.time ?? presenter.timeOf(intent.position) });
-        return;
-      case 'go-ahead':
-        this.#player.goAhead(intent.time);
-        return;
-      case 'at':
-        this.#opener.goTo(intent.at);
-        return;
-      case 'scrub':
-        this.#player.scrub(intent.wall);
-        return;
-      case 'start':
-        if (run !== null) this.#player.go(run.timeline.begin);
-        return;
-      case 'end':
-        if (state.shown !== null) this.#player.go(state.shown.end);
-        return;
-      case 'faster':
-        this.#player.changePace(1);
-        return;
-      case 'slower':
-        this.#player.changePace(-1);
-        return;
-      case 'pace':
-        this.#player.setPace(intent.pace);
-        return;
-      case 'select':
-        if (intent.entity !== null && !intent.add) presenter.set({ sideOpen: true });
-        if (intent.add && intent.entity !== null) presenter.selectAlso(intent.entity);
-        else
-          presenter.select(sameEntity(intent.entity, state.selected) && state.also.length === 0 ? null : intent.entity);
-        return;
-      case 'select-more':
-        presenter.set({ adding: true, menu: null });
-        return;
-      case 'ask':
-        presenter.set({ asked: intent.question, tab: 'why', sideOpen: true });
-        presenter.ask();
-        return;
-      case 'menu':
-        this.#menus.open(intent);
-        return;
-      case 'offer':
-        this.#menus.offer(intent.key);
-        return;
-      case 'enter':
-        this.#menus.enter(intent);
-        return;
-      case 'act':
-        this.#menus.act(intent.line);
-        return;
-      case 'controllers':
-        this.#menus.setControllers(intent.count, intent.combined);
-        return;
-      case 'console':
-        presenter.set({ console: intent.of, menu: null });
-        presenter.refresh();
-        return;
-      case 'console-says':
-        if (state.console !== null) presenter.set({ console: { ...state.console, said: intent.words } });
-        return;
-      case 'close-console':
-        presenter.set({ console: null });
-        presenter.refresh();
-        return;
-      case 'ledger':
-        presenter.set({ ledger: intent.open ? { part: 'records', row: null } : null });
-        presenter.refresh();
-        return;
-      case 'ledger-part':
-        if (state.ledger !== null) presenter.set({ ledger: { ...state.ledger, part: intent.part } });
-        return;
-      case 'ledger-row':
-        presenter.expandLedgerRow(intent.row);
-        if (intent.row !== null && !sameEntity(intent.record, state.selected)) presenter.select(intent.record);
-        return;
-      case 'return-to':
-        this.#actions.returnTo(intent.branch);
-        return;
-      case 'rename':
-        this.#branches.rename(intent.branch, intent.title);
-        return;
-      case 'undo':
-        this.#actions.undo();
-        return;
-      case 'redo':
-        this.#actions.redo();
-        return;
-      case 'lane-rows':
-        presenter.set({ firstLane: intent.first });
-        presenter.refresh();
-        return;
-      case 'details':
-        presenter.set({ lanesOpen: intent.open, sideOpen: intent.open });
-        presenter.ask();
-        return;
-      case 'overview':
-      case 'internals':
-        presenter.set({ [intent.want]: intent.shown });
-        return;
-      case 'free-play':
-        this.#player.waitsForReader = true;
-        this.#opener.open({ text: intent.text ?? FREE_PLAY, isFreePlay: true });
-        return;
-      case 'send-record':
-        this.#actions.sendRecord(intent.partition, intent.losesAnswer);
-        return;
-      case 'open-partition':
-        presenter.set({ openPartition: intent.partition });
-        presenter.ask();
-        return;
-      case 'draft':
-        presenter.set({ draft: { ...state.draft, ...intent.change }, draftError: null });
-        presenter.refresh();
-        return;
-      case 'produce':
-        this.#actions.produce();
-        return;
-      case 'produce-to':
-        this.#actions.produceTo(intent.partition);
-        return;
-      case 'story':
-        this.#opener.open({ name: intent.listing.name });
-        return;
-      case 'tab':
-        presenter.set({ tab: intent.tab, sideOpen: true });
-        presenter.ask();
-        return;
-      case 'rule':
-        presenter.set({ rule: intent.rule });
-        return;
-      case 'help':
-        presenter.set({ helpOpen: intent.open });
-        return;
-      case 'metrics':
-        if (intent.open) this.#player.pause();
-        presenter.set({ metricsOpen: intent.open });
-        return;
-      case 'find-loss':
-        if (intent.request !== null) this.#player.pause();
-        presenter.set({ findingLoss: intent.request });
-        return;
-      case 'find-story':
-        presenter.set({ finding: intent.open });
-        return;
-      case 'learn':
-        presenter.set({ learn: intent.page });
-        return;
-      case 'your-cluster':
-        if (intent.open) this.#player.pause();
-        presenter.set({ clusterOpen: intent.open, pasted: intent.pasted ?? null, whatIf: null });
-        return;
-      case 'own-story':
-        this.#opener.open(intent);
-        return;
-      case 'edit':
-        if (intent.editing !== null) this.#player.pause();
-        presenter.set({ editing: intent.editing, menu: null });
-        return;
-      case 'share':
-        if (intent.open && state.playing !== null) this.#player.pause();
-        presenter.set({ sharing: intent.open, menu: null });
-        return;
-      case 'what-if':
-        if (state.playing !== null) this.#player.pause();
-        presenter.set({ whatIf: intent.whatIf, menu: null, touched: true });
-        return;
-      case 'idle-messages':
-        presenter.set({ idleMessages: intent.shown });
-        return;
-      case 'disk-layer':
-        presenter.set({ diskLayer: intent.shown });
-        return;
-      case 'dismiss':
-        presenter.set({ trouble: null, stopped: null });
-        return;
-      case 'stop-opening':
-        this.#opener.stop();
-        return;
-      case 'recover':
-        this.#opener.recover();
-        return;
-    }
+  #handle<Want extends Intent['want']>(intent: Intent & { want: Want }): void {
+    this.#handlers[intent.want as Want](intent, this.state);
+  }
+
+  readonly #handlers: { [Want in Intent['want']]: (intent: Intent & { want: Want }, state: State) => unknown } = {
+    play: ({ direction }) => this.#player.play(direction),
+    'play-on': () => this.#player.playPastEnd(),
+    pause: () => this.#player.pause(),
+    step: ({ by }) => this.#player.step(by),
+    moment: ({ by }, { shown }) => shown && this.#player.go(adjacentMoment(shown, shown, by)),
+    next: () => this.#next(),
+    back: (_, { shown }) => shown && this.#player.go(stopBefore(shown, shown)),
+    go: ({ position, time }) => this.#player.go({ position, time: time ?? this.#presenter.timeOf(position) }),
+    'go-ahead': ({ time }) => this.#player.goAhead(time),
+    at: ({ at }) => this.#opener.goTo(at),
+    scrub: ({ wall }) => this.#player.scrub(wall),
+    start: () => this.#presenter.run && this.#player.go(this.#presenter.run.timeline.begin),
+    end: (_, { shown }) => shown && this.#player.go(shown.end),
+    faster: () => this.#player.changePace(1),
+    slower: () => this.#player.changePace(-1),
+    pace: ({ pace }) => this.#player.setPace(pace),
+
+    select: ({ entity, add }, { selected, alsoSelected }) => {
+      if (entity !== null && add) return this.#presenter.selectAlso(entity);
+      if (entity !== null) this.#presenter.set({ sideOpen: true });
+      this.#presenter.select(sameEntity(entity, selected) && alsoSelected.length === 0 ? null : entity);
+    },
+    'select-more': () => this.#presenter.set({ isAddingToSelection: true, menu: null }),
+    menu: ({ target, at = null }) =>
+      target === null ? this.#presenter.set({ menu: null }) : openMenu(this.#presenter, this.#player, target, at),
+    offer: ({ key }, { menu }) => menu && this.#presenter.set({ menu: { ...menu, offer: key, error: null } }),
+    enter: ({ key, value }, { formValues, menu }) =>
+      this.#presenter.set({ formValues: { ...formValues, [key]: value }, menu: menu && { ...menu, error: null } }),
+
+    act: ({ line }) => this.#actions.actAndPlay(line),
+    controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
+    'send-record': ({ partition, losesAnswer }) => this.#actions.sendRecord(partition, losesAnswer),
+    draft: ({ change }, { draft }) => this.#presenter.refresh({ draft: { ...draft, ...change }, draftError: null }),
+    produce: () => this.#actions.produce(),
+    'produce-to': ({ partition }) => this.#actions.produceTo(partition),
+    'return-to': ({ branch }) => this.#actions.returnTo(branch),
+    rename: ({ branch, title }) => this.#branches.rename(branch, title),
+    undo: () => this.#actions.undo(),
+    redo: () => this.#actions.redo(),
+
+    story: ({ listing }) => this.#opener.open({ name: listing.name }),
+    'own-story': (story) => this.#opener.open(story),
+    'free-play': ({ text = FREE_PLAY }) => {
+      this.#player.waitsForReader = true;
+      this.#opener.open({ text, isFreePlay: true });
+    },
+    'stop-opening': () => this.#opener.stop(),
+    recover: () => this.#opener.recover(),
+    dismiss: () => this.#presenter.set({ trouble: null, stopped: null }),
+
+    ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
+    tab: ({ tab }) => this.#presenter.updatePanels({ tab, sideOpen: true }),
+    details: ({ open }) => this.#presenter.updatePanels({ lanesOpen: open, sideOpen: open }),
+    'open-partition': ({ partition }) => this.#presenter.updatePanels({ openPartition: partition }),
+    'lane-rows': ({ first }) => this.#presenter.refresh({ firstLane: first }),
+    overview: ({ shown }) => this.#presenter.set({ overview: shown }),
+    internals: ({ shown }) => this.#presenter.set({ internals: shown }),
+    'idle-messages': ({ shown }) => this.#presenter.set({ idleMessages: shown }),
+    'disk-layer': ({ shown }) => this.#presenter.set({ diskLayer: shown }),
+    console: ({ of }) => this.#presenter.refresh({ console: of, menu: null }),
+    'console-says': ({ words }, { console }) =>
+      console && this.#presenter.set({ console: { ...console, said: words } }),
+    'close-console': () => this.#presenter.refresh({ console: null }),
+    ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
+    'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
+    'ledger-row': ({ row, record }, { selected }) => {
+      this.#presenter.expandLedgerRow(row);
+      if (row !== null && !sameEntity(record, selected)) this.#presenter.select(record);
+    },
+
+    rule: ({ rule }) => this.#presenter.set({ rule }),
+    help: ({ open }) => this.#presenter.set({ helpOpen: open }),
+    'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
+    learn: ({ page }) => this.#presenter.set({ learn: page }),
+    metrics: ({ open }) => this.#setDialog(open, { metricsOpen: open }),
+    'find-loss': ({ request }) => this.#setDialog(request !== null, { findingLoss: request }),
+    'your-cluster': ({ open, pasted = null }) => this.#setDialog(open, { clusterOpen: open, pasted, whatIf: null }),
+    edit: ({ editing }) => this.#setDialog(editing !== null, { editing, menu: null }),
+    share: ({ open }, { playing }) => this.#setDialog(open && playing !== null, { sharing: open, menu: null }),
+    'what-if': ({ whatIf }, { playing }) =>
+      this.#setDialog(playing !== null, { whatIf, menu: null, hasInteracted: true }),
+  };
+
+  #setDialog(pauses: boolean, change: Partial<State>): void {
+    if (pauses) this.#player.pause();
+    this.#presenter.set(change);
   }
 
   #followSuggestion({ action }: Suggestion): void {
@@ -516,15 +385,18 @@ export class Store {
     this.#presenter.host = host;
   }
 
+  /** Another story is about to be shown, so the intents that wait for the old one are dropped. */
+  #startOn(host: EngineHost): void {
+    this.#switchHost(host);
+    this.#handover.forget();
+  }
+
   #takeOver(): void {
     const host = this.#handover.due;
     if (host === null) return;
     this.#switchHost(host);
     this.#withPanicRecovery(() => {
-      const waited = this.#handover.takeOver(host);
-      this.#opener.settle();
-      this.#links.settle();
-      for (const intent of waited) this.#handle(intent);
+      for (const intent of this.#handover.takeOver(host)) this.#handle(intent);
     });
   }
 
@@ -539,7 +411,7 @@ export class Store {
     } catch (error) {
       if (!host.isDead(error)) throw error;
       const position = this.state.shown?.position ?? 0;
-      this.#tried = this.#presenter.run?.tried ?? null;
+      this.failedCall = this.#presenter.run?.pendingCall ?? null;
       host.restart();
       if (this.state.shown !== null) {
         const { position: rebuilt } = this.state.shown;
@@ -562,7 +434,7 @@ export class Store {
     try {
       run.rebuild();
       run.reach(shown.position);
-      presenter.set({ playing: null, passing: null });
+      presenter.set({ playing: null, skipping: null });
       presenter.replan();
       presenter.place({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
     } catch (error) {

@@ -1,18 +1,15 @@
 // Opens a story by name or text, at a given moment, and recovers when that fails.
 
 import type { Engine } from '../engine/engine';
-import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import { frameWords } from '../text/frame';
-import type { Trouble } from '../text/trouble';
-import type { Branches } from './branches';
-import { acksInUse } from './draft';
+import type { StoryHead } from './branch';
 import { firstPlace } from './first_place';
 import { FREE_PLAY, isFreePlay } from './free_play';
-import type { Player } from './player';
-import type { Presenter } from './presenter';
-import type { OpenResult, SliceRunner } from './slices';
-import { initialState, openedViews, type State } from './state';
+import type { Run } from './run';
+import type { OpenResult } from './slices';
+import type { State } from './state';
+import { StorePart } from './store_part';
 
 export type StoryRequest =
   | { name: string }
@@ -29,154 +26,107 @@ export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'p
   };
 }
 
-export class StoryOpener {
-  readonly #presenter: Presenter;
-  readonly #player: Player;
-  readonly #branches: Branches;
-  readonly #slices: SliceRunner;
+export class StoryOpener extends StorePart {
   /** The full page opens a story where its first step stops. An embed opens at `begin`, which host pages rely on. */
-  readonly #isPage: boolean;
-  /** The requested place, while the reel can only show a position near it. */
-  #pendingPlace: { at: string; near: number } | null = null;
-
-  constructor(presenter: Presenter, player: Player, branches: Branches, slices: SliceRunner, isPage: boolean) {
-    this.#presenter = presenter;
-    this.#player = player;
-    this.#branches = branches;
-    this.#slices = slices;
-    this.#isPage = isPage;
-  }
+  isPage = false;
 
   /** Opens a story by name or text; with null, the first one of the list. */
   open(request: StoryRequest, at: string | null = null): void {
-    const { engine, library } = this.#presenter.host;
-    const text = request !== null && 'text' in request ? request.text : null;
-    const name = request !== null && 'name' in request ? request.name : null;
-    if (text === null && library?.lacks(name)) {
-      this.#presenter.set({ waiting: true, loading: 'story' });
-      library.storyWanted(name);
+    const { host } = this.presenter;
+    const begin = (text: string, head: StoryHead) =>
+      this.slices.open(host, [text], (opened) => this.#show(opened, head, at));
+    if (request === null || 'name' in request) {
+      const name = request?.name ?? null;
+      if (host.library?.lacks(name)) {
+        this.presenter.set({ waiting: true, loading: 'story' });
+        host.library.storyWanted(name);
+        return;
+      }
+      this.presenter.set(listsOf(host.engine));
+      const { stories } = this.presenter.state;
+      const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
+      if (listing !== undefined) begin(host.engine.storyText(listing.name), listing);
+      else this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
       return;
     }
-    this.#presenter.set(listsOf(engine));
-    const { stories } = this.#presenter.state;
-    const title = (request !== null && 'title' in request && request.title) || '';
-    const level = request !== null && 'level' in request && { level: request.level };
-    const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
-    if (text === null && listing === undefined) {
-      this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
-      return;
-    }
-    if (text !== null && (text === FREE_PLAY || (request !== null && 'isFreePlay' in request))) {
-      this.#begin(text, { name: null, title: frameWords.freePlay, summary: '' }, at);
-      this.#player.play('forwards');
-      this.#presenter.set({ touched: false });
-    } else if (text !== null) this.#begin(text, { name: null, title, summary: '', ...level }, at);
-    else if (listing !== undefined) this.#begin(engine.storyText(listing.name), listing, at);
+    const { text, title = '', level } = request;
+    this.presenter.set(listsOf(host.engine));
+    if (text === FREE_PLAY || request.isFreePlay) {
+      begin(text, { name: null, title: frameWords.freePlay, summary: '' });
+      this.player.play('forwards');
+      this.presenter.set({ hasInteracted: false });
+    } else begin(text, { name: null, title, summary: '', ...(level !== undefined && { level }) });
   }
 
-  #begin(text: string, head: NonNullable<State['story']>, at: string | null): void {
-    this.#slices.open(this.#presenter.host, [text], (opened) => this.#show(opened, head, at));
-  }
-
-  #show(opened: OpenResult, head: NonNullable<State['story']>, at: string | null): void {
-    this.#player.halt();
-    const { stories, commands, purposes, rules, pace, idleMessages, diskLayer, reducedMotion } = this.#presenter.state;
-    const ledger = this.#presenter.state.ledger && { ...this.#presenter.state.ledger, row: null };
+  #show(opened: OpenResult, story: StoryHead, at: string | null): void {
+    this.player.halt();
+    const { stories, commands, purposes, rules, idleMessages, diskLayer, ledger } = this.presenter.state;
     const kept = {
-      ...openedViews(this.#presenter.state),
       stories,
       commands,
       purposes,
       rules,
-      pace,
       idleMessages,
       diskLayer,
-      reducedMotion,
-      ledger,
+      ledger: ledger && { ...ledger, row: null },
     };
-    if ('run' in opened) {
-      const branches = this.#branches.begin(opened.run, head);
-      this.#presenter.state = { ...initialState, ...kept, ...branches, story: head };
-    } else {
-      this.#branches.leave();
-      this.#presenter.state = { ...initialState, ...kept, ...this.#branches.listed(), story: head };
+    if ('error' in opened) {
+      this.branches.leave();
+      this.resetState({ ...kept, ...this.branches.listed(), story });
       this.broken({ kind: 'story-broken', message: opened.error.message });
       return;
     }
-    this.#presenter.replan();
-    const { run } = this.#presenter;
-    if (run === null) return;
-    const requested = at === null ? null : this.#markOf(at, run.timeline);
-    this.#presenter.set({ openedAtSetUp: requested === null && head.name === null && !isFreePlay(run.timeline) });
-    this.#showAt(requested ?? firstPlace(run, this.#isPage), at);
-    this.prefill();
+    const { run } = opened;
+    this.resetState({ ...kept, ...this.branches.begin(run, story), story });
+    this.presenter.replan();
+    const requested = at === null ? null : markOf(run, at);
+    this.presenter.set({ openedAtSetUp: requested === null && story.name === null && !isFreePlay(run.timeline) });
+    this.#showAt(run, requested ?? firstPlace(run, this.isPage), at);
+    this.prefillDraft();
   }
 
   /** Goes to a place written as in `at`; stays where it is when there is no such place. */
   goTo(at: string): void {
-    const { run } = this.#presenter;
-    const mark = run === null ? null : this.#markOf(at, run.timeline);
-    if (mark === null) return;
-    this.#player.go(mark);
-    this.#showAt(mark, at);
+    const { run } = this.presenter;
+    const mark = run && markOf(run, at);
+    if (run === null || mark === null) return;
+    this.player.go(mark);
+    this.#showAt(run, mark, at);
   }
 
-  #showAt(mark: Mark, at: string | null): void {
-    const { run } = this.#presenter;
-    this.#presenter.place(mark);
-    const isNear = run !== null && run.within(mark.position, mark.time) < mark.time;
-    this.#pendingPlace = at !== null && isNear ? { at, near: mark.position } : null;
-    if (this.#pendingPlace !== null) this.#presenter.host.recorded?.engineWanted();
-  }
-
-  /** Goes to the exact place once the engine has taken over, unless the user has moved on. */
-  settle(): void {
-    const { run, state } = this.#presenter;
-    const pending = this.#pendingPlace;
-    this.#pendingPlace = null;
-    if (pending === null || run === null || pending.near !== state.shown?.position) return;
-    const mark = this.#markOf(pending.at, run.timeline);
-    if (mark !== null) this.#presenter.place(mark);
-  }
-
-  /** `3.2s`, `450ms`, or the id of a caption. */
-  #markOf(at: string, timeline: Timeline): Mark | null {
-    const caption = timeline.captions.find(({ id }) => id === at);
-    if (caption !== undefined) return caption;
-    const [, number, unit] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
-    const micros = { µs: 1, us: 1, ms: 1_000, s: 1_000_000 }[unit ?? ''];
-    if (number === undefined || micros === undefined) return null;
-    const time = Math.min(timeline.end.time, timeline.begin.time + Number(number) * micros);
-    const position = this.#presenter.run?.positionAt(time, timeline.begin.position, timeline.end.position);
-    return { position: position ?? timeline.begin.position, time };
-  }
-
-  /** Sets the initial values of the produce form. */
-  prefill(): void {
-    const { draft, shown } = this.#presenter.state;
-    // Without a key, the records of free play are called by letters.
-    const [key, acks] = shown?.live ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
-    this.#presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
+  /** A reel may have only a position near the requested place. The engine then goes to the exact one. */
+  #showAt(run: Run, mark: Mark, at: string | null): void {
+    this.presenter.place(mark);
+    this.presenter.deferred = null;
+    if (at === null || run.within(mark.position, mark.time) >= mark.time) return;
+    this.presenter.deferred = { position: mark.position, work: (run) => this.presenter.place(markOf(run, at) ?? mark) };
+    this.presenter.host.recorded?.engineWanted();
   }
 
   /** Cancels the run that is being computed. What is on screen stays. */
   stop(): void {
-    this.#slices.stop();
-    if (this.#presenter.run === null) this.broken({ kind: 'opening-stopped' });
-  }
-
-  broken(trouble: Trouble): void {
-    this.#player.halt();
-    this.#presenter.set({ trouble, shown: null, playing: null });
+    this.slices.stop();
+    if (this.presenter.run === null) this.broken({ kind: 'opening-stopped' });
   }
 
   /** Carries out what the error message on screen offers. */
   recover(): void {
-    const { trouble, story } = this.#presenter.state;
+    const { trouble, story } = this.presenter.state;
     if (trouble?.kind === 'opening-stopped') {
-      this.#presenter.set({ trouble: null });
-      this.#slices.retry();
+      this.presenter.set({ trouble: null });
+      this.slices.retry();
     } else if (trouble?.kind === 'engine-stopped-for-good' && story?.name != null) this.open({ name: story.name });
     else this.open(null);
   }
+}
+
+/** `3.2s`, `450ms`, or the id of a caption. */
+function markOf(run: Run, at: string): Mark | null {
+  const { begin, end, captions } = run.timeline;
+  const caption = captions.find(({ id }) => id === at);
+  if (caption !== undefined) return caption;
+  const [, number, unit = ''] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
+  if (number === undefined) return null;
+  const time = Math.min(end.time, begin.time + Number(number) * ({ ms: 1_000, s: 1_000_000 }[unit] ?? 1));
+  return { position: run.positionOf(time), time };
 }

@@ -13,25 +13,24 @@ export const noStorage: TabStorage = { read: () => null, write: () => true };
 /** Several copies of the playground may be served from one origin. */
 export const storageKey = (key: string) => `highwater ${location.pathname.replace(/index\.html$/, '')} ${key}`;
 
+/** Browsers throw when storage is forbidden, as in a sandboxed frame, or full. The result is then undefined. */
+export function tryStorage<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}
+
 export const tabStorage: TabStorage = {
-  read(key) {
-    try {
-      return JSON.parse(sessionStorage.getItem(storageKey(key)) ?? 'null');
-    } catch {
-      return null;
-    }
-  },
-  write(key, value) {
-    try {
+  read: (key) => tryStorage(() => JSON.parse(sessionStorage.getItem(storageKey(key)) ?? 'null')) ?? null,
+  write: (key, value) =>
+    tryStorage(() => {
       // An old value must not stand in for one that does not fit.
       sessionStorage.removeItem(storageKey(key));
       if (value !== null) sessionStorage.setItem(storageKey(key), JSON.stringify(value));
       return true;
-    } catch {
-      // Storage is forbidden or full.
-      return value === null;
-    }
-  },
+    }) ?? value === null,
 };
 
 /** A stored list of texts, such as the console's history. */

@@ -3,14 +3,16 @@
 import type { Board } from '../engine/view';
 import type { Entity } from './entity';
 
-/** Every entity has a menu, and so have several processes together and the cluster as a whole. */
-export type Target = Entity | Several | { kind: 'cluster' };
+/** Every entity has a menu, and so have several processes together, a rack and the cluster as a whole. */
+export type Target = Entity | Several | { kind: 'cluster' } | { kind: 'rack'; name: string };
 
 /** Brokers and controllers, by their names in a story. */
 export interface Several {
   kind: 'several';
   nodes: readonly string[];
 }
+
+export const isEntity = (target: Target): target is Entity => !['several', 'cluster', 'rack'].includes(target.kind);
 
 /** The menu of a message or parked request is that of its connection. */
 export function targetOf(board: Board, target: Target): Target {

@@ -1,7 +1,6 @@
 // The Share dialog, which is loaded on demand. Its own state is the open tab and the options chosen there.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { showsPastedNames } from '../model/pasted_names';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
 import { TabbedDialog } from '../panel/tabbed_dialog';
@@ -36,7 +35,7 @@ export class ShareDialog {
   readonly #copied: (link: string) => void;
   readonly #dialog: TabbedDialog<Tab>;
   readonly #picture = new PictureTab((status) => this.#choose({ status }));
-  #store: Store | null = null;
+  readonly #store: Store;
   #shared: SharedRun | null = null;
   /** The run has pasted names, and the user has not decided yet what to do with them. */
   #asksAboutNames = false;
@@ -45,25 +44,26 @@ export class ShareDialog {
   /** The text of the open tab, cached by the options that it was made from. */
   #content = { of: '', text: '' };
 
-  constructor(host: HTMLElement, root: ShadowRoot, copied: (link: string) => void) {
+  constructor(host: HTMLElement, root: ShadowRoot, store: Store, copied: (link: string) => void) {
+    this.#store = store;
     this.#host = host;
     this.#root = root;
     this.#copied = copied;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'share', tabs, words, style },
       turn: (tab) => this.#choose({ tab }),
-      closed: () => this.#store?.send({ want: 'share', open: false }),
+      closed: () => this.#store.send({ want: 'share', open: false }),
       panel: () => this.#panel(),
     });
   }
 
-  open(store: Store): void {
-    const shared = SharedRun.of(store);
-    if (shared === null) return;
+  open(): void {
+    const { state } = this.#store;
+    if (state.shown === null) return;
+    const shared = new SharedRun(this.#store, state, state.shown);
     this.#release();
-    this.#store = store;
     this.#shared = shared;
-    this.#asksAboutNames = showsPastedNames(store);
+    this.#asksAboutNames = this.#store.showsPastedNames;
     this.#link = null;
     this.#content = { of: '', text: '' };
     const isDarkPage = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
@@ -106,14 +106,13 @@ export class ShareDialog {
 
   #panel(): TemplateResult {
     const { tab, status } = this.#options;
-    const store = this.#store;
-    if (this.#asksAboutNames && store !== null) {
-      return pastedNamesPanel(store, status, {
+    if (this.#asksAboutNames) {
+      return pastedNamesPanel(this.#store, status, {
         kept: () => {
           this.#asksAboutNames = false;
           this.#draw();
         },
-        replaced: () => this.open(store),
+        replaced: () => this.open(),
         failed: (message) => this.#choose({ status: message }),
       });
     }
@@ -158,7 +157,7 @@ export class ShareDialog {
     const shared = this.#shared;
     if (shared === null) return '';
     const page = pageAddress(this.#host);
-    const comparison = this.#store?.comparison;
+    const comparison = this.#store.comparison;
     switch (tab) {
       case 'link':
         return this.#link ? page + this.#link : '';
@@ -171,7 +170,7 @@ export class ShareDialog {
           story: shared.story,
           // A comparison can last longer than its story, and opens at its own end by default.
           at: !comparison ? shared.at : comparison.time < comparison.end ? `${comparison.time}us` : null,
-          whatIf: comparison && this.#store?.state.whatIf?.change,
+          whatIf: comparison && this.#store.state.whatIf?.change,
           picture: shared.embedPicture,
           words: shared.words,
         });
@@ -198,7 +197,7 @@ export class ShareDialog {
       case 'link':
         return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
       case 'embed':
-        return embedForm(embed, this.#store?.storage !== noStorage, (choices) => this.#choose({ embed: choices }));
+        return embedForm(embed, this.#store.storage !== noStorage, (choices) => this.#choose({ embed: choices }));
       case 'picture':
         return this.#picture.choices();
       case 'text':

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLocal, isServedFromPackage, packageUrl } from '../engine/package_url';
+import { tryStorage } from '../model/tab_storage';
 import { embedFormWords as words } from '../text/share';
 import { checkbox } from './checkbox';
 import { type EmbedFormat, embedFormats, folderOf } from './embed';
@@ -27,13 +28,7 @@ export function rememberedChoices(): EmbedChoices {
   };
 }
 
-function stored(): Record<string, unknown> {
-  try {
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}') ?? {};
-  } catch {
-    return {};
-  }
-}
+const stored = (): Record<string, unknown> => tryStorage(() => JSON.parse(localStorage.getItem(KEY) ?? '{}')) ?? {};
 
 export function embedForm(
   choices: EmbedChoices,
@@ -43,11 +38,7 @@ export function embedForm(
   const { format, folder, withScript, bare } = choices;
   const choose = (change: Partial<EmbedChoices>) => {
     changed({ ...choices, ...change });
-    try {
-      if (remembers) localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change }));
-    } catch {
-      // The browser may refuse storage. The choice then lasts as long as the page.
-    }
+    if (remembers) tryStorage(() => localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change })));
   };
   return html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>
       ${embedFormats.map(

@@ -39,17 +39,10 @@ export function write({ engine, outcome, story, byHand, at, ...view }: LinkConte
 
 export function read(json: string): Read {
   if (json.length > UNPACKED) return { wrong: 'length' };
-  let parsed: unknown;
   try {
-    parsed = JSON.parse(json);
-  } catch {
-    return { wrong: 'JSON' };
-  }
-  try {
-    return { linked: linked(parsed) };
+    return { linked: linked(JSON.parse(json)) };
   } catch (error) {
-    if (error instanceof InvalidField) return { wrong: error.message };
-    throw error;
+    return { wrong: error instanceof InvalidField ? error.message : 'JSON' };
   }
 }
 

@@ -13,29 +13,28 @@ import { storyHash } from './story_hash';
 
 /** Null if there is no run, or if the link would exceed the size that can be read back. */
 export async function makeLink(store: Store): Promise<string | null> {
-  const linked = store.read((run, state) => linkedOf(run, state, store.engine));
-  return linked === null ? null : encodeIfShort(linked);
+  return encodeIfShort(store.read((run, state) => linkedOf(run, state, store.engine)));
 }
 
 /** A link that reproduces a panic of the engine: the run so far, plus the call that failed. */
 export async function makeFaultLink(store: Store): Promise<string | null> {
-  const { tried } = store;
+  const call = store.failedCall;
   const linked = store.read((run, state) => {
     const linked = linkedOf(run, state, store.engine);
-    if (linked === null || tried === null) return linked;
+    if (linked === null || call === null) return linked;
     const at = { ...linked.at, caption: null };
-    if ('line' in tried) return { ...linked, at, byHand: run.byHandWith(tried) };
+    if ('line' in call) return { ...linked, at, byHand: run.byHandWith(call) };
     return {
       ...linked,
-      at: { ...at, time: Math.min(TIME, Math.floor(tried.until) - run.timeline.begin.time), back: 0 },
+      at: { ...at, time: Math.min(TIME, Math.floor(call.until) - run.timeline.begin.time), back: 0 },
     };
   });
-  return linked === null ? null : encodeIfShort(linked);
+  return encodeIfShort(linked);
 }
 
-async function encodeIfShort(linked: LinkContent): Promise<string | null> {
-  const link = await writeLink(linked);
-  return link.length <= PACKED ? link : null;
+async function encodeIfShort(linked: LinkContent | null): Promise<string | null> {
+  const link = linked && (await writeLink(linked));
+  return link !== null && link.length <= PACKED ? link : null;
 }
 
 export function linkedOf(run: Run, state: State, engine: Engine): LinkContent | null {

@@ -26,35 +26,23 @@ export async function linkedStory(fragment: string): Promise<{ name: string; has
 
 function resolveStory(linked: LinkContent, engine: Engine): OpenedLink | { trouble: TroubleText } {
   const { story } = linked;
+  const [made, here] = [linked.engine, engine.engineVersion()];
+  const withNotices = (text: string, head: OpenedLink['head'], isSameStory: boolean): OpenedLink => ({
+    linked,
+    text,
+    head,
+    isAsMade: isSameStory && made === here,
+    judge: (outcome) => linkNews({ made, here, isSameStory, isSameOutcome: outcome === linked.outcome }),
+    broken: ({ code, message }) => (code === 'too-much-work' ? linkTrouble.long(message) : linkTrouble.broken(message)),
+  });
   if ('text' in story) {
     const title = story.text === FREE_PLAY ? frameWords.freePlay : '';
-    return withNotices(linked, { text: story.text, head: { name: null, title, summary: '' } }, true, engine);
+    return withNotices(story.text, { name: null, title, summary: '' }, true);
   }
   const listing = engine.stories().find(({ name }) => name === story.name);
   if (listing === undefined) return { trouble: linkTrouble.storyUnknown(story.name) };
   const text = engine.storyText(listing.name);
-  return withNotices(linked, { text, head: listing }, storyHash(text) === story.hash, engine);
-}
-
-function withNotices(
-  linked: LinkContent,
-  story: Pick<OpenedLink, 'text' | 'head'>,
-  isSameStory: boolean,
-  engine: Engine,
-): OpenedLink {
-  return {
-    linked,
-    ...story,
-    isAsMade: isSameStory && linked.engine === engine.engineVersion(),
-    judge: (outcome) =>
-      linkNews({
-        made: linked.engine,
-        here: engine.engineVersion(),
-        isSameStory,
-        isSameOutcome: outcome === linked.outcome,
-      }),
-    broken: ({ code, message }) => (code === 'too-much-work' ? linkTrouble.long(message) : linkTrouble.broken(message)),
-  };
+  return withNotices(text, listing, storyHash(text) === story.hash);
 }
 
 function troubleOf(wrong: LinkWrong): TroubleText {

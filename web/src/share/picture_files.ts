@@ -2,10 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { inTime } from '../engine/download';
+import { inNextTask } from '../model/slices';
 import { download } from '../panel/download';
 import { pictureTabWords as words } from '../text/picture';
-import type { Film } from './picture/interval';
-import type { Theme } from './picture/palette';
 import type { Picture } from './picture/picture';
 
 type Encoders = typeof import('./canvas');
@@ -31,14 +30,6 @@ export class PictureFiles {
     this.#changed(saved(`${name}.svg`, new Blob([svg], { type: 'image/svg+xml' })));
   }
 
-  savePng(name: string, drawn: Picture): Promise<void> {
-    return this.#save(`${name}.png`, ({ pngFile }) => pngFile(drawn));
-  }
-
-  saveGif(name: string, frames: Film, theme: Theme): Promise<void> {
-    return this.#save(`${name}.gif`, ({ gifFile }, progress) => gifFile(frames, { theme, progress }));
-  }
-
   stop(): void {
     this.#job = null;
   }
@@ -55,7 +46,8 @@ export class PictureFiles {
       <button type="button" class="quiet-button" @click=${stop}>${words.stop}</button>`;
   }
 
-  async #save(name: string, make: (encoders: Encoders, progress: (done: number) => Promise<void>) => Promise<Blob>) {
+  /** Loads the encoders, makes a file with them and saves it. */
+  async save(name: string, make: (encoders: Encoders, progress: (done: number) => Promise<void>) => Promise<Blob>) {
     if (this.#job !== null) return;
     const job = { done: 0 };
     this.#job = job;
@@ -65,7 +57,7 @@ export class PictureFiles {
       if (this.#job === job && performance.now() - lastTurn > SLICE_MS) {
         job.done = done;
         this.#changed('');
-        await nextTask();
+        await new Promise<void>(inNextTask);
         lastTurn = performance.now();
       }
       if (this.#job !== job) throw new DOMException('stopped', 'AbortError');
@@ -90,13 +82,4 @@ export class PictureFiles {
 function saved(name: string, file: Blob): string {
   download(name, file, file.type);
   return words.saved(name, Math.ceil(file.size / 1000));
-}
-
-/** Unlike a timer, a message is not delayed in a hidden tab. */
-function nextTask(): Promise<unknown> {
-  return new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
-    port2.postMessage(null);
-  });
 }

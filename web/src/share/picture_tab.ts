@@ -122,9 +122,12 @@ export class PictureTab {
     const [files, name] = [this.#files, fileName(this.#shared?.title ?? '')];
     const button = (label: string, act: (() => unknown) | false) =>
       html`<button type="button" class="quiet-button" ?disabled=${act === false} aria-disabled=${files.isBusy} @click=${() => act && !files.isBusy && act()}>${label}</button>`;
-    const saveGif = typeof film === 'object' && film !== null && (() => files.saveGif(name, film, theme));
+    const saveGif =
+      typeof film === 'object' &&
+      film !== null &&
+      (() => files.save(`${name}.gif`, ({ gifFile }, progress) => gifFile(film, { theme, progress })));
     return html`${button(words.download('SVG'), typeof still !== 'string' && (() => files.saveSvg(name, still)))}
-      ${button(words.download('PNG'), typeof still !== 'string' && (() => files.savePng(name, still)))}
+      ${button(words.download('PNG'), typeof still !== 'string' && (() => files.save(`${name}.png`, ({ pngFile }) => pngFile(still))))}
       ${button(isInterval ? words.download('GIF') : words.animate, isInterval ? saveGif : () => this.#choose({ isInterval: true }))}
       ${files.progressBar()}`;
   }

@@ -50,11 +50,6 @@ export class SharedRun {
     this.caption = Math.max(this.begin, ...before.map(({ time }) => time));
   }
 
-  static of(store: Store): SharedRun | null {
-    const { state } = store;
-    return state.shown === null ? null : new SharedRun(store, state, state.shown);
-  }
-
   get at(): string {
     return placeOf(this.#shown);
   }
@@ -106,16 +101,18 @@ export class SharedRun {
     if (comparison !== null) return say(comparison.report.headline);
     const { caption, position } = this.#shown;
     if (caption !== null) return `${caption.headline} ${caption.text}`;
-    const last = this.#store.read((run) => run.log(position, 1).at(-1));
+    const last = this.#store.read((run) => run.session.log(position, 1).at(-1));
     return last ? say(last.message) : this.title;
   }
 
   text(from: number, to: number): string {
-    return this.#export(from, to, (run, from, to) => asText(this.title, run.exportText(from, to)));
+    return this.#export(from, to, (run, from, to) => asText(this.title, run.session.exportText(from, to)));
   }
 
   diagram(from: number, to: number, routine: boolean): string {
-    return this.#export(from, to, (run, from, to) => asMermaid(this.title, run.exportDiagram(from, to, routine)));
+    return this.#export(from, to, (run, from, to) =>
+      asMermaid(this.title, run.session.exportDiagram(from, to, routine)),
+    );
   }
 
   /** `from` and `to` are times; `write` gets them as positions. */

@@ -130,7 +130,7 @@ export class Terminal {
       if (!isAlive(this.#shell)) this.#startShell();
       const shell = this.#shell;
       if (shown === null || shell === undefined) return null;
-      return run.withSession((session) => work(shell, [session, shown.position, waitBeforeAct(shown)]));
+      return work(shell, [run.session, shown.position, waitBeforeAct(shown)]);
     });
   }
 

@@ -16,13 +16,13 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-function opened(faults: Faults = {}): Store {
+function openStore(faults: Faults = {}): Store {
   const store = new Store(fakeHost(faults), () => {});
   store.open(null);
   return store;
 }
 
-const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 const go = (store: Store, step: number) => store.send({ want: 'go', position: firstPosition + step });
 const act = (store: Store, line: string) => store.send({ want: 'act', line });
 const pause = (store: Store) => store.send({ want: 'pause' });
@@ -34,7 +34,7 @@ const goTo = (store: Store, name: string) =>
 
 describe('acting in the past', () => {
   it('forks the run: the old branch keeps its name, and the new one is named after the act', () => {
-    const store = opened();
+    const store = openStore();
     go(store, 2);
     act(store, 'crash b1');
     expect([here(store), others(store)]).toEqual(['crash b1', ['original']]);
@@ -48,7 +48,7 @@ describe('acting in the past', () => {
   });
 
   it('makes no branch of a future that has no acts and was never shown', () => {
-    const store = opened();
+    const store = openStore();
     store.send({ want: 'end' });
     act(store, 'crash b1');
     pause(store);
@@ -58,7 +58,7 @@ describe('acting in the past', () => {
   });
 
   it('changes nothing if the line has an error', () => {
-    const store = opened();
+    const store = openStore();
     const original = store.storyText;
     act(store, 'crash b9');
     expect([here(store), others(store), store.storyText]).toEqual(['original', [], original]);
@@ -67,37 +67,37 @@ describe('acting in the past', () => {
 
 describe('switching branches', () => {
   it('keeps the time in both directions', () => {
-    const store = opened();
+    const store = openStore();
     const original = store.storyText;
     go(store, 1);
     act(store, 'crash b1');
     pause(store);
     const crashed = store.storyText;
-    const place = [at(store), store.state.shown?.time];
+    const place = [stepsShown(store), store.state.shown?.time];
     expect(store.state.branches.find(({ id }) => id === store.state.compared)?.act).toBeNull();
     goTo(store, 'original');
     expect([here(store), others(store), store.storyText]).toEqual(['original', ['crash b1'], original]);
     expect(store.state.shown?.time).toBe(place[1]);
     goTo(store, 'crash b1');
     expect([here(store), others(store), store.storyText]).toEqual(['crash b1', ['original'], crashed]);
-    expect([at(store), store.state.shown?.time]).toEqual(place);
+    expect([stepsShown(store), store.state.shown?.time]).toEqual(place);
   });
 
   it('keeps the position before the fork', () => {
-    const store = opened();
+    const store = openStore();
     go(store, 4);
     act(store, 'crash b1');
     pause(store);
     go(store, 3);
     goTo(store, 'original');
-    expect(at(store)).toBe(3);
+    expect(stepsShown(store)).toBe(3);
     go(store, 2);
     goTo(store, 'crash b1');
-    expect(at(store)).toBe(2);
+    expect(stepsShown(store)).toBe(2);
   });
 
   it('replays an unloaded branch with all its acts', () => {
-    const store = opened();
+    const store = openStore();
     const texts = new Map<string, string | null>();
     for (const step of [1, 2, 3, 4, 5]) {
       go(store, 0);
@@ -117,7 +117,7 @@ describe('switching branches', () => {
 
 describe('nothing is lost', () => {
   it('when the user opens another story and comes back', () => {
-    const store = opened();
+    const store = openStore();
     go(store, 2);
     act(store, 'crash b1');
     pause(store);
@@ -129,7 +129,7 @@ describe('nothing is lost', () => {
       ['original', 'crash b1'],
     ]);
     store.open({ name: 'the_life_of_a_batch' });
-    expect([here(store), others(store), at(store)]).toEqual(['original', ['crash b1'], 0]);
+    expect([here(store), others(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 0]);
     goTo(store, 'crash b1');
     expect(store.storyText).toBe(crashed);
     store.open({ name: 'another' });
@@ -138,7 +138,7 @@ describe('nothing is lost', () => {
   });
 
   it('when a broken story is opened', () => {
-    const store = opened();
+    const store = openStore();
     act(store, 'crash b1');
     pause(store);
     store.open({ text: 'crash b9' });
@@ -149,7 +149,7 @@ describe('nothing is lost', () => {
 
   it('when the engine panics', () => {
     const faults: Faults = {};
-    const store = opened(faults);
+    const store = openStore(faults);
     go(store, 2);
     act(store, 'crash b1');
     pause(store);
@@ -159,7 +159,7 @@ describe('nothing is lost', () => {
     faults.trapOnce = 'act';
     act(store, 'crash b2');
     expect(store.state.trouble?.kind).toBe('engine-stopped');
-    expect([here(store), others(store), at(store)]).toEqual(['original', ['crash b1'], 1]);
+    expect([here(store), others(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 1]);
     goTo(store, 'crash b1');
     expect(store.storyText).toBe(crashed);
   });
@@ -167,7 +167,7 @@ describe('nothing is lost', () => {
 
 describe("a branch's name", () => {
   it('can be set and cleared', () => {
-    const store = opened();
+    const store = openStore();
     act(store, 'crash b1');
     const { branch } = store.state;
     store.send({ want: 'rename', branch: branch ?? -1, title: '  What if it crashed?  ' });

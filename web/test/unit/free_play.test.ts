@@ -24,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => vi.unstubAllGlobals());
 
-function opened() {
+function openFreePlay() {
   frames = [];
   const store = new Store({ engine, restart() {}, onRestart: () => () => {}, isDead: () => false }, () => {});
   store.open({ text: FREE_PLAY });
@@ -39,7 +39,7 @@ function frame(): void {
 it('narrates and plays on, whatever is pressed and when', { timeout: 120_000 }, () => {
   for (let seed = 1; seed <= 2; seed++) {
     const below: (limit: number) => number = seeded(seed);
-    const { store, shown } = opened();
+    const { store, shown } = openFreePlay();
     for (let acts = 0; acts < 20; acts++) {
       let time = Math.floor(shown().time);
       const broker = shown().board.brokers[below(6)];
@@ -68,7 +68,7 @@ function secondsUntil(shown: () => Shown, headline: RegExp): number {
 }
 
 it('waits for the reader while an acks=1 record can be lost, and goes on with Play', () => {
-  const { store, shown } = opened();
+  const { store, shown } = openFreePlay();
   store.send({ want: 'draft', change: { acks: '1' } });
   store.send({ want: 'send-record', partition: 'orders-0' });
   expect(secondsUntil(shown, /is safe/)).toBe(120);
@@ -81,16 +81,16 @@ it('waits for the reader while an acks=1 record can be lost, and goes on with Pl
 it.each(['cut b3-b1', 'slow-disk b3 by=60s', 'slow b1-b3 by=60s', 'hold-replica b3'])(
   'shortens the wait for a follower after %s',
   (line) => {
-    const { store, shown } = opened();
+    const { store, shown } = openFreePlay();
     store.send({ want: 'act', line });
     store.send({ want: 'send-record', partition: 'orders-0' });
-    expect(secondsUntil(shown, /Record G is safe/)).toBeLessThan(20);
+    expect(secondsUntil(shown, /Record D is safe/)).toBeLessThan(20);
     expect(shown().caption?.text).toMatch(/^The leader took broker 3 out of the ISR/);
   },
 );
 
 it('leaves the run as it was when a line is wrong', () => {
-  const { store } = opened();
+  const { store } = openFreePlay();
   for (let count = 0; count < 5; count++) frame();
   const before = store.storyText;
   expect(store.act('crash b9')?.message).toMatch(/b9/);
@@ -98,7 +98,7 @@ it('leaves the run as it was when a line is wrong', () => {
 });
 
 it('undoes and redoes a control that runs several lines with one press', () => {
-  const { store, shown } = opened();
+  const { store, shown } = openFreePlay();
   const commands = () => shown().timeline.acts.flatMap(({ byHand, command }) => (byHand ? command : []));
   const moreCopies = () => topicSteppers(shown().board, 'orders')[1]?.more as Intent;
   const presses: (() => Intent)[] = [
@@ -115,7 +115,7 @@ it('undoes and redoes a control that runs several lines with one press', () => {
   const all = commands();
   expect(all.length).toBeGreaterThan(8);
   for (const expected of before.toReversed()) {
-    expect(store.state.undoes?.command, 'the button names the first line').toBe(all[expected.length]);
+    expect(store.state.actToUndo?.command, 'the button names the first line').toBe(all[expected.length]);
     store.send({ want: 'undo' });
     expect(commands()).toEqual(expected);
   }
@@ -126,7 +126,7 @@ it('undoes and redoes a control that runs several lines with one press', () => {
 });
 
 it('has its consumer read the partitions that are added, also after starting again with fewer', () => {
-  const { store, shown } = opened();
+  const { store, shown } = openFreePlay();
   const partitions = () => topicSteppers(shown().board, 'orders')[0];
   const play = () => {
     store.send({ want: 'play', direction: 'forwards' });

@@ -1,3 +1,5 @@
+// The switch from a reel to the engine, on the fake engine: what waits for it, and what the reel serves itself.
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
 import { hostForReel } from '../../src/engine/recorded';
@@ -48,7 +50,12 @@ function reelWithout(missing: number | null): Reel {
       board.partitions.map(({ name }) => [name, session.answer({ kind: 'high-watermark', partition: name }) as Answer]),
     );
     const lines = session.log(position, 12).filter((line) => line.position === position);
-    frames.push({ position, time: board.time, lasts: Number.POSITIVE_INFINITY, board, why, lines });
+    frames.push({
+      position,
+      time: board.time,
+      lasts: Number.POSITIVE_INFINITY,
+      content: () => ({ board, why, lines }),
+    });
   }
   const happened = session.happened(timeline.end.position, 1000);
   const lanes = session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array());
@@ -66,7 +73,7 @@ function reelWithout(missing: number | null): Reel {
   };
 }
 
-function opened(missing: number | null = null) {
+function openStore(missing: number | null = null) {
   let wanted = 0;
   const chosen: string[] = [];
   const reel = reelWithout(missing);
@@ -78,28 +85,28 @@ function opened(missing: number | null = null) {
   return { store, wanted: () => wanted, chosen, host: fakeHost({}) };
 }
 
-const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('before the engine has loaded', () => {
   it('the story plays to its end and back without asking for the engine', () => {
-    const { store, wanted } = opened();
+    const { store, wanted } = openStore();
     store.send({ want: 'details', open: true });
     expect(store.state.shown?.answer?.chain).toHaveLength(1);
     store.send({ want: 'end' });
-    const end = at(store);
+    const end = stepsShown(store);
     expect(end).toBeGreaterThan(4);
     store.send({ want: 'play', direction: 'backwards' });
     pass();
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
     store.send({ want: 'step', by: 1 });
     pass();
-    expect(at(store)).toBe(1);
+    expect(stepsShown(store)).toBe(1);
     expect(wanted()).toBe(0);
     expect(store.digest).toBeNull();
   });
 
   it('what is selected is shown, and asks for the engine', () => {
-    const { store, wanted } = opened();
+    const { store, wanted } = openStore();
     store.send({ want: 'select', entity: { kind: 'broker', id: 1 } });
     expect(store.state.selected).toEqual({ kind: 'broker', id: 1 });
     expect(store.state.waiting).toBe(false);
@@ -113,15 +120,15 @@ describe('before the engine has loaded', () => {
     [{ want: 'go', position: firstPosition + 1 }],
     [{ want: 'console', of: initialConsole }],
   ] as const)('%o waits, and runs when the engine has loaded', (intent) => {
-    const { store, wanted, host } = opened(firstPosition + 1);
+    const { store, wanted, host } = openStore(firstPosition + 1);
     store.send(intent);
     expect(wanted()).toBe(1);
     expect(store.state.waiting).toBe(true);
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
     store.engineLoaded(host);
     expect(store.state.waiting).toBe(false);
     pass(60);
-    expect({ ...store.state, at: at(store) }).toMatchObject(
+    expect({ ...store.state, at: stepsShown(store) }).toMatchObject(
       {
         menu: { menu: { target: { kind: 'broker', id: 1 } } },
         produce: { playing: 'forwards' },
@@ -133,40 +140,40 @@ describe('before the engine has loaded', () => {
   });
 
   it('another story is asked for by its name, and shown in the place of this one', () => {
-    const { store, wanted, chosen, host } = opened();
+    const { store, wanted, chosen, host } = openStore();
     const listing = { name: 'another', title: 'Another', summary: '', group: null };
     store.send({ want: 'produce' });
     store.send({ want: 'story', listing });
     expect([chosen, wanted(), store.state.waiting]).toEqual([['another'], 1, true]);
     store.openIn(host, null);
-    expect([store.state.waiting, store.state.playing, at(store)]).toEqual([false, null, 0]);
+    expect([store.state.waiting, store.state.playing, stepsShown(store)]).toEqual([false, null, 0]);
   });
 
   it('playing on beyond the end waits', () => {
-    const { store, wanted, host } = opened();
+    const { store, wanted, host } = openStore();
     store.send({ want: 'end' });
-    const end = at(store);
+    const end = stepsShown(store);
     store.send({ want: 'play', direction: 'forwards' });
     pass();
-    expect([wanted(), store.state.waiting, at(store)]).toEqual([1, true, end]);
+    expect([wanted(), store.state.waiting, stepsShown(store)]).toEqual([1, true, end]);
     store.engineLoaded(host);
     pass();
     expect(store.state.stopped).not.toBeNull();
   });
 
   it('a place that is not on the reel is found by the engine', () => {
-    const { store, wanted, host } = opened(firstPosition + 2);
+    const { store, wanted, host } = openStore(firstPosition + 2);
     store.open({ name: 'the_life_of_a_batch' }, '4ms');
-    expect([at(store), wanted()]).toEqual([1, 1]);
+    expect([stepsShown(store), wanted()]).toEqual([1, 1]);
     expect(store.state.shown?.time).toBeLessThan(4_000);
     store.engineLoaded(host);
-    expect([at(store), store.state.shown?.time]).toEqual([2, 4_000]);
+    expect([stepsShown(store), store.state.shown?.time]).toEqual([2, 4_000]);
   });
 });
 
 describe('the engine takes over', () => {
   it('at the place that is shown, with all stories', () => {
-    const { store, host } = opened();
+    const { store, host } = openStore();
     store.send({ want: 'moment', by: 1 });
     const { position, time, board } = store.state.shown ?? {};
     store.engineLoaded(host);
@@ -177,7 +184,7 @@ describe('the engine takes over', () => {
   });
 
   it('not while the story plays', () => {
-    const { store, host } = opened();
+    const { store, host } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
     pass(5);
     store.engineLoaded(host);
@@ -187,12 +194,12 @@ describe('the engine takes over', () => {
   });
 
   it('after a failed download is reported and tried again', () => {
-    const { store, wanted, host } = opened();
+    const { store, wanted, host } = openStore();
     store.send({ want: 'produce' });
     store.engineFailed({ kind: 'engine-did-not-load', detail: 'x' });
     expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
     store.send({ want: 'moment', by: 1 });
-    expect(at(store)).toBeGreaterThan(0);
+    expect(stepsShown(store)).toBeGreaterThan(0);
     store.send({ want: 'recover' });
     expect([store.state.trouble, wanted()]).toEqual([null, 2]);
     store.engineLoaded(host);
@@ -200,7 +207,7 @@ describe('the engine takes over', () => {
   });
 
   it('and a failed download is not reported while nothing waits for it', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.engineFailed({ kind: 'no-webassembly' });
     expect(store.state.trouble).toBeNull();
   });

@@ -21,9 +21,9 @@ beforeAll(() => {
 
 const open = (name: string) => new Run(engine, engine.storyText(name));
 const diagramOf = (run: Run, routine = false, to = run.timeline.end.position) =>
-  asMermaid('A story', run.exportDiagram(run.timeline.begin.position, to, routine));
+  asMermaid('A story', run.session.exportDiagram(run.timeline.begin.position, to, routine));
 const textOf = (run: Run, title: string) =>
-  asText(title, run.exportText(run.timeline.begin.position, run.timeline.end.position));
+  asText(title, run.session.exportText(run.timeline.begin.position, run.timeline.end.position));
 
 describe('an interval of the first story', () => {
   it('has the arrows of the batch in the order in which they arrive', async () => {
@@ -71,12 +71,12 @@ describe('an interval of the first story', () => {
     const run = open('the_life_of_a_batch');
     const { end, captions } = run.timeline;
     const [from, to] = [captions[2]?.position ?? 0, captions[4]?.position ?? 0];
-    const lines = run.exportText(from, to).map(say);
+    const lines = run.session.exportText(from, to).map(say);
     expect(captions.filter(({ headline }) => lines.includes(headline))).toEqual(captions.slice(2, 5));
-    const logged = run.log(end.position, 10_000).filter(({ position }) => position > from && position <= to);
+    const logged = run.session.log(end.position, 10_000).filter(({ position }) => position > from && position <= to);
     const events = lines.filter((line) => /^\d+\.\d{3} {2}/.test(line));
     expect(events).toEqual(logged.map(({ message }) => expect.stringContaining(say(message))));
-    expect(asText('Nothing', run.exportText(from + 1, from + 1))).toBe('');
+    expect(asText('Nothing', run.session.exportText(from + 1, from + 1))).toBe('');
   });
 });
 

@@ -1,3 +1,5 @@
+// Which entries the menu of an entity has, and the story lines that they run.
+
 import { describe, expect, it } from 'vitest';
 import type { ArgListing, Board, CommandListing, ProcessState } from '../../src/engine/view';
 import { enteredKey, isPlain, lineOf, type MenuEntry, menuOf, own } from '../../src/model/menu';
@@ -73,8 +75,8 @@ const commands = [
 
 const partitions = start.partitions.map(({ name }) => name);
 
-function offers(target: Target, board: Board = start, entered = {}): MenuEntry[] {
-  return menuOf({ board, partitions, acts: [] }, commands, target, entered).sections.flatMap(({ offers }) => offers);
+function offers(target: Target, board: Board = start, formValues = {}): MenuEntry[] {
+  return menuOf({ board, partitions, acts: [] }, commands, target, formValues).sections.flatMap(({ offers }) => offers);
 }
 
 function offer(name: string, target: Target, choice = ''): MenuEntry {
@@ -132,9 +134,9 @@ describe('a menu', () => {
 
 describe('of several processes', () => {
   const several: Target = { kind: 'several', nodes: ['b1', 'b2', 'c1'] };
-  const line = (name: string, board?: Board, entered = {}) => {
+  const line = (name: string, board?: Board, formValues = {}) => {
     const offer = offers(several, board).find(({ command }) => command.name === name);
-    return offer && { line: lineOf(offer, entered), only: offer.only };
+    return offer && { line: lineOf(offer, formValues), only: offer.only };
   };
 
   it('one line names all that the command applies to', () => {
@@ -162,17 +164,17 @@ describe('a line', () => {
     const slow = offer('slow-disk', b1);
     expect(lineOf(slow, { [enteredKey(slow.key, 'by')]: ' 200ms ' })).toBe('slow-disk b1 by=200ms');
     const produce = offer('produce', { kind: 'producer', node: 'order-service' });
-    const entered = { [enteredKey(produce.key, 'key')]: 'a # b', [enteredKey(produce.key, 'partition')]: '1' };
-    expect(lineOf(produce, entered)).toBe('produce orders.placed key="a # b" partition=1 from=order-service');
+    const formValues = { [enteredKey(produce.key, 'key')]: 'a # b', [enteredKey(produce.key, 'partition')]: '1' };
+    expect(lineOf(produce, formValues)).toBe('produce orders.placed key="a # b" partition=1 from=order-service');
   });
 
   it.each([
     [{}, 'cut b1-b2'],
     [{ [own.way]: 'there' }, 'cut b1>b2'],
     [{ [own.way]: 'back', [own.purpose]: 'fetch' }, 'cut b2>b1:fetch'],
-  ])('narrows a connection as asked: %j', (entered, line) => {
-    const [cut] = offers({ kind: 'connection', from: 'b1', to: 'b2' }, start, entered);
-    expect(cut && lineOf(cut, entered)).toBe(line);
+  ])('narrows a connection as asked: %j', (formValues, line) => {
+    const [cut] = offers({ kind: 'connection', from: 'b1', to: 'b2' }, start, formValues);
+    expect(cut && lineOf(cut, formValues)).toBe(line);
   });
 
   it('of a process alone means all its connections', () => {
@@ -183,11 +185,11 @@ describe('a line', () => {
   it('has defaults, which give way to an assignment, and only the settings that were chosen', () => {
     const topic = offer('topic', { kind: 'cluster' });
     expect(lineOf(topic, {})).toBe('topic topic-1 partitions=1 replication-factor=3');
-    const entered = {
+    const formValues = {
       [enteredKey(topic.key, 'assignment')]: '1,2',
       [enteredKey(topic.key, 'min.insync.replicas')]: '2',
     };
-    expect(lineOf(topic, entered)).toBe('topic topic-1 assignment=1,2 min.insync.replicas=2');
+    expect(lineOf(topic, formValues)).toBe('topic topic-1 assignment=1,2 min.insync.replicas=2');
   });
 });
 

@@ -1,3 +1,5 @@
+// The store on the fake engine: what each intent does to the state.
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Branch } from '../../src/model/branch';
 import { initialConsole } from '../../src/model/console';
@@ -29,19 +31,19 @@ function pass(enough: () => boolean = () => now > 200_000): void {
   }
 }
 
-function opened(faults: Faults = {}): { store: Store; states: State[] } {
+function openStore(faults: Faults = {}): { store: Store; states: State[] } {
   const states: State[] = [];
   const store = new Store(fakeHost(faults), (state) => states.push(state));
   store.open(null);
   return { store, states };
 }
 
-const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('opening', () => {
   it("starts paused at the story's begin, and answers the default question", () => {
-    const { store } = opened();
-    expect(at(store)).toBe(0);
+    const { store } = openStore();
+    expect(stepsShown(store)).toBe(0);
     expect(store.state.playing).toBeNull();
     store.send({ want: 'details', open: true });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
@@ -54,13 +56,13 @@ describe('opening', () => {
     ['pulled', 3],
     ['nonsense', 0],
   ])('at="%s" opens at step %d', (where, step) => {
-    const { store } = opened();
+    const { store } = openStore();
     store.open({ name: 'the_life_of_a_batch' }, where);
-    expect(at(store)).toBe(step);
+    expect(stepsShown(store)).toBe(step);
   });
 
   it('reports a broken or unknown story', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.open({ text: 'crash b9' });
     expect(store.state.trouble).toEqual({
       kind: 'story-broken',
@@ -70,7 +72,7 @@ describe('opening', () => {
     expect(store.state.trouble).toMatchObject({ kind: 'story-unknown', name: 'nowhere' });
     store.send({ want: 'recover' });
     expect(store.state.trouble).toBeNull();
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
   });
 });
 
@@ -87,20 +89,20 @@ describe('undoing', () => {
   });
 
   it('goes to just before the last act, brings back what was there, and keeps what was undone', () => {
-    const { store } = opened();
+    const { store } = openStore();
     const original = store.storyText;
     store.send({ want: 'go', position: firstPosition + 2 });
     store.send({ want: 'act', line: 'crash b1' });
     pass();
     store.send({ want: 'undo' });
-    expect(at(store)).toBe(2);
+    expect(stepsShown(store)).toBe(2);
     expect(undone(store)).toEqual({ text: original, branches: ['crash b1'], redo: 'crash b1' });
     store.send({ want: 'undo' });
     expect(undone(store).text).toBe(original);
   });
 
   it('undoes and redoes one act at a time', () => {
-    const { store } = opened();
+    const { store } = openStore();
     for (const line of ['crash b1', 'crash b2', 'start b1']) {
       store.send({ want: 'act', line });
       pass();
@@ -120,7 +122,7 @@ describe('undoing', () => {
   });
 
   it('a new act clears the redo stack, and keeps the undone run as a branch', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'act', line: 'crash b1' });
     pass();
     store.send({ want: 'undo' });
@@ -135,26 +137,26 @@ describe('selecting several', () => {
   const p0 = { kind: 'partition', name: 'orders.placed-0' } as const;
 
   it('adds processes one by one, and takes them away again', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'select', entity: b1 ?? null });
     store.send({ want: 'select', entity: b2 ?? null, add: true });
-    expect([store.state.selected, store.state.also]).toEqual([b1, [b2]]);
+    expect([store.state.selected, store.state.alsoSelected]).toEqual([b1, [b2]]);
     store.send({ want: 'menu', target: b2 ?? null });
     expect(store.state.menu?.target).toEqual({ kind: 'several', nodes: ['b1', 'b2'] });
-    expect(store.state.also).toEqual([b2]);
+    expect(store.state.alsoSelected).toEqual([b2]);
     store.send({ want: 'select', entity: b1 ?? null, add: true });
-    expect([store.state.selected, store.state.also]).toEqual([b2, []]);
+    expect([store.state.selected, store.state.alsoSelected]).toEqual([b2, []]);
   });
 
   it('selects any other entity alone, and a plain click replaces the selection', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'select', entity: b1 ?? null });
     store.send({ want: 'select', entity: p0, add: true });
-    expect([store.state.selected, store.state.also]).toEqual([p0, []]);
+    expect([store.state.selected, store.state.alsoSelected]).toEqual([p0, []]);
     store.send({ want: 'select', entity: b1 ?? null });
     store.send({ want: 'select', entity: b2 ?? null, add: true });
     store.send({ want: 'select', entity: b1 ?? null });
-    expect([store.state.selected, store.state.also]).toEqual([b1, []]);
+    expect([store.state.selected, store.state.alsoSelected]).toEqual([b1, []]);
   });
 });
 
@@ -162,7 +164,7 @@ describe('acting by a menu', () => {
   const b1 = { kind: 'broker', id: 1 } as const;
 
   it('playback pauses while a menu is open, and resumes after the action', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
     store.send({ want: 'menu', target: b1 });
     expect(store.state.playing).toBeNull();
@@ -174,19 +176,19 @@ describe('acting by a menu', () => {
   });
 
   it('an error is shown in its menu, and the input is kept', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'menu', target: b1 });
     store.send({ want: 'offer', key: 'x' });
     store.send({ want: 'enter', key: 'x | by', value: 'soon' });
     store.send({ want: 'act', line: 'crash b9' });
     expect(store.state.menu).toMatchObject({ offer: 'x', error: { code: 'unknown-broker' } });
     store.send({ want: 'menu', target: null });
-    expect(store.state.entered).toEqual({ 'x | by': 'soon' });
+    expect(store.state.formValues).toEqual({ 'x | by': 'soon' });
     expect(others(store.state)).toEqual([]);
   });
 
   it('describes in the console while it is open', () => {
-    const { store } = opened();
+    const { store } = openStore();
     expect(store.state.shown?.printed).toBeNull();
     store.send({ want: 'console', of: { ...initialConsole, topic: 't' } });
     expect(store.state.shown?.printed?.[0]?.output).toMatch(/^Topic: t\t/);
@@ -195,7 +197,7 @@ describe('acting by a menu', () => {
   });
 
   it('answers another question until something else is selected', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'ask', question: { kind: 'high-watermark', partition: 'orders.placed-1' } });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-1' });
     store.send({ want: 'select', entity: null });
@@ -205,48 +207,48 @@ describe('acting by a menu', () => {
 
 describe('playing', () => {
   it('goes to the end and back to the begin', () => {
-    const { store } = opened();
+    const { store } = openStore();
     const digest = store.digest;
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => at(store) === 6);
-    expect(at(store)).toBe(6);
+    pass(() => stepsShown(store) === 6);
+    expect(stepsShown(store)).toBe(6);
     store.send({ want: 'play', direction: 'backwards' });
     pass();
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
     expect(store.digest).toBe(digest);
     expect(store.state.playing).toBeNull();
   });
 
   it('shows every step once on the way, in order', () => {
-    const { store, states } = opened();
+    const { store, states } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => at(store) === 6);
+    pass(() => stepsShown(store) === 6);
     const seen = [...new Set(states.map(({ shown }) => (shown?.position ?? firstPosition) - firstPosition))];
     expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
   it('reports the length of a skipped wait', () => {
-    const { store, states } = opened();
+    const { store, states } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => at(store) === 6);
-    const folds = new Set(states.flatMap(({ passing }) => passing?.fold ?? []));
+    pass(() => stepsShown(store) === 6);
+    const folds = new Set(states.flatMap(({ skipping }) => skipping?.fold ?? []));
     expect([...folds]).toEqual([22_931_000 - 7_000 - 7_000]);
   });
 
   it('looks six minutes ahead, then stops and says so', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
     pass();
     expect(store.state.stopped).toMatchObject({ looked: 360_000_000, at: store.state.shown?.time });
     expect(store.state.playing).toBeNull();
-    expect(at(store)).toBe(6);
+    expect(stepsShown(store)).toBe(6);
   });
 
   it('jumps between anchors under reduced motion', () => {
-    const { store, states } = opened();
-    store.setReducedMotion(true);
+    const { store, states } = openStore();
+    store.set({ reducedMotion: true });
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => at(store) === 6);
+    pass(() => stepsShown(store) === 6);
     // Half a millisecond before an arrival its message is seen on the way.
     const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
     expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 6_000, 6_500]);
@@ -255,27 +257,27 @@ describe('playing', () => {
 
 describe('next', () => {
   it('plays from caption to caption', () => {
-    const { store } = opened();
+    const { store } = openStore();
     const stops: number[] = [];
     for (let i = 0; i < 3; i++) {
       store.send({ want: 'next' });
       pass();
-      stops.push(at(store));
+      stops.push(stepsShown(store));
     }
     expect(stops).toEqual([2, 3, 5]);
   });
 
   it('jumps there when it is pressed again on the way', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'next' });
     pass(() => now > 200);
     store.send({ want: 'next' });
-    expect(at(store)).toBe(2);
+    expect(stepsShown(store)).toBe(2);
     expect(store.state.playing).toBeNull();
   });
 
   it('offers the next story at the end of this one', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'end' });
     expect(store.state.shown?.next).toBe('story');
     store.send({ want: 'next' });
@@ -285,30 +287,30 @@ describe('next', () => {
 
 describe('stepping', () => {
   it('moves one position and announces it', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'step', by: 1 });
-    expect(store.state.spoken).toBe('');
+    expect(store.state.announcement).toBe('');
     pass();
-    expect(at(store)).toBe(1);
-    expect(store.state.spoken).toContain('orders.placed-0: It is produce-sent.');
+    expect(stepsShown(store)).toBe(1);
+    expect(store.state.announcement).toContain('orders.placed-0: It is produce-sent.');
     store.send({ want: 'step', by: -1 });
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
     store.send({ want: 'step', by: -1 });
-    expect(at(store)).toBe(0);
+    expect(stepsShown(store)).toBe(0);
   });
 
   it('plays on when there is no further step yet', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'end' });
     store.send({ want: 'step', by: 1 });
     pass();
-    expect(at(store)).toBe(7);
+    expect(stepsShown(store)).toBe(7);
   });
 });
 
 describe('acting', () => {
   it('sends the draft as a story line and plays on until it is answered', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
     store.send({ want: 'produce' });
     pass();
@@ -321,7 +323,7 @@ describe('acting', () => {
   });
 
   it('keeps what was typed when the line is refused, and says why', () => {
-    const { store } = opened();
+    const { store } = openStore();
     store.send({ want: 'draft', change: { key: 'b9' } });
     store.send({ want: 'produce' });
     expect(store.state.draftError?.message).toContain('unknown broker b9');
@@ -333,7 +335,7 @@ describe('acting', () => {
 
 describe('when the engine panics', () => {
   it('the run is built again with the acts before, and the page says so', () => {
-    const { store } = opened({ trapOnce: 'run-on' });
+    const { store } = openStore({ trapOnce: 'run-on' });
     store.send({ want: 'produce' });
     const before = store.storyText;
     pass();
@@ -346,7 +348,7 @@ describe('when the engine panics', () => {
   });
 
   it('the act that caused it is left out', () => {
-    const { store } = opened({ trapOnce: 'act' });
+    const { store } = openStore({ trapOnce: 'act' });
     store.send({ want: 'produce' });
     expect(store.state.trouble).toMatchObject({ kind: 'engine-stopped' });
     expect(store.storyText).not.toContain('produce');

@@ -10,3 +10,8 @@ export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean):
   }
   return low;
 }
+
+/** The last item for which a predicate holds. It must hold for all earlier items too. */
+export function lastWhere<T>(items: readonly T[], holds: (item: T) => boolean): T | undefined {
+  return items[firstWhere(items, (item) => !holds(item)) - 1];
+}
