@@ -15,6 +15,7 @@ use replication::log::metadata_record::MetadataRecord;
 use replication::message::application::Command;
 use replication::message::{Connection, Purpose};
 
+use crate::bandwidth::Device;
 use crate::feed::Feed;
 use crate::raft::{DiskFault, Setup};
 
@@ -148,6 +149,18 @@ pub enum Operation {
     AliasController {
         name: Arc<str>,
         id: ControllerId,
+    },
+    /// Limits a broker's network or disk to a rate in bytes per second. `None` removes the limit.
+    Bandwidth {
+        broker: BrokerId,
+        /// `None` means both.
+        device: Option<Device>,
+        rate: Option<u64>,
+    },
+    /// Sets the size of a broker's disk. `None` removes the limit.
+    Capacity {
+        broker: BrokerId,
+        bytes: Option<u64>,
     },
 }
 

@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn beyond_the_bound_neighbours_of_one_kind_become_one_and_none_is_forgotten() {
+    fn merging_marks_keeps_their_counts() {
         let mut trace = ClientTrace::default();
         let partition = |n| Some(TopicPartition::new(TopicId(1), n));
         let all = 40_000u64;

@@ -22,10 +22,11 @@ use replication::outbox::{Delay, Effect, Outbox};
 use replication::quorum::image::MetadataImage;
 
 use crate::act::{Act, Direction};
+use crate::bandwidth::Bandwidth;
 use crate::chooser::{Chooser, Question, Subject};
 use crate::event::{Deferred, Event, Rejected, Step, StepKind};
 use crate::feed::ActiveFeed;
-use crate::network::{Content, LinkId, Network, Packet, direction_of};
+use crate::network::{Content, LinkId, Network, Packet, TransferState, direction_of};
 use crate::raft::Quorum;
 use crate::schedule::Schedule;
 
@@ -87,6 +88,8 @@ pub struct Cluster {
     pub(crate) last_metadata: Option<Arc<MetadataImage>>,
     /// `None` with the single controller that a story has by default.
     pub quorum: Option<Arc<Quorum>>,
+    /// `None` until a broker is given a rate.
+    pub(crate) bandwidth: Option<Arc<Bandwidth>>,
     next_seq: u64,
     /// The number of random draws so far, by subject.
     draw_counts: Map<Subject, u32>,
@@ -135,6 +138,8 @@ pub enum End {
     Crashed,
     PowerLost,
     DiskLost,
+    /// It halted itself, without a clean shutdown, because its disk was full.
+    Halted,
 }
 
 /// The observer that records nothing.
@@ -169,6 +174,7 @@ impl Cluster {
             sent: Map::new(),
             last_metadata: None,
             quorum: None,
+            bandwidth: None,
             next_seq: 0,
             draw_counts: Map::new(),
         }
@@ -262,6 +268,7 @@ impl Cluster {
                 StepKind::Deferred { node }
             }
             Event::Feed(number) => self.feed(number, context),
+            Event::Transfer(link, direction) => self.finish_transfer(link, direction),
         }
     }
 
@@ -311,7 +318,7 @@ impl Cluster {
             return StepKind::InSocket { connection, direction };
         }
         let lane = link.lane_mut(direction);
-        lane.in_socket = false;
+        (lane.in_socket, lane.transfer) = (false, TransferState::NotStarted);
         lane.let_through = lane.let_through.saturating_sub(1);
         let Some(packet) = lane.packets.pop_front() else {
             return StepKind::Rejected(Rejected::NothingDue);
@@ -450,6 +457,7 @@ impl Cluster {
                         self.end_other_half(id, context);
                     }
                 }
+                Effect::Halt => self.halt(id, context),
             }
         }
     }
@@ -502,7 +510,7 @@ impl Cluster {
         }
     }
 
-    fn set_timer(&mut self, id: NodeId, timer: Timer, delay: Delay, chooser: &mut Chooser<'_>) {
+    pub(crate) fn set_timer(&mut self, id: NodeId, timer: Timer, delay: Delay, chooser: &mut Chooser<'_>) {
         let length = match delay {
             Delay::Exactly(length) => length,
             Delay::Between(min, max) => {
@@ -545,6 +553,9 @@ impl Cluster {
 
     /// Updates the scheduled arrival of a lane after its first packet or its faults have changed.
     pub(crate) fn reschedule(&mut self, id: LinkId, direction: Direction) {
+        if self.bandwidth.is_some() {
+            self.update_transfer(id, direction);
+        }
         let link = self.network.link_mut(id);
         let wanted = link.head_arrives_at(direction).map(|at| at.max(self.now));
         let lane = link.lane_mut(direction);
@@ -579,8 +590,10 @@ impl Cluster {
             self.queue.remove((scheduled.at, scheduled.seq));
         }
         let (now, step) = (self.now, self.steps);
+        // The responses that a halting broker has already written to its sockets still arrive.
+        let is_orderly = matches!(end, End::Stopped | End::Halted);
         for link in self.network.links_of(id) {
-            self.network.link_mut(link).close(id, end == End::Stopped, now, step);
+            self.network.link_mut(link).close(id, is_orderly, now, step);
             self.reschedule(link, Direction::Request);
             self.reschedule(link, Direction::Response);
         }
@@ -623,7 +636,7 @@ mod tests {
     const B: NodeId = NodeId::Client(ClientId(1));
 
     /// A cluster of two admin clients, which send nothing by themselves.
-    fn two() -> Cluster {
+    fn two_clients() -> Cluster {
         let mut cluster = Cluster::new(7);
         for name in ["a", "b"] {
             let kind = ClientKind::Admin;
@@ -641,7 +654,7 @@ mod tests {
     }
 
     /// Sends a request from A to B. B never responds by itself.
-    fn ask(cluster: &mut Cluster, purpose: Purpose, n: u64) {
+    fn send_request(cluster: &mut Cluster, purpose: Purpose, n: u64) {
         let connection = connection(purpose);
         // As between brokers: one request is answered before the next is read.
         cluster.network.link_for(connection, true);
@@ -652,7 +665,7 @@ mod tests {
         });
     }
 
-    fn answer(cluster: &mut Cluster, purpose: Purpose, n: u64) {
+    fn send_response(cluster: &mut Cluster, purpose: Purpose, n: u64) {
         cluster.send(Envelope {
             connection: connection(purpose),
             correlation: CorrelationId(n),
@@ -661,7 +674,7 @@ mod tests {
     }
 
     /// Runs for a second. Returns the correlation ids that arrived, and -1 for a lost connection.
-    fn settle(cluster: &mut Cluster) -> Vec<i64> {
+    fn arrivals(cluster: &mut Cluster) -> Vec<i64> {
         let end = cluster.now + Micros(1_000_000);
         let mut arrived = Vec::new();
         while cluster.next_due_at().is_some_and(|at| at <= end) {
@@ -676,125 +689,125 @@ mod tests {
     }
 
     #[test]
-    fn messages_of_a_connection_arrive_in_order_and_take_their_time() {
-        let mut cluster = two();
-        ask(&mut cluster, Purpose::Fetch, 1);
+    fn messages_arrive_in_order_after_their_latency() {
+        let mut cluster = two_clients();
+        send_request(&mut cluster, Purpose::Fetch, 1);
         let at = cluster.next_due_at().unwrap();
         assert!((250..=500).contains(&at.0), "{at:?}");
-        assert_eq!(settle(&mut cluster), [1]);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        answer(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [1, 2]);
+        assert_eq!(arrivals(&mut cluster), [1]);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [1, 2]);
     }
 
     #[test]
-    fn the_next_request_of_a_connection_is_read_after_the_answer_to_the_one_before() {
-        let mut cluster = two();
+    fn a_connection_is_muted_until_its_request_is_answered() {
+        let mut cluster = two_clients();
         for n in 1..=3 {
-            ask(&mut cluster, Purpose::Fetch, n);
+            send_request(&mut cluster, Purpose::Fetch, n);
         }
-        ask(&mut cluster, Purpose::Heartbeat, 9);
-        assert_eq!(settle(&mut cluster), [1, 9]);
-        answer(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [2, 1]);
+        send_request(&mut cluster, Purpose::Heartbeat, 9);
+        assert_eq!(arrivals(&mut cluster), [1, 9]);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [2, 1]);
     }
 
     #[test]
-    fn a_reply_to_what_nobody_waits_for_goes_nowhere() {
-        let mut cluster = two();
-        ask(&mut cluster, Purpose::Fetch, 1);
-        settle(&mut cluster);
-        answer(&mut cluster, Purpose::Fetch, 2);
-        answer(&mut cluster, Purpose::Fetch, 1);
-        answer(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [1]);
+    fn a_response_without_a_pending_request_is_dropped() {
+        let mut cluster = two_clients();
+        send_request(&mut cluster, Purpose::Fetch, 1);
+        arrivals(&mut cluster);
+        send_response(&mut cluster, Purpose::Fetch, 2);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [1]);
     }
 
     #[test]
-    fn a_crash_resets_connections_and_takes_along_what_was_in_flight() {
-        let mut cluster = two();
-        ask(&mut cluster, Purpose::Fetch, 1);
-        settle(&mut cluster);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        answer(&mut cluster, Purpose::Fetch, 1);
+    fn a_crash_resets_connections_and_drops_messages_in_flight() {
+        let mut cluster = two_clients();
+        send_request(&mut cluster, Purpose::Fetch, 1);
+        arrivals(&mut cluster);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        send_response(&mut cluster, Purpose::Fetch, 1);
         operate(&mut cluster, Operation::Crash(B));
         // What A sends before it knows is lost as well.
-        ask(&mut cluster, Purpose::Fetch, 3);
-        assert_eq!(settle(&mut cluster), [-1]);
+        send_request(&mut cluster, Purpose::Fetch, 3);
+        assert_eq!(arrivals(&mut cluster), [-1]);
         // A process that is down refuses; the other side knows after a round trip.
-        ask(&mut cluster, Purpose::Fetch, 4);
-        assert_eq!(settle(&mut cluster), [-1]);
+        send_request(&mut cluster, Purpose::Fetch, 4);
+        assert_eq!(arrivals(&mut cluster), [-1]);
         operate(&mut cluster, Operation::Start(B));
-        ask(&mut cluster, Purpose::Fetch, 5);
-        assert_eq!(settle(&mut cluster), [5]);
+        send_request(&mut cluster, Purpose::Fetch, 5);
+        assert_eq!(arrivals(&mut cluster), [5]);
     }
 
     #[test]
-    fn a_cut_tells_nobody_and_tcp_sends_again_when_it_is_healed() {
-        let mut cluster = two();
+    fn a_cut_is_silent_and_messages_arrive_after_healing() {
+        let mut cluster = two_clients();
         operate(&mut cluster, Operation::Cut(Links::one_way(A, B)));
-        ask(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [0i64; 0]);
+        send_request(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [0i64; 0]);
         operate(&mut cluster, Operation::Heal(Links::one_way(A, B)));
-        assert_eq!(settle(&mut cluster), [1]);
+        assert_eq!(arrivals(&mut cluster), [1]);
         // One way: answers do not get through, requests do.
         operate(&mut cluster, Operation::Cut(Links::one_way(B, A)));
-        answer(&mut cluster, Purpose::Fetch, 1);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        assert_eq!(settle(&mut cluster), [2]);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        assert_eq!(arrivals(&mut cluster), [2]);
     }
 
     #[test]
-    fn a_connection_closed_during_a_cut_takes_along_what_waited() {
-        let mut cluster = two();
+    fn closing_a_connection_during_a_cut_drops_its_messages() {
+        let mut cluster = two_clients();
         operate(&mut cluster, Operation::Cut(Links::both(A, B)));
-        ask(&mut cluster, Purpose::Fetch, 1);
+        send_request(&mut cluster, Purpose::Fetch, 1);
         cluster.disconnect(A, connection(Purpose::Fetch));
-        ask(&mut cluster, Purpose::Fetch, 2);
+        send_request(&mut cluster, Purpose::Fetch, 2);
         operate(&mut cluster, Operation::Heal(Links::both(A, B)));
-        assert_eq!(settle(&mut cluster), [-1, 2]);
+        assert_eq!(arrivals(&mut cluster), [-1, 2]);
     }
 
     #[test]
     fn held_messages_are_let_through_one_by_one() {
-        let mut cluster = two();
+        let mut cluster = two_clients();
         let fetch = Links::one_way(A, B).only(Purpose::Fetch);
         operate(&mut cluster, Operation::Hold(fetch));
-        ask(&mut cluster, Purpose::Fetch, 1);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        ask(&mut cluster, Purpose::Heartbeat, 9);
-        assert_eq!(settle(&mut cluster), [9]);
+        send_request(&mut cluster, Purpose::Fetch, 1);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        send_request(&mut cluster, Purpose::Heartbeat, 9);
+        assert_eq!(arrivals(&mut cluster), [9]);
         operate(&mut cluster, Operation::StepLink(fetch));
-        assert_eq!(settle(&mut cluster), [1]);
-        answer(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [1]);
+        assert_eq!(arrivals(&mut cluster), [1]);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [1]);
         operate(&mut cluster, Operation::Release(fetch));
-        assert_eq!(settle(&mut cluster), [2]);
+        assert_eq!(arrivals(&mut cluster), [2]);
     }
 
     #[test]
     fn a_lost_response_resets_its_connection() {
-        let mut cluster = two();
-        ask(&mut cluster, Purpose::Fetch, 1);
-        settle(&mut cluster);
+        let mut cluster = two_clients();
+        send_request(&mut cluster, Purpose::Fetch, 1);
+        arrivals(&mut cluster);
         operate(&mut cluster, Operation::Lose(Links::one_way(B, A)));
-        answer(&mut cluster, Purpose::Fetch, 1);
-        assert_eq!(settle(&mut cluster), [-1, -1]);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        settle(&mut cluster);
-        answer(&mut cluster, Purpose::Fetch, 2);
-        assert_eq!(settle(&mut cluster), [2]);
+        send_response(&mut cluster, Purpose::Fetch, 1);
+        assert_eq!(arrivals(&mut cluster), [-1, -1]);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        arrivals(&mut cluster);
+        send_response(&mut cluster, Purpose::Fetch, 2);
+        assert_eq!(arrivals(&mut cluster), [2]);
     }
 
     #[test]
     fn a_paused_process_reads_its_sockets_first_and_then_fires_its_timers() {
-        let mut cluster = two();
+        let mut cluster = two_clients();
         let timer = Timer::MaxBlock;
         operate(&mut cluster, Operation::Pause(B));
         cluster.set_timer(B, timer, Delay::Exactly(Micros(10)), &mut by_seed(7));
-        ask(&mut cluster, Purpose::Heartbeat, 1);
-        ask(&mut cluster, Purpose::Fetch, 2);
-        assert_eq!(settle(&mut cluster), [0i64; 0]);
+        send_request(&mut cluster, Purpose::Heartbeat, 1);
+        send_request(&mut cluster, Purpose::Fetch, 2);
+        assert_eq!(arrivals(&mut cluster), [0i64; 0]);
         operate(&mut cluster, Operation::Resume(B));
         let mut order = Vec::new();
         while cluster.next_due().is_some() {
@@ -807,7 +820,7 @@ mod tests {
 
     #[test]
     fn a_timer_of_a_stopped_process_never_fires_and_a_newer_one_replaces_the_older() {
-        let mut cluster = two();
+        let mut cluster = two_clients();
         let set = |cluster: &mut Cluster, after| {
             cluster.set_timer(B, Timer::MaxBlock, Delay::Exactly(Micros(after)), &mut by_seed(7));
         };
@@ -820,9 +833,9 @@ mod tests {
     }
 
     #[test]
-    fn a_length_between_two_bounds_depends_on_seed_question_and_count_only() {
+    fn a_random_timer_length_does_not_depend_on_other_draws() {
         let length = |seed: u64, other_draws: u32| {
-            let mut cluster = two();
+            let mut cluster = two_clients();
             let between = Delay::Between(Micros(1_000), Micros(2_000));
             for _ in 0..other_draws {
                 cluster.set_timer(A, Timer::MaxBlock, between, &mut by_seed(seed));
@@ -837,20 +850,20 @@ mod tests {
     }
 
     #[test]
-    fn the_head_of_a_lane_may_arrive_ahead_of_its_turn() {
-        let mut cluster = two();
-        ask(&mut cluster, Purpose::Heartbeat, 1);
-        ask(&mut cluster, Purpose::Fetch, 2);
+    fn a_message_can_be_delivered_before_it_is_due() {
+        let mut cluster = two_clients();
+        send_request(&mut cluster, Purpose::Heartbeat, 1);
+        send_request(&mut cluster, Purpose::Fetch, 2);
         let act = Act::Deliver(connection(Purpose::Fetch), Direction::Request);
         assert!(cluster.enabled().contains(&act));
         let step = cluster.apply(&act, &mut by_seed(7));
         assert!(matches!(step.kind, StepKind::Arrived { correlation: CorrelationId(2), .. }));
-        assert_eq!(settle(&mut cluster), [1]);
+        assert_eq!(arrivals(&mut cluster), [1]);
     }
 
     #[test]
-    fn what_makes_no_sense_changes_nothing_and_says_so() {
-        let mut cluster = two();
+    fn an_operation_that_does_not_apply_is_rejected() {
+        let mut cluster = two_clients();
         let unknown = NodeId::Controller(ControllerId(9));
         let cases = [
             (Operation::Start(A), Rejected::AlreadyRunning(A)),

@@ -23,6 +23,8 @@ pub enum Event {
     Deferred(NodeId, Deferred),
     /// The application sends the next record of the feed with this id.
     Feed(u64),
+    /// The last byte of a lane's first packet is sent, at the rate of a broker's network or disk.
+    Transfer(LinkId, Direction),
 }
 
 /// A call or signal that is delivered once a paused process is resumed.
@@ -109,6 +111,11 @@ pub enum StepKind {
     /// An application sent the next record of its feed.
     FeedRecord {
         client: ClientId,
+    },
+    /// The last byte of a message with records was sent. It arrives one latency later.
+    Transferred {
+        connection: Connection,
+        direction: Direction,
     },
     /// An operation was carried out.
     Operated,

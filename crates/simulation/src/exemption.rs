@@ -5,6 +5,8 @@
 //! differs from the leader's. From then on only the records that were lost meanwhile stay excused, and it begins again
 //! only if a replica restarts with a checkpoint from before the loss.
 
+use std::sync::Arc;
+
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -109,6 +111,11 @@ pub fn has_lost_metadata(cluster: &Cluster) -> bool {
 pub(crate) fn end_if_recovered(world: &mut World, partition: TopicPartition) {
     let Some(leader) = leader_of_healthy(&world.cluster, partition) else { return };
     let (was_exempt, step) = (is_exempt(world, partition), world.cluster.steps);
+    if let Some(truth) = world.truth.txn.as_mut().filter(|_| was_exempt)
+        && let Some(log) = leader.leader.and_then(|broker| world.cluster.log(broker, partition))
+    {
+        Arc::make_mut(truth).on_recovery(partition, log);
+    }
     let Some(tracked) = world.truth.partition_mut(partition) else { return };
     if was_exempt {
         let Replica { leader_epoch, high_watermark, log_end_offset, .. } = leader;

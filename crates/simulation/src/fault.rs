@@ -113,6 +113,7 @@ impl Cluster {
                 if std::mem::replace(&mut slot.paused, true) {
                     return Err(Rejected::AlreadyPaused(*id));
                 }
+                self.update_transfers_of(*id);
                 Ok(())
             }
             Operation::Resume(id) => self.resume(*id),
@@ -120,6 +121,11 @@ impl Cluster {
             Operation::LoseDisk(id) => self.lose_disk(*id, context),
             Operation::SlowDisk { broker, per_append } => {
                 self.slot_mut(NodeId::Broker(*broker))?.slow_disk = *per_append;
+                Ok(())
+            }
+            Operation::Bandwidth { broker, device, rate } => self.limit(*broker, *device, *rate, context.chooser),
+            Operation::Capacity { broker, bytes } => {
+                Arc::make_mut(&mut self.slot_mut(NodeId::Broker(*broker))?.disk).capacity = *bytes;
                 Ok(())
             }
             Operation::FormatQuorum(setup) => self.format_quorum(setup),
@@ -261,6 +267,15 @@ impl Cluster {
         context.observer.ended(&self.step_time(), id, end);
     }
 
+    /// Ends a broker whose disk is full. On a combined node, the controller is in the same process.
+    #[inline(never)]
+    pub(crate) fn halt<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) {
+        self.kill(id, End::Halted, context);
+        if let Some(controller) = self.other_half(id).filter(|other| self.node(*other).is_some()) {
+            self.kill(controller, End::Crashed, context);
+        }
+    }
+
     /// Resumes a process. It first handles the waiting inputs in the order of arrival, then its overdue timers.
     fn resume(&mut self, id: NodeId) -> Outcome {
         let now = self.now;
@@ -290,6 +305,7 @@ impl Cluster {
             slot.timers.insert(timer, ScheduledTimer { at, seq, ..scheduled });
             self.queue.enter((at, seq), Event::Timer(id, timer));
         }
+        self.update_transfers_of(id);
         Ok(())
     }
 

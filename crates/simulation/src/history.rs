@@ -58,7 +58,7 @@ impl ObservedStep {
 /// In check-only mode, the full invariant check runs at this interval.
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
 /// After a long replay, the state this many steps before the target is cached, so that stepping backwards is cheap.
-const NEAR: Position = 128;
+const CACHE_DISTANCE: Position = 128;
 /// After a seek, the page asks for the events of about this many moments.
 const RECENT_MOMENTS: usize = 16;
 
@@ -71,13 +71,13 @@ pub struct History {
     choices: Map<Position, Choice>,
     checkpoints: Checkpoints,
     /// Cached state at the end of the run, while the current position is elsewhere.
-    last: Option<World>,
+    at_end: Option<World>,
     /// Cached state shortly before the target of the last long seek.
-    near: Option<World>,
+    before_target: Option<World>,
     /// Cached state from before the last seek. The page next asks for the changes since then.
-    previous: Option<World>,
+    before_seek: Option<World>,
     /// Cached state before the last few moments that a seek passed.
-    recent: Option<World>,
+    before_moments: Option<World>,
     track: Track,
     begin: Position,
     end: Position,
@@ -91,13 +91,13 @@ impl History {
         let world = World::new(seed);
         History {
             checkpoints: Checkpoints::new(&world),
-            last: None,
+            at_end: None,
             world,
             notes: StepNotes::default(),
             choices: Map::new(),
-            near: None,
-            previous: None,
-            recent: None,
+            before_target: None,
+            before_seek: None,
+            before_moments: None,
             track: Track::default(),
             begin: 0,
             end: 0,
@@ -195,7 +195,7 @@ impl History {
         if !choice.is_default() {
             self.choices.insert(position, choice);
         }
-        self.last = None;
+        self.at_end = None;
         let step = self.play_one();
         self.end = self.position();
         step
@@ -258,26 +258,26 @@ impl History {
         if position == self.position() {
             return;
         }
-        self.keep_recent(position);
+        self.cache_before_moments(position);
         let world = self.world_at(position);
         self.move_to(world);
     }
 
     /// Keeps the world before the last moments up to a position, if it lies on the way there. Reading their events then replays
     /// only those steps.
-    fn keep_recent(&mut self, position: Position) {
+    fn cache_before_moments(&mut self, position: Position) {
         let Some(first) = self.track.moments_up_to(position).nth_back(RECENT_MOMENTS) else { return };
         if first.position > self.latest_known(|world| world.cluster.steps <= position).cluster.steps {
-            self.recent = Some(self.world_at(first.position));
+            self.before_moments = Some(self.world_at(first.position));
         }
     }
 
     fn move_to(&mut self, world: World) {
         let left = std::mem::replace(&mut self.world, world);
         if left.cluster.steps == self.end {
-            self.last = Some(left);
+            self.at_end = Some(left);
         } else if left.cluster.steps < self.position() {
-            self.previous = Some(left);
+            self.before_seek = Some(left);
         }
     }
 
@@ -286,10 +286,10 @@ impl History {
         let known = self
             .checkpoints
             .worlds()
-            .chain(&self.near)
-            .chain(&self.previous)
-            .chain(&self.recent)
-            .chain(&self.last)
+            .chain(&self.before_target)
+            .chain(&self.before_seek)
+            .chain(&self.before_moments)
+            .chain(&self.at_end)
             .chain([&self.world]);
         known.filter(|world| fits(world)).max_by_key(|world| world.cluster.steps).expect("position 0 is always kept")
     }
@@ -304,11 +304,11 @@ impl History {
         let known = self.latest_known(|world| world.cluster.steps <= position);
         let here = here.filter(|here| (known.cluster.steps..=position).contains(&here.cluster.steps));
         let mut world = here.unwrap_or_else(|| known.clone());
-        let far = position - world.cluster.steps > 2 * NEAR;
+        let is_far = position - world.cluster.steps > 2 * CACHE_DISTANCE;
         let mut notes = StepNotes::default();
         while world.cluster.steps < position {
-            if far && position - world.cluster.steps == NEAR {
-                self.near = Some(world.clone());
+            if is_far && position - world.cluster.steps == CACHE_DISTANCE {
+                self.before_target = Some(world.clone());
             }
             replay(&mut world, &self.choices, &mut notes);
         }
@@ -318,17 +318,17 @@ impl History {
     /// Goes to the last position whose time is not after `at`.
     pub fn seek_time(&mut self, at: SimTime) {
         let known = self.latest_known(|world| world.cluster.now <= at).cluster.steps;
-        self.keep_recent(known.max(self.track.last_moment_by(at)));
+        self.cache_before_moments(known.max(self.track.last_moment_by(at)));
         let mut world = self.latest_known(|world| world.cluster.now <= at).clone();
         let mut notes = StepNotes::default();
-        // Keeps the two latest samples taken every `NEAR` steps. The older one is shortly before the target, and is
+        // Keeps the two latest samples taken every `CACHE_DISTANCE` steps. The older one is shortly before the target, and is
         // cached.
-        let mut passed = (None, None);
-        let mut next = world.cluster.steps + NEAR;
+        let mut samples = (None, None);
+        let mut next = world.cluster.steps + CACHE_DISTANCE;
         while world.cluster.steps < self.end {
             if world.cluster.steps >= next {
-                passed = (passed.1, Some(world.clone()));
-                next += NEAR;
+                samples = (samples.1, Some(world.clone()));
+                next += CACHE_DISTANCE;
             }
             // A stored act may advance the clock, which is known only after it was applied. So it may have to be
             // undone.
@@ -342,8 +342,8 @@ impl History {
                 break;
             }
         }
-        if passed.0.is_some() {
-            self.near = passed.0;
+        if samples.0.is_some() {
+            self.before_target = samples.0;
         }
         self.move_to(world);
     }
@@ -357,7 +357,7 @@ impl History {
     fn cut(&mut self, position: Position) {
         self.choices.split_off(&position);
         self.checkpoints.truncate(position);
-        for kept in [&mut self.near, &mut self.previous, &mut self.recent, &mut self.last] {
+        for kept in [&mut self.before_target, &mut self.before_seek, &mut self.before_moments, &mut self.at_end] {
             kept.take_if(|world| world.cluster.steps > position);
         }
         self.track.truncate(position);

@@ -5,6 +5,7 @@
 //! the invariants need.
 
 pub mod act;
+pub mod bandwidth;
 mod checkpoints;
 pub mod chooser;
 pub mod client_trace;

@@ -44,7 +44,7 @@ impl Label for TopicPartition {
 
 /// A broker's renamed log directories, sorted, without the random part of their names: `orders-0-delete`, `orders-1-stray`.
 pub fn renamed_logs(cluster: &Cluster, disk: &Disk) -> Vec<String> {
-    let deleted = disk.logs_to_delete.iter().map(|(id, _)| id.label(cluster) + "-delete");
+    let deleted = disk.logs_to_delete.iter().map(|(id, ..)| id.label(cluster) + "-delete");
     let mut names = Vec::from_iter(deleted.chain(disk.stray_logs.iter().map(|id| id.label(cluster) + "-stray")));
     sort(&mut names);
     names
@@ -113,6 +113,14 @@ pub fn print_duration(micros: u64) -> String {
         "" => format!("{}{name}", micros / unit),
         _ => format!("{}.{fraction}{name}", micros / unit),
     }
+}
+
+/// An amount of bytes as a story writes it: exact, in the largest decimal unit that it reaches.
+pub fn print_bytes(bytes: u64) -> String {
+    let exponent = (bytes.max(1).ilog10() / 3).min(4);
+    let (unit, name) = (1_000u64.pow(exponent), ["B", "KB", "MB", "GB", "TB"][exponent as usize]);
+    let fraction = format!(".{:0digits$}", bytes % unit, digits = 3 * exponent as usize);
+    format!("{}{}{name}", bytes / unit, fraction.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// The controller that committed the latest metadata.

@@ -11,8 +11,8 @@
 //! A cut is a black hole. TCP retransmits, so messages arrive after healing unless either side has closed the
 //! connection. Closing drops what the closing side had not received and, unless it is orderly, what it had sent.
 //!
-//! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused; there
-//! is no bandwidth limit.
+//! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
+//! is limited only where a broker has been given a rate (see `bandwidth`).
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -118,8 +118,19 @@ pub struct Lane {
     pub due: Option<(SimTime, u64)>,
     /// The first packet has reached a paused process and waits in its socket buffer.
     pub in_socket: bool,
+    pub(crate) transfer: TransferState,
     /// No packet that is sent later arrives before this time.
     last_arrival: SimTime,
+}
+
+/// How far the first packet of a lane has got through a limited network or disk.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) enum TransferState {
+    /// It has not begun, or needs no transfer.
+    #[default]
+    NotStarted,
+    Running,
+    Finished,
 }
 
 /// A message in flight, or the notice that a connection has closed.
@@ -143,6 +154,11 @@ impl Lane {
     /// Whether a cut or a hold blocks the first packet.
     pub fn is_blocked(&self) -> bool {
         self.condition.cut || (self.condition.held && self.let_through == 0)
+    }
+
+    /// Whether the first packet is neither still being transferred nor already waiting in a socket.
+    fn is_ready(&self) -> bool {
+        !self.in_socket && self.transfer != TransferState::Running
     }
 
     /// Queues a packet with a latency of `delay`, behind the earlier ones.
@@ -205,7 +221,7 @@ impl Link {
     pub fn head_arrives_at(&self, direction: Direction) -> Option<SimTime> {
         let lane = self.lane(direction);
         let head = lane.packets.front()?;
-        let free = !lane.is_blocked() && !lane.in_socket && !self.is_muted_request(head);
+        let free = !lane.is_blocked() && lane.is_ready() && !self.is_muted_request(head);
         free.then_some(head.arrives_at)
     }
 
@@ -262,7 +278,8 @@ impl Link {
             false => (Direction::Response, Direction::Request),
         };
         self.clear(incoming);
-        if !orderly {
+        // A broker that exits does not finish a response that it has only partly sent.
+        if !orderly || !by_client && self.responses.transfer == TransferState::Running {
             self.clear(outgoing);
         }
         self.unanswered.clear();
@@ -298,11 +315,11 @@ impl Link {
     /// Whether the first packet could be delivered if the lane were not held.
     pub fn head_arrives_if_let_through(&self, direction: Direction) -> bool {
         let lane = self.lane(direction);
-        !lane.condition.cut && !lane.in_socket && lane.packets.front().is_some_and(|head| !self.is_muted_request(head))
+        !lane.condition.cut && lane.is_ready() && lane.packets.front().is_some_and(|head| !self.is_muted_request(head))
     }
 
     /// Whether the packet is a request on a muted connection.
-    fn is_muted_request(&self, head: &Packet) -> bool {
+    pub(crate) fn is_muted_request(&self, head: &Packet) -> bool {
         let is_request =
             matches!(&head.content, Content::Message(message) if direction_of(message) == Direction::Request);
         is_request && self.is_muted()
@@ -318,6 +335,7 @@ impl Link {
     fn clear(&mut self, direction: Direction) {
         let lane = self.lane_mut(direction);
         lane.packets.clear();
+        lane.transfer = TransferState::NotStarted;
         lane.in_socket = false;
         lane.last_arrival = SimTime::ZERO;
     }

@@ -26,16 +26,17 @@ use replication::base::id::{BrokerId, ClientId, NodeId, ProducerIdAndEpoch, Reco
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::base::time::Micros;
+use replication::base::why::DeletionCause;
 use replication::log::leader_epoch_cache::EpochEndOffset;
 use replication::message::Connection;
 use replication::message::application::Completion;
 
 use self::define::events;
-use self::text::{completion_text, condition_text, ids, leader_text, path_text, plural};
+use self::text::{completion_text, condition_text, deletion_cause, ids, leader_text, limit_text, path_text, plural};
 use crate::cluster::Cluster;
 use crate::cluster::End;
 use crate::group::changes::assignment_text;
-use crate::names::{self, Label, committer, print_duration};
+use crate::names::{self, Label, committer, print_bytes, print_duration};
 use crate::network::{Condition, Path};
 use crate::queries::Role;
 
@@ -856,11 +857,12 @@ events! {
                 End::Crashed => "crashes",
                 End::PowerLost => "loses power",
                 End::DiskLost => "loses its disk",
+                End::Halted => "halts",
             };
             format!("{} {how}", node.label(cluster))
         };
         page custom;
-        rule if *end == End::Stopped { &CLEAN_SHUTDOWN } else { &UNCLEAN_SHUTDOWN };
+        rule if *end == End::Stopped { &CLEAN_SHUTDOWN } else if *end == End::Halted { &FULL_DISK_HALTS } else { &UNCLEAN_SHUTDOWN };
         where {
             CLEAN_SHUTDOWN "ends-in-order" "LogManager.shutdown"
                 "A clean stop flushes every log and leaves a marker, so that the next start can skip log recovery.";
@@ -950,6 +952,84 @@ events! {
         where {
             VERIFIES_TRANSACTION "verifies-transaction" "ReplicaManager.handleProduceAppend; KIP-890"
                 "Before a transaction's first write to a partition the leader asks the coordinator. If that cannot be reached, the producer is told NOT_ENOUGH_REPLICAS and retries.";
+        }
+    }
+
+    // Bandwidth and disk space. Rates are in bytes per second.
+    BandwidthChanged { broker: BrokerId, network: Option<u64>, disk: Option<u64> } => {
+        trace Always format!("{broker}: network {}, disk {}", limit_text(network, "/s"), limit_text(disk, "/s"));
+        page none;
+    }
+
+    CapacityChanged { broker: BrokerId, bytes: Option<u64> } => {
+        trace Always format!("{broker}: disk space {}", limit_text(bytes, ""));
+        page none;
+    }
+
+    /// An append did not fit on a broker's disk.
+    DiskFull { broker: BrokerId, partition: TopicPartition, used: u64, capacity: u64 } => {
+        moment DiskFull("disk-full", 9, "disk full");
+        trace Always format!("{broker} cannot append to {}: disk full, {} of {} used", partition.label(cluster), print_bytes(*used), print_bytes(*capacity));
+        page "disk-full";
+        rule &FULL_DISK_HALTS;
+        where {
+            FULL_DISK_HALTS "full-disk-halts" "ReplicaManager.handleLogDirFailure, LogManager.handleLogDirFailure"
+                "A failed write takes the log directory offline. A broker with no other directory then halts without a clean shutdown; the records on its disk stay intact.";
+        }
+    }
+
+    /// A broker began to scan its logs after an unclean stop.
+    RecoveryBegan { broker: BrokerId, bytes: u64 } => {
+        moment LogRecovery("log-recovery", 7, "log recovery");
+        trace Always format!("{broker} recovers its logs: {} to scan", print_bytes(*bytes));
+        page "recovery-began";
+        rule &RECOVERS_LOGS;
+        where {
+            RECOVERS_LOGS "recovers-logs" "LogLoader.recoverLog, BrokerServer.startup"
+                "After an unclean stop a broker scans every segment from its last checkpointed recovery point on. Until it has finished, it is registered but fenced, and serves nobody.";
+        }
+    }
+
+    RecoveryEnded { broker: BrokerId } => {
+        moment LogRecovery;
+        trace Always format!("{broker} has recovered its logs");
+        page "recovery-ended";
+        rule &RECOVERS_LOGS;
+    }
+
+    /// A broker's retention task deleted the oldest segments of a log, which now starts at `to`.
+    RetentionDeleted { broker: BrokerId, partition: TopicPartition, to: Offset, segments: u32, bytes: u64, cause: DeletionCause } => {
+        moment Retention("retention", 6, "segments deleted") in partition;
+        trace Always format!("{broker} deletes segments of {} by {}: {segments} with {}", partition.label(cluster), deletion_cause(*cause), print_bytes(*bytes));
+        page "retention-deleted";
+        rule &RETENTION;
+        where {
+            RETENTION "retention" "UnifiedLog.deleteOldSegments, LogManager.cleanupLogs"
+                "Every log.retention.check.interval.ms, each replica deletes the oldest segments that exceed retention.ms or retention.bytes. It deletes only whole segments below its high watermark, whether or not every consumer and follower has read them.";
+        }
+    }
+
+    /// Retention overtook a follower, so it emptied its log, which ended at `from`, and continues at `to`.
+    FollowerRestarted { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment FollowerRestarted("follower-restarted", 8, "follower restarted at the log start") in partition;
+        trace Always format!("{broker} empties {} and starts again at the leader's log start: leo {from} → {to}", partition.label(cluster));
+        page "follower-restarted";
+        rule &RESTARTS_AT_LOG_START;
+        where {
+            RESTARTS_AT_LOG_START "restarts-at-log-start" "AbstractFetcherThread.fetchOffsetAndTruncate"
+                "A follower whose log ends below its leader's log start offset gets OFFSET_OUT_OF_RANGE. It deletes its whole log and copies the leader's from that offset.";
+        }
+    }
+
+    /// A broker's replication throttle was set, or cleared if the rate is `None`.
+    ThrottleChanged { broker: BrokerId, is_leader: bool, rate: Option<u64> } => {
+        moment ThrottleChanged("throttle-changed", 5, "throttle changed");
+        trace Always format!("{} sets the {} throttle of {broker}: {}", committer(cluster), if *is_leader { "leader" } else { "follower" }, limit_text(rate, "/s"));
+        page "throttle-changed";
+        rule &THROTTLES;
+        where {
+            THROTTLES "throttles" "ReplicationQuotaManager, ReplicaManager.shouldLeaderThrottle; KIP-73"
+                "A broker counts the replication traffic of all throttled replicas against its rate, and holds back those that are not in sync while it is exceeded. The throttle stays until it is cleared.";
         }
     }
 }

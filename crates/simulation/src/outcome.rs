@@ -16,11 +16,11 @@ use crate::ground_truth::{BatchTruth, Outcome};
 use crate::world::World;
 
 /// A partition by its topic's name.
-type Named = (String, i32);
+type PartitionName = (String, i32);
 
 #[derive(Hash)]
 struct PartitionOutcome {
-    partition: Named,
+    partition: PartitionName,
     leader: Option<i32>,
     leader_epoch: i32,
     partition_epoch: i32,
@@ -32,7 +32,7 @@ struct PartitionOutcome {
 #[derive(Hash)]
 struct ReplicaOutcome {
     broker: i32,
-    partition: Named,
+    partition: PartitionName,
     log_start_offset: i64,
     log_end_offset: i64,
     /// None while its process is down.
@@ -53,7 +53,7 @@ struct SendResult {
     client: String,
     first: u32,
     records: u32,
-    partition: Option<Named>,
+    partition: Option<PartitionName>,
     acks: Option<i16>,
     result: Option<(String, Option<i64>)>,
 }
@@ -63,7 +63,7 @@ impl World {
         Digest::of(&(self.partition_outcomes(), self.replica_outcomes(), self.send_results()))
     }
 
-    fn named(&self, partition: TopicPartition) -> Named {
+    fn partition_name(&self, partition: TopicPartition) -> PartitionName {
         let topic = self.cluster.metadata().and_then(|image| image.topic_name(partition.topic));
         (topic.map_or_else(String::new, ToString::to_string), partition.partition)
     }
@@ -77,7 +77,7 @@ impl World {
         let registrations = self.cluster.metadata().into_iter().flat_map(|image| &image.partitions);
         registrations
             .map(|(partition, registration)| PartitionOutcome {
-                partition: self.named(*partition),
+                partition: self.partition_name(*partition),
                 leader: registration.leader.map(|id| id.0),
                 leader_epoch: registration.leader_epoch.0,
                 partition_epoch: registration.partition_epoch.0,
@@ -95,7 +95,7 @@ impl World {
                 let replica = self.cluster.replica(broker, partition);
                 outcomes.push(ReplicaOutcome {
                     broker: broker.0,
-                    partition: self.named(partition),
+                    partition: self.partition_name(partition),
                     log_start_offset: log.log_start_offset().0,
                     log_end_offset: log.log_end_offset().0,
                     high_watermark: replica.map(|replica| replica.high_watermark.0),
@@ -135,7 +135,7 @@ impl World {
                     client: self.client_name(client.0),
                     first: batch.first.n,
                     records: batch.records,
-                    partition: batch.partition.map(|partition| self.named(partition)),
+                    partition: batch.partition.map(|partition| self.partition_name(partition)),
                     acks: batch.acks.map(|acks| match acks {
                         Acks::None => 0,
                         Acks::Leader => 1,

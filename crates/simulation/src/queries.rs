@@ -57,6 +57,8 @@ pub struct LeaderState {
     pub proposed_isr: Option<Set<BrokerId>>,
     /// Members that the proposal names without a broker epoch.
     pub proposed_without_epoch: Set<BrokerId>,
+    /// The effective `min.insync.replicas` in the leader's own metadata.
+    pub min_isr: i32,
     pub under_min_isr: bool,
     pub epoch_start_offset: Offset,
     pub followers: Vec<FollowerState>,
@@ -116,6 +118,7 @@ pub(crate) fn leading_in(hosted: &Partition) -> Option<LeaderState> {
             .filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN)
             .map(|(broker, _)| *broker)
             .collect(),
+        min_isr: hosted.effective_min_insync_replicas(leader),
         under_min_isr: hosted.is_under_min_isr(leader),
         epoch_start_offset: leader.epoch_start_offset,
         followers: leader.remote_replicas.iter().map(follower).collect(),
@@ -314,6 +317,15 @@ impl Cluster {
         let replica = self.replica(broker, partition)?;
         let acts = replica.role == Role::Leader && replica.leader_epoch == registration.leader_epoch;
         (acts && self.node(NodeId::Broker(broker)).is_some_and(accepts_requests)).then_some((broker, replica))
+    }
+
+    /// A broker's `broker.rack`.
+    pub fn rack_of(&self, broker: BrokerId) -> Option<&str> {
+        self.slot(NodeId::Broker(broker))?.config.broker().rack.as_deref()
+    }
+
+    pub fn brokers_in_rack(&self, rack: &str) -> Vec<BrokerId> {
+        self.brokers().map(|(broker, _)| broker).filter(|broker| self.rack_of(*broker) == Some(rack)).collect()
     }
 
     /// Whether any producer has a `transactional.id`.

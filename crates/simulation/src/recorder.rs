@@ -10,6 +10,7 @@ use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::timer::Timer;
 use replication::base::why::Why;
+use replication::broker::quota::Side;
 use replication::input::Input;
 use replication::log::disk::Disk;
 use replication::log::log::Log;
@@ -36,17 +37,17 @@ pub struct StepNotes {
     pub(crate) sent_on: Vec<Connection>,
     /// Partitions whose exemption may have ended in this step.
     pub(crate) may_have_recovered: Vec<TopicPartition>,
-    /// The number of inputs that brokers handled in this step. `reached` belongs to the last of them.
+    /// The number of inputs that brokers handled in this step. `affected` belongs to the last of them.
     broker_inputs: u32,
-    reached: Vec<TopicPartition>,
+    affected: Vec<TopicPartition>,
     before: Vec<ReplicaBefore>,
     effects: Vec<Effect>,
 }
 
 impl StepNotes {
     /// The only partitions that the acting broker can have changed, if they are known.
-    pub(crate) fn reached(&self) -> Option<&[TopicPartition]> {
-        (self.broker_inputs == 1).then_some(&self.reached)
+    pub(crate) fn affected(&self) -> Option<&[TopicPartition]> {
+        (self.broker_inputs == 1).then_some(&self.affected)
     }
 }
 
@@ -78,7 +79,7 @@ impl GroundTruth {
 
 /// Whether the input can make a broker truncate a log.
 fn may_truncate(input: &Input<'_>) -> bool {
-    let Input::Message(envelope) = input else { return false };
+    let Input::Message(envelope) = input else { return matches!(input, Input::Timer(Timer::LogRecovery)) };
     match &envelope.body {
         Body::Response(Response::Fetch(fetch)) => {
             fetch.partitions.iter().any(|answer| answer.diverging_epoch.is_some())
@@ -94,7 +95,7 @@ impl Observer for Recorder<'_> {
         match node {
             Node::Broker(broker) => {
                 self.notes.broker_inputs += 1;
-                broker.affected_partitions(disk, input, &mut self.notes.reached);
+                broker.affected_partitions(disk, input, &mut self.notes.affected);
                 self.snapshot_replicas(node, disk, input);
             }
             Node::Controller(_) => {}
@@ -135,6 +136,12 @@ impl Observer for Recorder<'_> {
                     self.compare(when, broker, node, disk, n);
                 }
                 self.on_broker_effects(broker, node, disk, input, effects);
+                if let Node::Broker(process) = node
+                    && !self.notes.sent_on.is_empty()
+                    && let Some(quota) = process.quota(Side::Leader, when.at)
+                {
+                    self.truth.count_throttled(when.at, process, quota.limit, effects);
+                }
                 if matches!(input, Input::Timer(Timer::HighWatermarkCheckpoint)) {
                     self.on_checkpointed(broker);
                 }
@@ -184,7 +191,7 @@ impl Observer for Recorder<'_> {
         if let Some(sender) = id.client().and_then(|client| self.truth.senders.get_mut(&client)) {
             sender.completed = sender.records.len() as u32;
         }
-        if let (NodeId::Broker(broker), End::Crashed | End::PowerLost | End::DiskLost) = (id, end) {
+        if let (NodeId::Broker(broker), End::Crashed | End::PowerLost | End::DiskLost | End::Halted) = (id, end) {
             self.truth.count_broker_failure(broker, |failures| failures.unclean_ends += 1);
         }
     }
@@ -215,7 +222,7 @@ impl Recorder<'_> {
             Input::Message(Envelope { body: Body::Response(Response::MetadataFetch(_) | Response::RaftFetch(_)), .. })
         );
         let may_truncate = may_truncate(input);
-        for &partition in &self.notes.reached {
+        for &partition in &self.notes.affected {
             let log = disk.logs.get(&partition);
             self.notes.before.push(ReplicaBefore {
                 partition,
@@ -399,6 +406,7 @@ impl Recorder<'_> {
                     min_isr_of.extend(partitions.filter(|partition| match resource {
                         ConfigResource::Topic(topic) => of(topic) == Some(partition.topic),
                         ConfigResource::Cluster => true,
+                        ConfigResource::Broker(_) => false,
                     }));
                 }
                 _ => {}
@@ -433,7 +441,7 @@ impl Recorder<'_> {
             && produce.acks == Acks::None
         {
             for (partition, batch) in &produce.batches {
-                let index = self.notes.reached.binary_search(partition);
+                let index = self.notes.affected.binary_search(partition);
                 let end = disk.log(*partition).map_or(Offset::ZERO, Log::log_end_offset);
                 if index.is_ok_and(|index| self.notes.before[index].log_end_offset == end)
                     && let Some(tracked) = self.truth.batch_mut(batch.records[0].id)

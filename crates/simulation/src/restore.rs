@@ -26,6 +26,7 @@ pub const WRITER: &str = "earlier-producers";
 /// Keeps the writer's answers apart from those of a story's requests, which are tagged with their position.
 const WRITER_TAG: u32 = u32::MAX;
 
+/// A topic as it was observed, which a story declares with `given`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct GivenTopic {
     pub name: String,
@@ -59,7 +60,7 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
         created.push(MetadataRecord::Topic { topic: id, name: name.clone() });
         for given in &topic.partitions {
             let partition = TopicPartition::new(id, given.number);
-            created.push(MetadataRecord::Partition { partition, registration: given.healthy() });
+            created.push(MetadataRecord::Partition { partition, registration: given.healthy_state() });
             partitions.push((partition, given));
         }
         for (setting, value) in &topic.configs {
@@ -84,17 +85,17 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
         produce(&partitions, &["a", "b"], &mut next, now),
         // Lagging replicas leave the ISR and miss the last record. It is still committed, because min.insync.replicas
         // is not set yet.
-        hold(&partitions, true, &|given, id| !given.complete_replicas().contains(&id)),
-        change(&partitions, &GivenPartition::without_lagging_replicas),
+        hold_replicas(&partitions, true, &|given, id| !given.complete_replicas().contains(&id)),
+        change_partitions(&partitions, &GivenPartition::without_lagging_replicas),
         produce(&partitions, &["c"], &mut next, now),
         vec![Operation::WriteMetadata(min_isr)],
-        hold(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
-        change(&partitions, &|given| (!given.is_healthy()).then(|| given.observed())),
+        hold_replicas(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
+        change_partitions(&partitions, &|given| (!given.is_healthy()).then(|| given.to_observed_state())),
         down.iter().map(|id| Operation::Stop(NodeId::Broker(*id))).collect(),
         // Each shutdown made the controller revisit the partitions that have no leader.
-        change(&partitions, &|given| given.leader.is_none().then(|| given.observed())),
+        change_partitions(&partitions, &|given| given.leader.is_none().then(|| given.to_observed_state())),
         // A broker that is down catches up when it is started.
-        hold(&partitions, false, &|_, id| down.contains(&id)),
+        hold_replicas(&partitions, false, &|_, id| down.contains(&id)),
         vec![Operation::WriteMetadata(other_configs)],
     ];
     phases.into_iter().filter(|phase| !phase.is_empty()).collect()
@@ -119,7 +120,7 @@ impl GivenPartition {
         self.leader.is_some() && self.isr.len() == self.replicas.len() && !is_moving
     }
 
-    fn healthy(&self) -> PartitionRegistration {
+    fn healthy_state(&self) -> PartitionRegistration {
         PartitionRegistration {
             replicas: self.replicas.clone(),
             isr: if self.is_healthy() { self.isr.clone() } else { self.replicas.clone() },
@@ -142,7 +143,7 @@ impl GivenPartition {
         (isr != self.replicas).then(|| PartitionChange { isr: Some(isr), leader, ..PartitionChange::default() })
     }
 
-    fn observed(&self) -> PartitionChange {
+    fn to_observed_state(&self) -> PartitionChange {
         PartitionChange {
             leader: (self.leader.is_none() || !self.elr.is_empty()).then_some(self.leader),
             replicas: Some(self.replicas.clone()),
@@ -156,13 +157,18 @@ impl GivenPartition {
     }
 }
 
-fn change(partitions: &Partitions<'_>, of: &dyn Fn(&GivenPartition) -> Option<PartitionChange>) -> Vec<Operation> {
-    let record = |&(partition, given)| Some(MetadataRecord::PartitionChange { partition, change: of(given)? });
+/// The operation that writes each partition's change, for the partitions that have one.
+fn change_partitions(
+    partitions: &Partitions<'_>,
+    change_of: &dyn Fn(&GivenPartition) -> Option<PartitionChange>,
+) -> Vec<Operation> {
+    let record = |&(partition, given)| Some(MetadataRecord::PartitionChange { partition, change: change_of(given)? });
     let records: Vec<_> = partitions.iter().filter_map(record).collect();
     if records.is_empty() { Vec::new() } else { vec![Operation::WriteMetadata(records)] }
 }
 
-fn hold(
+/// The operations that stop the selected replicas from fetching, or let them fetch again.
+fn hold_replicas(
     partitions: &Partitions<'_>,
     held: bool,
     is_selected: &dyn Fn(&GivenPartition, BrokerId) -> bool,

@@ -44,6 +44,8 @@ pub enum NotSettled {
     TimerRuns(NodeId, Timer),
     /// A broker is down or paused, and its session has not expired yet.
     SessionRuns(BrokerId),
+    /// A broker is recovering its logs after an unclean stop.
+    Recovering(BrokerId),
     /// A broker is up but still fenced.
     NotUnfenced(BrokerId),
     MetadataBehind {
@@ -100,11 +102,11 @@ impl NotSettled {
 /// `Ok` if the cluster has settled, or else all reasons why it has not.
 pub fn settled(world: &World) -> Result<(), Vec<NotSettled>> {
     let mut pending = Vec::new();
-    clients(world, &mut pending);
-    timers(world, &mut pending);
-    brokers(world, &mut pending);
+    check_clients(world, &mut pending);
+    check_timers(world, &mut pending);
+    check_brokers(world, &mut pending);
     for partition in world.cluster.partitions() {
-        partition_settled(world, partition, &mut pending);
+        check_partition(world, partition, &mut pending);
     }
     pending.retain(|reason| reason.can_end(world));
     if pending.is_empty() { Ok(()) } else { Err(pending) }
@@ -120,13 +122,13 @@ pub fn is_settled(world: &World) -> bool {
     };
     // The newest topic is the most likely to be busy.
     let mut partitions = world.cluster.metadata().into_iter().flat_map(|image| image.partitions.keys().rev());
-    passes(&brokers)
-        && passes(&clients)
-        && passes(&timers)
-        && partitions.all(|partition| passes(&|world, pending| partition_settled(world, *partition, pending)))
+    passes(&check_brokers)
+        && passes(&check_clients)
+        && passes(&check_timers)
+        && partitions.all(|partition| passes(&|world, pending| check_partition(world, *partition, pending)))
 }
 
-fn clients(world: &World, pending: &mut Vec<NotSettled>) {
+fn check_clients(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.has_groups() {
         crate::group::settle::unsettled(&world.cluster, pending);
     }
@@ -162,7 +164,7 @@ fn has_produce_in_flight(world: &World, client: ClientId, link: &Link) -> bool {
     world.truth.senders.contains_key(&client) && !link.requests.packets.is_empty()
 }
 
-fn timers(world: &World, pending: &mut Vec<NotSettled>) {
+fn check_timers(world: &World, pending: &mut Vec<NotSettled>) {
     for (node, slot) in &world.cluster.slots {
         let is_endless = |timer: Timer| timer == Timer::MetadataRefresh && asks_for_missing_topic(world, slot.node());
         let pending_timers = slot.timers.keys().filter(|timer| means_pending_work(**timer) && !is_endless(**timer));
@@ -197,7 +199,7 @@ fn means_pending_work(timer: Timer) -> bool {
     )
 }
 
-fn brokers(world: &World, pending: &mut Vec<NotSettled>) {
+fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.quorum.is_some() {
         crate::raft::settle::unsettled(&world.cluster, pending);
     }
@@ -211,7 +213,9 @@ fn brokers(world: &World, pending: &mut Vec<NotSettled>) {
             None => {}
             Some(_) if slot.paused => {}
             Some(node) => {
-                if !unfenced {
+                if slot.timers.contains_key(&Timer::LogRecovery) {
+                    pending.push(NotSettled::Recovering(broker));
+                } else if !unfenced {
                     pending.push(NotSettled::NotUnfenced(broker));
                 }
                 let applied = image_of(node).map_or(0, |image| image.end_offset);
@@ -224,17 +228,17 @@ fn brokers(world: &World, pending: &mut Vec<NotSettled>) {
     }
 }
 
-fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec<NotSettled>) {
+fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<NotSettled>) {
     let Some(image) = world.cluster.metadata() else { return };
     let Some(record) = image.partitions.get(&partition) else {
         return;
     };
-    let Some(named) = record.leader else { return };
+    let Some(leader_id) = record.leader else { return };
     let Some((_, leader)) = world.cluster.acting_leader(partition) else {
         pending.push(NotSettled::LeaderNotActing(partition));
         return;
     };
-    let leading = world.cluster.leading(named, partition);
+    let leading = world.cluster.leading(leader_id, partition);
     if leading.as_ref().is_some_and(|leading| leading.proposed_isr.is_some()) {
         pending.push(NotSettled::ProposalPending(partition));
     }
@@ -246,7 +250,7 @@ fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec
             log_end_offset: leader.log_end_offset,
         });
     }
-    for broker in record.replicas.iter().copied().filter(|broker| *broker != named) {
+    for broker in record.replicas.iter().copied().filter(|broker| *broker != leader_id) {
         let slot = world.cluster.slots.get(&NodeId::Broker(broker));
         let live = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
         if !live || world.cluster.is_held_back(broker, partition) {
@@ -257,7 +261,7 @@ fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec
             replica.role == Role::Follower
                 && replica.log_end_offset == leader.log_end_offset
                 && (replica.high_watermark == leader.high_watermark
-                    || world.cluster.session_omits_watermarks(named, broker, partition))
+                    || world.cluster.session_omits_watermarks(leader_id, broker, partition))
         });
         if !caught_up {
             pending.push(NotSettled::ReplicaBehind {
@@ -279,8 +283,8 @@ fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec
         // Its position may have been reset past deleted records.
         let next = next.max(node.and_then(|node| position(node, image, partition)).unwrap_or(next));
         let is_held_by_transaction = || {
-            world.cluster.log(named, partition).is_some_and(|log| log.producers.has_transactions())
-                && txn::settle::is_at_last_stable_offset(&world.cluster, *client, named, partition, next)
+            world.cluster.log(leader_id, partition).is_some_and(|log| log.producers.has_transactions())
+                && txn::settle::is_at_last_stable_offset(&world.cluster, *client, leader_id, partition, next)
         };
         if *of == partition && node.is_some() && next < leader.high_watermark && !is_held_by_transaction() {
             pending.push(NotSettled::ConsumerBehind {
@@ -296,7 +300,7 @@ fn partition_settled(world: &World, partition: TopicPartition, pending: &mut Vec
 /// The next offset that a consumer will read.
 fn position(node: &Node, image: &MetadataImage, partition: TopicPartition) -> Option<Offset> {
     let Node::Consumer(consumer) = node else { return None };
-    let named = NamedPartition { topic: image.topics.get(&partition.topic)?.clone(), partition: partition.partition };
-    let assigned = consumer.assigned().get(&named)?;
+    let name = NamedPartition { topic: image.topics.get(&partition.topic)?.clone(), partition: partition.partition };
+    let assigned = consumer.assigned().get(&name)?;
     assigned.position().map(|position| position.offset)
 }

@@ -108,7 +108,7 @@ fn seeking_forwards_and_backwards_gives_the_same_states() {
 }
 
 #[test]
-fn a_time_is_found_at_the_last_step_that_is_not_after_it() {
+fn seeking_a_time_stops_at_the_last_step_not_after_it() {
     let mut run = run_with_every_fault(with_seed(1));
     let history = &mut run.history;
     let end = history.end();
@@ -148,7 +148,7 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 }
 
 #[test]
-fn comparing_what_an_input_can_reach_finds_every_change() {
+fn the_scoped_diff_equals_the_full_diff() {
     for run in [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run, transactional_run] {
         let mut history = run(with_seed(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
@@ -362,7 +362,7 @@ fn violations(kind: fn(WorkloadConfig) -> Workload, without: Rule) -> BTreeSet<&
 }
 
 #[test]
-fn a_rule_taken_away_is_noticed() {
+fn switching_a_rule_off_violates_its_invariants() {
     let check = |rule, kind, expected: &[&str]| {
         let found = violations(kind, rule);
         assert!(expected.iter().all(|code| found.contains(code)), "{rule:?}: {found:?}");
@@ -387,7 +387,7 @@ fn checkpoints_stay_few_however_long_the_run() {
 }
 
 #[test]
-fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
+fn the_track_records_moments_and_is_truncated_with_the_history() {
     let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     let count = |history: &History, kind| history.track().moments().filter(|moment| moment.kind == kind).count();
@@ -404,7 +404,7 @@ fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
 }
 
 #[test]
-fn a_consumer_that_saves_its_position_is_seen_to_do_so() {
+fn saving_a_position_is_reported_as_a_change() {
     let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     let (topic, partition, offset) = (TOPIC.into(), 0, Some(Offset(7)));

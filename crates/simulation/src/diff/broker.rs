@@ -110,7 +110,7 @@ fn log_changes(
         return;
     }
     if before.is_some() && after.is_none() && new.process.is_some() {
-        changes.push(match new.disk.logs_to_delete.iter().any(|(renamed, _)| *renamed == partition) {
+        changes.push(match new.disk.logs_to_delete.iter().any(|(renamed, ..)| *renamed == partition) {
             true => Change::ReplicaDeleted { broker, partition },
             false => Change::StrayLogFound { broker, partition },
         });

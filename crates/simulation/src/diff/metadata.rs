@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use replication::base::config::{ConfigResource, LEADER_THROTTLED_RATE};
 use replication::base::id::{BrokerId, TopicId, TopicPartition};
 use replication::base::map::Map;
 use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -42,6 +43,14 @@ pub(super) fn metadata_changes(
                 });
             }
             MetadataRecord::RemoveTopic { topic } => changes.push(Change::TopicDeleted { topic: *topic }),
+            // A single broker has no dynamic settings other than the two rates.
+            MetadataRecord::Config { resource: ConfigResource::Broker(broker), name, value } => {
+                changes.push(Change::ThrottleChanged {
+                    broker: *broker,
+                    is_leader: **name == *LEADER_THROTTLED_RATE,
+                    rate: value.as_deref().and_then(|rate| rate.trim().parse().ok()),
+                });
+            }
             MetadataRecord::Config { resource, name, value } => changes.push(Change::ConfigChanged {
                 resource: resource.clone(),
                 name: name.clone(),

@@ -10,7 +10,7 @@ mod transient;
 
 use std::sync::Arc;
 
-use replication::base::id::{NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::client::consumer::SavedOffset;
@@ -94,15 +94,15 @@ fn scope_of_next_event(world: &World) -> Option<Scope> {
             };
             (link.receiver(direction), input)
         }
-        Event::Feed(_) => return Some(Scope::NoProcess),
+        Event::Feed(_) | Event::Transfer(..) => return Some(Scope::NoProcess),
         Event::Deferred(..) => return None,
     };
     let slot = world.cluster.slot(id)?;
-    let mut reached = Vec::new();
+    let mut affected = Vec::new();
     if let Some(broker) = broker_in(slot) {
-        broker.affected_partitions(&slot.disk, &input, &mut reached);
+        broker.affected_partitions(&slot.disk, &input, &mut affected);
     }
-    Some(Scope::Process(id, ProcessBefore::of(world, id, &reached)))
+    Some(Scope::Process(id, ProcessBefore::of(world, id, &affected)))
 }
 
 /// What changed between two worlds, one step apart. Whatever they share by pointer is skipped.
@@ -114,6 +114,9 @@ pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
             continue;
         }
         lifecycle_changes(*id, old.map(AsRef::as_ref), slot, &mut changes);
+        if let NodeId::Broker(broker) = *id {
+            limit_changes(broker, &before.cluster, &after.cluster, &mut changes);
+        }
         let logs = old.into_iter().chain([slot]).flat_map(|slot| slot.disk.logs.keys().copied());
         let partitions = Vec::from_iter(logs.collect::<Set<_>>());
         ProcessBefore::of(before, *id, &partitions).changes(*id, after, &mut changes);
@@ -209,6 +212,16 @@ fn lifecycle_changes(node: NodeId, old: Option<&Slot>, new: &Slot, changes: &mut
         && old.slow_disk != new.slow_disk
     {
         changes.push(Change::DiskSlowed { broker, per_append: new.slow_disk });
+    }
+}
+
+fn limit_changes(broker: BrokerId, before: &Cluster, after: &Cluster, changes: &mut Vec<Change>) {
+    let (limits, bytes) = (after.limits(broker), after.capacity(broker));
+    if before.limits(broker) != limits {
+        changes.push(Change::BandwidthChanged { broker, network: limits.network, disk: limits.disk });
+    }
+    if before.capacity(broker) != bytes {
+        changes.push(Change::CapacityChanged { broker, bytes });
     }
 }
 

@@ -35,6 +35,17 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         }
         (Why::Group(group, event), node) => crate::group::changes::change(node, group, event),
         (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
+        (&Why::DiskFull { partition, used, capacity, .. }, NodeId::Broker(broker)) => {
+            Some(Change::DiskFull { broker, partition, used, capacity })
+        }
+        (&Why::LogRecoveryStarted { bytes }, NodeId::Broker(broker)) => Some(Change::RecoveryBegan { broker, bytes }),
+        (Why::LogRecoveryEnded, NodeId::Broker(broker)) => Some(Change::RecoveryEnded { broker }),
+        (&Why::SegmentsDeleted { partition, segments, bytes, log_start_offset, because }, NodeId::Broker(broker)) => {
+            Some(Change::RetentionDeleted { broker, partition, to: log_start_offset, segments, bytes, cause: because })
+        }
+        (&Why::FollowerRestarted { partition, from, to }, NodeId::Broker(broker)) => {
+            Some(Change::FollowerRestarted { broker, partition, from, to })
+        }
         // NEW_LEADER_ELECTED is no refusal: the proposal was accepted, and moved the leadership.
         (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
             Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })

@@ -5,6 +5,7 @@
 //! grows by a few bytes per record and some more per batch, and is shared between clones.
 
 mod rows;
+pub(crate) mod throttle;
 mod updates;
 
 use std::borrow::Cow;
@@ -23,6 +24,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
+use self::throttle::ThrottledResponse;
 use crate::cluster::End;
 use crate::exemption::Recovery;
 use crate::gaps::Gaps;
@@ -61,6 +63,8 @@ pub struct GroundTruth {
     /// not a jump.
     pub(crate) restarted: Set<(ClientId, TopicPartition)>,
     pub groups: Option<Arc<GroupTruth>>,
+    /// The recent responses of throttled leaders. `None` until the first.
+    pub(crate) throttled: Option<Arc<Vec<ThrottledResponse>>>,
 }
 
 /// The records of one client.
@@ -290,6 +294,11 @@ pub struct ProcessEnd {
 impl GroundTruth {
     pub fn gaps(&self, partition: TopicPartition) -> Gaps {
         self.partitions.get(&partition).map(|tracked| tracked.gaps).unwrap_or_default()
+    }
+
+    /// How a process last went down.
+    pub fn last_end(&self, node: NodeId) -> Option<End> {
+        self.ends.iter().rfind(|ended| ended.node == node).map(|ended| ended.end)
     }
 
     /// Whether a power loss or a lost disk has ever taken records from this replica.

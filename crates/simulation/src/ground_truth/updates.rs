@@ -155,6 +155,9 @@ impl GroundTruth {
         }
         let whole = log.batches_from(from).take_while(|batch| batch.next_offset() <= to);
         for batch in whole {
+            if let Some(truth) = self.txn.as_mut().filter(|_| batch.control.is_some()) {
+                crate::txn::ground_truth::note_committed_marker(truth, partition, batch);
+            }
             if let Some(tracked) = self.batch_mut(batch.records[0].id) {
                 tracked.committed.get_or_insert((when.at, when.step));
             }

@@ -16,7 +16,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-20",
     statement: "a record acknowledged with acks=all is in the leader's log",
     source: "the contract of acks=all, min.insync.replicas and KIP-966",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "records were acknowledged with acks=all",
     is_reached: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
 };

@@ -12,7 +12,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-21",
     statement: "a record acknowledged with acks=all is on at least one disk",
     source: "NoCommittedRecordLostGlobally of the TLA+ model",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "acknowledged records are not on every disk",
     is_reached: |world, partition| {
         let logs = world.cluster.logs(partition);

@@ -63,6 +63,7 @@ impl Checker {
                 | StepKind::InSocket { .. }
                 | StepKind::Lost { .. }
                 | StepKind::TimerOverdue { .. }
+                | StepKind::Transferred { .. }
                 | StepKind::Waited,
             ) => {}
             _ if matches!(act, Act::Operate(Operation::Command { .. })) => {}
@@ -81,10 +82,10 @@ impl Checker {
 
     fn check_broker(&mut self, broker: BrokerId, notes: &StepNotes, world: &World, report: &mut Report) {
         // A broker that exited in this step has dropped all its replicas, so every partition is checked.
-        let Some(reached) = notes.reached().filter(|_| world.cluster.node(NodeId::Broker(broker)).is_some()) else {
+        let Some(affected) = notes.affected().filter(|_| world.cluster.node(NodeId::Broker(broker)).is_some()) else {
             return self.check_cluster(world, report);
         };
-        for &partition in reached {
+        for &partition in affected {
             let Some(snapshot) = self.partitions.get_mut(&partition) else { continue };
             if snapshot.is_current_on(broker, world, partition) {
                 continue;

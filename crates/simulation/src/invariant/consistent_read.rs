@@ -9,7 +9,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-25",
     statement: "a record that a consumer has read stays in the leader's log",
     source: "Partition.fetchRecords: consumers read below the high watermark",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "a consumer has read records of two leader epochs",
     is_reached: |world, partition| {
         let of = |key: &(_, TopicPartition)| key.1 == partition;

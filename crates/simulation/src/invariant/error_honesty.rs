@@ -13,7 +13,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-22",
     statement: "a batch refused before the append is in no log",
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "a batch was refused before the append",
     is_reached: |world, partition| {
         Report::default().sent_to(world, partition).iter().any(|batch| refused_before_append(batch))

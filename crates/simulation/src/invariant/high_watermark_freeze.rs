@@ -1,9 +1,13 @@
 //! I-15: a leader's high watermark does not change while its committed ISR is below min ISR.
+//!
+//! A broker applies the partition changes of one metadata update before its config changes. If the same update completes the
+//! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.
+//! Source: BrokerMetadataPublisher.onMetadataUpdate.
 
 use replication::base::id::TopicPartition;
 
 use super::{Check, Invariant, PartitionSnapshot, Report};
-use crate::queries::{LeaderState, Role};
+use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -25,10 +29,11 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         let Some(old) = before.replica(broker) else {
             continue;
         };
-        let frozen = |leading: Option<LeaderState>| leading.is_some_and(|leading| leading.under_min_isr);
-        let same_leadership =
-            old.role == Role::Leader && new.role == Role::Leader && old.leader_epoch == new.leader_epoch;
-        if same_leadership && frozen(before.leading(broker)) && frozen(after.cluster.leading(broker, partition)) {
+        if (old.role, old.leader_epoch) == (Role::Leader, new.leader_epoch)
+            && let Some(was) = before.leading(broker).filter(|was| was.under_min_isr)
+            && let Some(is) = after.cluster.leading(broker, partition)
+            && (is.isr.len() as i32) < was.min_isr.min(is.min_isr)
+        {
             report.expect(
                 old.high_watermark == new.high_watermark,
                 &[broker],

@@ -17,7 +17,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-27",
     statement: "the last stable offset does not pass the first open transaction",
     source: "UnifiedLog.lastStableOffset, ProducerStateManager.firstUnstableOffset; KIP-98",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "a transaction is open below the high watermark",
     is_reached: |world, partition| {
         let replicas = world.cluster.replicas(partition);

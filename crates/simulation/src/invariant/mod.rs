@@ -11,6 +11,7 @@ mod candidate_high_watermark;
 mod checker;
 mod committed_offset_is_kept;
 mod consistent_read;
+mod disk_capacity;
 mod epoch_cache;
 mod epochs_never_decrease;
 mod error_honesty;
@@ -30,9 +31,13 @@ mod producer_sequence;
 mod quorum_superset;
 mod raft;
 mod record_structure;
+mod retention_bound;
 mod role_matches_metadata;
 mod snapshot;
 mod strong_isr;
+#[cfg(test)]
+mod tests;
+mod throttle_is_kept;
 mod transactions;
 mod txn;
 mod weak_isr;
@@ -80,7 +85,7 @@ pub enum Check {
     /// A property of one state.
     State(fn(&World, TopicPartition, &mut Report)),
     /// A property of one state. It reads whole logs, so only the full check runs it.
-    Whole(fn(&World, TopicPartition, &mut Report)),
+    WholeLog(fn(&World, TopicPartition, &mut Report)),
     /// A property of two consecutive states.
     Step(fn(&PartitionSnapshot, &World, TopicPartition, &mut Report)),
     /// A property of the controller quorum.
@@ -122,6 +127,9 @@ pub const INVARIANTS: &[Invariant] = &[
     transactions::NOTHING_HANGS,
     committed_offset_is_kept::INVARIANT,
     one_member_per_partition::INVARIANT,
+    disk_capacity::INVARIANT,
+    retention_bound::INVARIANT,
+    throttle_is_kept::INVARIANT,
 ];
 
 /// A violated invariant.
@@ -167,9 +175,9 @@ impl Report {
             self.invariant = invariant.code;
             match (invariant.check, before) {
                 (Check::State(check), _) => check(after, partition, self),
-                (Check::Whole(check), _) if whole_logs => check(after, partition, self),
+                (Check::WholeLog(check), _) if whole_logs => check(after, partition, self),
                 (Check::Step(check), Some(before)) => check(before, after, partition, self),
-                (Check::Whole(_) | Check::Quorum(_), _) | (Check::Step(_), None) => {}
+                (Check::WholeLog(_) | Check::Quorum(_), _) | (Check::Step(_), None) => {}
             }
         }
     }

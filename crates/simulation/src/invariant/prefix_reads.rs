@@ -9,7 +9,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-26",
     statement: "a consumer neither skips nor repeats records unless its position is changed",
     source: "SubscriptionState, Fetcher; KIP-320",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "a consumer has read ten batches",
     is_reached: |world, partition| {
         let reads = world.truth.reads.iter().filter(|(key, _)| key.1 == partition);

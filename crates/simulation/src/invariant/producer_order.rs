@@ -17,7 +17,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-24",
     statement: "an idempotent producer's records are in the log in the order of send()",
     source: "RecordAccumulator.insertInSequenceOrder, ProducerAppendInfo.checkSequence; KIP-98",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "an idempotent producer had two batches of a partition in flight",
     is_reached: |world, partition| {
         let senders = world.truth.senders.keys();

@@ -19,7 +19,7 @@ pub const INVARIANT: Invariant = Invariant {
     code: "I-23",
     statement: "a producer's sequence numbers appear in a log once each, without gaps",
     source: "ProducerAppendInfo.checkSequence, UnifiedLog.analyzeAndValidateProducerState; KIP-98",
-    check: Check::Whole(check),
+    check: Check::WholeLog(check),
     situation: "an idempotent batch was sent twice and is in the log once",
     is_reached: |world, partition| {
         let logs = world.cluster.logs(partition);

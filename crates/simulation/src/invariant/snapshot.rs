@@ -27,6 +27,8 @@ use crate::world::World;
 pub struct PartitionSnapshot {
     registration: Option<Arc<PartitionRegistration>>,
     true_high_watermark: Option<Offset>,
+    /// The highest log start offset that any replica had had.
+    pub(super) deleted_below: Offset,
     pub(super) is_exempt: bool,
     replicas: Vec<(BrokerId, ReplicaSnapshot)>,
 }
@@ -146,6 +148,7 @@ impl PartitionSnapshot {
         PartitionSnapshot {
             registration: image.and_then(|image| image.partitions.get(&partition)).cloned(),
             true_high_watermark: true_high_watermark(world, partition),
+            deleted_below: deleted_below(world, partition),
             is_exempt: is_exempt(world, partition),
             replicas: world.cluster.brokers().map(snapshot_of).collect(),
         }
@@ -202,8 +205,13 @@ impl PartitionSnapshot {
         let log = slot.disk.log(partition).filter(|_| is_exempt == self.is_exempt);
         check(self, log.and_then(|log| self.replicas[index].1.growth(&new, broker, log)));
         self.replicas[index].1 = new;
+        self.deleted_below = deleted_below(world, partition);
         (self.true_high_watermark, self.is_exempt) = (true_high_watermark(world, partition), is_exempt);
     }
+}
+
+fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
+    world.truth.partitions.get(&partition).map_or(Offset::ZERO, |tracked| tracked.deleted_below)
 }
 
 fn true_high_watermark(world: &World, partition: TopicPartition) -> Option<Offset> {

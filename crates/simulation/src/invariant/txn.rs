@@ -31,6 +31,8 @@ fn written(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
     let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
     let Some((leader, _)) = leader else { return all };
     let from = recovered_from(world, partition);
+    let was_open_at_recovery =
+        |id, offset| world.truth.txn.as_ref().is_some_and(|truth| truth.was_open_at_recovery(partition, id, offset));
     let mut end = |batches: Vec<_>, outcome| {
         if batches.first().is_some_and(|first: &TxnBatch<'_>| first.batch.base_offset >= from) {
             all.extend(batches.into_iter().map(|written| TxnBatch { outcome, ..written }));
@@ -42,6 +44,8 @@ fn written(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
         match batch.control.map(|marker| marker.result) {
             Some(TransactionResult::Commit) => end(std::mem::take(batches), Outcome::Committed),
             Some(TransactionResult::Abort) => end(std::mem::take(batches), Outcome::Aborted),
+            // The transaction's first batches, which would show that it began before `from`, may have been deleted.
+            None if was_open_at_recovery(producer.id, batch.base_offset) => {}
             None => batches.push(TxnBatch { leader, batch, producer, outcome: Outcome::Open }),
         }
     }

@@ -102,7 +102,7 @@ mod tests {
     use super::median;
 
     #[test]
-    fn of_an_even_number_the_lower_of_the_two_in_the_middle_is_the_median() {
+    fn the_median_of_an_even_count_is_the_lower_middle_value() {
         let cases: [(&[u64], u64); 5] =
             [(&[7], 7), (&[9, 2], 2), (&[5, 5_000_000, 6], 6), (&[4, 1, 3, 2], 2), (&[8, 8, 8, 1], 8)];
         for (waits, expected) in cases {

@@ -102,7 +102,7 @@ pub enum Setting {
 }
 
 /// The facts from which the cause of a loss is derived.
-struct Case<'a> {
+struct LossFacts<'a> {
     batch: &'a BatchTruth,
     partition: TopicPartition,
     removals: Vec<Removal>,
@@ -127,19 +127,19 @@ impl Ledger<'_> {
                 kept_with: vec![vec![Setting::Acks(Acks::Leader)]],
             };
         };
-        let case = self.case(batch, partition, append);
-        if let (None, Some(at)) = (case.leadership, self.deleted_at(partition)) {
+        let facts = self.facts(batch, partition, append);
+        if let (None, Some(at)) = (facts.leadership, self.deleted_at(partition)) {
             return LossExplanation { cause: Cause::TopicDeleted, at, promised, kept_with: Vec::new() };
         }
-        let cause = self.cause(&case, append);
-        let at = match (&cause, case.leadership) {
+        let cause = self.cause(&facts, append);
+        let at = match (&cause, facts.leadership) {
             (Cause::DeposedLeader { .. }, _) => append.at,
             (_, Some(leadership)) => leadership.at,
-            (_, None) => case.removals.last().map_or(result_at, |removal| removal.at),
+            (_, None) => facts.removals.last().map_or(result_at, |removal| removal.at),
         };
         let is_committed = batch.committed.is_some();
         let kept_with = match promised || is_committed {
-            true => self.kept_with(&case, &cause),
+            true => self.kept_with(&facts, &cause),
             false => Vec::new(),
         };
         LossExplanation { cause, at, promised, kept_with }
@@ -157,23 +157,23 @@ impl Ledger<'_> {
         }
     }
 
-    fn case<'b>(&self, batch: &'b BatchTruth, partition: TopicPartition, append: &Append) -> Case<'b> {
+    fn facts<'b>(&self, batch: &'b BatchTruth, partition: TopicPartition, append: &Append) -> LossFacts<'b> {
         let tracked = self.partition_truth(partition);
         let without = |leadership: &&Leadership| {
             let starts = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
             starts && leadership.epoch > append.epoch
         };
-        let decided = batch.committed.map(|(_, step)| step);
-        let decided = decided.or_else(|| batch.result.map(|result| result.step));
+        let decided_in_step = batch.committed.map(|(_, step)| step);
+        let decided_in_step = decided_in_step.or_else(|| batch.result.map(|result| result.step));
         let image = self.world.cluster.metadata();
-        Case {
+        LossFacts {
             batch,
             partition,
             removals: self.removals(batch),
             leadership: tracked.and_then(|tracked| tracked.leaderships.iter().find(without).copied()),
             topic: image.map_or_else(TopicConfig::default, |image| image.topic_config(partition.topic)),
             replication_factor: tracked.map_or(0, |tracked| tracked.registration.replicas.len() as i32),
-            in_sync: decided.and_then(|step| self.members_in_sync(partition, step)),
+            in_sync: decided_in_step.and_then(|step| self.members_in_sync(partition, step)),
         }
     }
 
@@ -184,27 +184,27 @@ impl Ledger<'_> {
         Some(point.isr.len() as i32)
     }
 
-    fn cause(&self, case: &Case<'_>, append: &Append) -> Cause {
-        let Some(leadership) = case.leadership else {
-            return self.cause_without_election(case, append);
+    fn cause(&self, facts: &LossFacts<'_>, append: &Append) -> Cause {
+        let Some(leadership) = facts.leadership else {
+            return self.cause_without_election(facts, append);
         };
         let (Some(leader), epoch) = (leadership.leader, leadership.epoch) else {
-            return self.cause_without_election(case, append);
+            return self.cause_without_election(facts, append);
         };
         // Appended after the election: the old leader had not heard of it yet.
         if append.step > leadership.step {
             return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
         }
         let before = |removal: &&Removal| removal.step < leadership.step;
-        let own = case.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
+        let own = facts.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
         // If the new leader once had the record and its disk lost it, that is the cause, however it was elected.
         // Otherwise the election is. A clean one can lose only uncommitted records, unless a rule is off.
         match (own.map(|removal| removal.cause), leadership.election) {
-            (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => disk_cause(case, cause, elected),
+            (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => disk_cause(facts, cause, elected),
             (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: leadership.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
-            (_, Election::Clean) if case.batch.committed.is_none() => Cause::NotCopied {
+            (_, Election::Clean) if facts.batch.committed.is_none() => Cause::NotCopied {
                 appended_by: append.broker,
                 end: self.old_leaders_end(append, &leadership),
                 leader,
@@ -215,10 +215,10 @@ impl Ledger<'_> {
     }
 
     /// The cause when no election lost the record: disks lost its last copies.
-    fn cause_without_election(&self, case: &Case<'_>, append: &Append) -> Cause {
+    fn cause_without_election(&self, facts: &LossFacts<'_>, append: &Append) -> Cause {
         let is_disk_fault = |removal: &&Removal| removal.cause != LossCause::Truncation;
-        match case.removals.iter().rfind(is_disk_fault) {
-            Some(removal) => disk_cause(case, removal.cause, None),
+        match facts.removals.iter().rfind(is_disk_fault) {
+            Some(removal) => disk_cause(facts, removal.cause, None),
             None => self.unexplained(append.broker, append.epoch),
         }
     }
@@ -239,10 +239,10 @@ impl Ledger<'_> {
         own.next().map(|ended| ended.end)
     }
 
-    fn kept_with(&self, case: &Case<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
+    fn kept_with(&self, facts: &LossFacts<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
         match cause {
             Cause::TopicDeleted | Cause::NeverAppended { .. } | Cause::LeaderWithout { .. } => Vec::new(),
-            Cause::NotCopied { .. } | Cause::DeposedLeader { .. } => match case.batch.acks {
+            Cause::NotCopied { .. } | Cause::DeposedLeader { .. } => match facts.batch.acks {
                 Some(Acks::All) => Vec::new(),
                 _ => vec![vec![Setting::Acks(Acks::All)]],
             },
@@ -251,52 +251,52 @@ impl Ledger<'_> {
                 if !asked {
                     remedies.push(vec![Setting::NoUncleanElection]);
                 }
-                remedies.extend(case.higher_min_isr());
+                remedies.extend(facts.higher_min_isr());
                 remedies
             }
-            Cause::LastKnownLeader { .. } => Vec::from_iter(case.higher_min_isr()),
+            Cause::LastKnownLeader { .. } => Vec::from_iter(facts.higher_min_isr()),
             Cause::Unflushed { elected, .. } => {
-                let mut remedies = self.kept_on_others(case, elected.is_some());
-                if case.topic.flush_messages > 1 {
+                let mut remedies = self.kept_on_others(facts, elected.is_some());
+                if facts.topic.flush_messages > 1 {
                     remedies.push(vec![Setting::FlushEveryMessage]);
                 }
                 remedies
             }
-            Cause::DiskLost { elected, .. } => self.kept_on_others(case, elected.is_some()),
+            Cause::DiskLost { elected, .. } => self.kept_on_others(facts, elected.is_some()),
             Cause::RuleOff { .. } => vec![self.world.cluster.rules.off().map(Setting::Rule).collect()],
         }
     }
 
     /// The settings with which other replicas would have kept a record that disks lost.
-    fn kept_on_others(&self, case: &Case<'_>, is_led: bool) -> Vec<Vec<Setting>> {
-        if case.replication_factor == 1 {
-            return vec![case.with_acks_all(Setting::ReplicationFactor(3))];
+    fn kept_on_others(&self, facts: &LossFacts<'_>, is_led: bool) -> Vec<Vec<Setting>> {
+        if facts.replication_factor == 1 {
+            return vec![facts.with_acks_all(Setting::ReplicationFactor(3))];
         }
-        let after = |removal: &Removal| case.leadership.is_some_and(|leadership| removal.step > leadership.step);
-        let survived = self.holders(case.batch).next().is_some() || case.removals.iter().any(after);
+        let after = |removal: &Removal| facts.leadership.is_some_and(|leadership| removal.step > leadership.step);
+        let survived = self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after);
         // If every copy was lost, only more copies would have helped. If one survived, the wrong replica was elected,
         // which the ELR prevents when min ISR is at least 2.
         if !survived {
-            return Vec::from_iter(case.higher_min_isr());
+            return Vec::from_iter(facts.higher_min_isr());
         }
         let image = self.world.cluster.metadata();
-        let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(case.partition));
+        let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(facts.partition));
         let registers_late = [Rule::UncleanShutdownLeavesElr, Rule::NewIncarnationLeavesIsr, Rule::OldSessionEndsFirst];
         let off: Vec<Setting> =
             self.world.cluster.rules.off().filter(|rule| registers_late.contains(rule)).map(Setting::Rule).collect();
         if !off.is_empty() && is_led {
             vec![off]
         } else if min_insync_replicas < 2 {
-            vec![case.with_acks_all(Setting::MinInsyncReplicas(2))]
+            vec![facts.with_acks_all(Setting::MinInsyncReplicas(2))]
         } else if image.is_some_and(|image| !image.elr_enabled()) {
-            vec![case.with_acks_all(Setting::EligibleLeaderReplicas)]
+            vec![facts.with_acks_all(Setting::EligibleLeaderReplicas)]
         } else {
             Vec::new()
         }
     }
 }
 
-impl Case<'_> {
+impl LossFacts<'_> {
     /// With min.insync.replicas one above the ISR size, the Produce would have been refused.
     fn higher_min_isr(&self) -> Option<Vec<Setting>> {
         let in_sync = self.in_sync.filter(|members| *members < self.replication_factor)?;
@@ -312,9 +312,9 @@ impl Case<'_> {
 }
 
 /// The brokers whose disks lost the record before a leader without it took over.
-fn disk_cause(case: &Case<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
-    let in_time = |removal: &&Removal| case.leadership.is_none_or(|leadership| removal.step < leadership.step);
-    let same = case.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);
+fn disk_cause(facts: &LossFacts<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
+    let in_time = |removal: &&Removal| facts.leadership.is_none_or(|leadership| removal.step < leadership.step);
+    let same = facts.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);
     let brokers: Set<BrokerId> = same.map(|removal| removal.broker).collect();
     let brokers = brokers.iter().copied().collect();
     match cause {

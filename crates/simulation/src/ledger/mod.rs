@@ -188,7 +188,7 @@ impl<'a> Ledger<'a> {
     }
 
     /// Whether the log start has passed a committed batch. One that was lost before then stays lost.
-    fn has_expired(&self, batch: &BatchTruth) -> bool {
+    pub fn has_expired(&self, batch: &BatchTruth) -> bool {
         let tracked = batch.partition.and_then(|partition| self.partition_truth(partition));
         let Some(tracked) = tracked.filter(|tracked| batch.committed.is_some() && tracked.deleted_at.is_none()) else {
             return false;

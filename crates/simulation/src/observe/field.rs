@@ -9,7 +9,9 @@ use replication::base::group::GroupState;
 use replication::base::group_event::RebalanceCause;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::why::DeletionCause;
 
+use super::text::deletion_cause;
 use crate::cluster::Cluster;
 use crate::names::Label;
 
@@ -49,6 +51,8 @@ macro_rules! fields {
 fields! {
     bool => "boolean", |flag, _| Value::Bool(*flag);
     i32, u32 => "number", |number, _| Value::Number(i64::from(*number));
+    u64 => "number", |number, _| Value::Number(*number as i64);
+    Option<u64> => "number | null", |number, _| number.map_or(Value::Text(None), |number| Value::Number(number as i64));
     BrokerId, LeaderEpoch => "number", |number, _| Value::Number(i64::from(number.0));
     Offset, BrokerEpoch => "number", |number, _| Value::Number(number.0);
     Vec<BrokerId> => "Array<number>", |ids, _| Value::Brokers(ids.iter().map(|id| id.0).collect());
@@ -57,9 +61,11 @@ fields! {
     Option<Arc<str>> => "string | null", |text, _| Value::Text(text.as_deref().map(String::from));
     Option<ClientId> => "string | null", |id, cluster| Value::Text(id.map(|id| id.label(cluster)));
     GroupState, RebalanceCause => "string", |word, _| Value::Text(Some(word.name().into()));
+    DeletionCause => "string", |cause, _| Value::Text(Some(deletion_cause(*cause).into()));
     ErrorCode => "string", |error, _| Value::Text(Some(error.name().into()));
     ConfigResource => "string", |resource, _| Value::Text(Some(match resource {
         ConfigResource::Topic(topic) => topic.to_string(),
+        ConfigResource::Broker(broker) => broker.to_string(),
         ConfigResource::Cluster => String::new(),
     }));
 }

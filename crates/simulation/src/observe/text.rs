@@ -1,10 +1,11 @@
 //! Phrases for the trace lines of events.
 
 use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::why::DeletionCause;
 use replication::message::application::{Answer, Completion, SendOutcome};
 
 use crate::cluster::Cluster;
-use crate::names::{node_name, partition_name, print_duration, purpose_name, send_error};
+use crate::names::{node_name, partition_name, print_bytes, print_duration, purpose_name, send_error};
 use crate::network::{Condition, Path};
 
 pub fn ids(brokers: &[BrokerId]) -> String {
@@ -66,6 +67,19 @@ pub fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
             format!("has the answer to {}", response.api().name())
         }
     }
+}
+
+pub fn deletion_cause(cause: DeletionCause) -> &'static str {
+    match cause {
+        DeletionCause::LogStart => "log-start",
+        DeletionCause::Size => "size",
+        DeletionCause::Time => "time",
+    }
+}
+
+/// `10MB/s` with the unit `/s`, or `unlimited`.
+pub fn limit_text(limit: &Option<u64>, unit: &str) -> String {
+    limit.map_or("unlimited".into(), |bytes| print_bytes(bytes) + unit)
 }
 
 pub fn leader_text(leader: &Option<BrokerId>) -> String {

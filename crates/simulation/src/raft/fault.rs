@@ -83,21 +83,21 @@ impl Cluster {
     /// broker.
     fn expand(&self, operation: &Operation) -> Vec<Operation> {
         // A combined node's controller comes first. It is the last to stop, so it tells whether the process is up.
-        let halves = |node: NodeId| match self.other_half(node) {
+        let roles = |node: NodeId| match self.other_half(node) {
             Some(other) => vec![node.min(other), node.max(other)],
             None => vec![node],
         };
         let running = |node| {
-            let mut halves = halves(node);
-            halves.pop_if(|half| {
-                half.broker().is_some() && self.other_half(*half).is_some() && self.node(*half).is_none()
+            let mut roles = roles(node);
+            roles.pop_if(|role| {
+                role.broker().is_some() && self.other_half(*role).is_some() && self.node(*role).is_none()
             });
-            halves.into_iter()
+            roles.into_iter()
         };
         let on_disks =
-            |node, fault: DiskFault| halves(node).into_iter().map(|half| Operation::on_disk(half, fault)).collect();
+            |node, fault: DiskFault| roles(node).into_iter().map(|role| Operation::on_disk(role, fault)).collect();
         match *operation {
-            Operation::Start(node) => halves(node).into_iter().map(Operation::Start).collect(),
+            Operation::Start(node) => roles(node).into_iter().map(Operation::Start).collect(),
             Operation::Crash(node) => running(node).map(Operation::Crash).collect(),
             Operation::Pause(node) => running(node).map(Operation::Pause).collect(),
             Operation::Resume(node) => running(node).map(Operation::Resume).collect(),

@@ -11,6 +11,8 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::base::txn::TxnEvent;
 use replication::base::why::Why;
+use replication::log::log::Log;
+use replication::log::record_batch::RecordBatch;
 use replication::message::application::Completion;
 use replication::message::fetch::Reader;
 use replication::message::{Body, Envelope, Request};
@@ -31,9 +33,28 @@ pub struct TxnTruth {
     pub read_uncommitted: Set<ClientId>,
     /// Log ends of restarted brokers that took up their old leadership before they accepted requests.
     pub led_at_startup: Set<(TopicPartition, LeaderEpoch, Offset)>,
+    /// By partition and producer id, the transactions that were open when the partition's latest exemption ended. Each
+    /// has the offset of its marker, once that is committed.
+    open_at_recovery: Map<(TopicPartition, i64), Option<Offset>>,
 }
 
 impl TxnTruth {
+    /// Whether a batch belongs to a transaction that was open when its partition's latest exemption ended.
+    pub(crate) fn was_open_at_recovery(&self, partition: TopicPartition, producer_id: i64, offset: Offset) -> bool {
+        self.open_at_recovery
+            .get(&(partition, producer_id))
+            .is_some_and(|marker| marker.is_none_or(|marker| offset < marker))
+    }
+
+    /// Records the open transactions in the leader's log at the end of an exemption.
+    #[inline(never)]
+    pub(crate) fn on_recovery(&mut self, partition: TopicPartition, log: &Log) {
+        self.open_at_recovery.retain(|(other, _), _| *other != partition);
+        for (id, _) in log.producers.producers().iter().filter(|(_, entry)| entry.current_txn_first_offset.is_some()) {
+            self.open_at_recovery.insert((partition, *id), None);
+        }
+    }
+
     /// The first record of a record's transaction, and the outcome that its producer knows.
     pub fn transaction_of(&self, record: RecordId) -> Option<(RecordId, Option<Outcome>)> {
         let (first, outcome) = self.outcomes.range(RecordId { n: 0, ..record }..=record).next_back()?;
@@ -43,6 +64,14 @@ impl TxnTruth {
     #[inline(never)]
     pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
         self.skipped.contains(&(consumer, partition, base_offset))
+    }
+}
+
+#[inline(never)]
+pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicPartition, marker: &RecordBatch) {
+    let key = (partition, marker.producer.map_or(-1, |producer| producer.id));
+    if truth.open_at_recovery.get(&key) == Some(&None) {
+        Arc::make_mut(truth).open_at_recovery.insert(key, Some(marker.base_offset));
     }
 }
 

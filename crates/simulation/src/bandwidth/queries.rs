@@ -1,0 +1,134 @@
+//! Read-only access to rates, transfers, backlogs and disk space.
+
+use replication::base::id::{BrokerId, CorrelationId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::time::Micros;
+use replication::base::timer::Timer;
+use replication::log::log::Log;
+use replication::message::Connection;
+use replication::node::Node;
+
+use super::{Limits, PER_BYTE, Resource, Route, TransferKind};
+use crate::act::Direction;
+use crate::cluster::Cluster;
+use crate::network::Content;
+
+/// A message with records that is being transferred.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct TransferStatus {
+    pub connection: Connection,
+    pub direction: Direction,
+    pub correlation: CorrelationId,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: TransferKind,
+    /// The reader is behind, so the sender reads the records from its disk.
+    pub is_catch_up: bool,
+    pub bytes: u64,
+    pub bytes_left: u64,
+    /// Bytes per second; 0 while a cut or a pause stalls it.
+    pub rate: u64,
+    /// The time to its last byte at the current rate.
+    pub time_left: Option<Micros>,
+    /// The resource that limits its rate; `None` while it is stalled.
+    pub bottleneck: Option<(BrokerId, Resource)>,
+}
+
+/// A broker that scans its unflushed records after an unclean stop.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LogRecovery {
+    pub bytes: u64,
+    pub bytes_left: u64,
+    /// The disk's rate in bytes per second.
+    pub rate: u64,
+    pub time_left: Micros,
+}
+
+impl TransferStatus {
+    pub fn uses(&self, broker: BrokerId, resource: Resource) -> bool {
+        let route = Route { from: self.from, to: self.to, is_catch_up: self.is_catch_up };
+        route.resources().contains(&Some((broker, resource)))
+    }
+}
+
+impl Cluster {
+    pub fn limits(&self, broker: BrokerId) -> Limits {
+        self.bandwidth.as_ref().and_then(|bandwidth| bandwidth.limits.get(&broker)).copied().unwrap_or_default()
+    }
+
+    pub fn has_bandwidth_limits(&self) -> bool {
+        self.bandwidth.as_ref().is_some_and(|bandwidth| !bandwidth.limits.is_empty())
+    }
+
+    /// The transfers under way, oldest first.
+    pub fn transfers(&self) -> Vec<TransferStatus> {
+        let mut all = Vec::new();
+        let Some(bandwidth) = &self.bandwidth else { return all };
+        let elapsed = self.now.since(bandwidth.updated_at);
+        // One whose limits have just been removed has nothing to wait for.
+        for transfer in
+            bandwidth.transfers.iter().filter(|transfer| transfer.is_stalled || transfer.bottleneck.is_some())
+        {
+            let link = self.network.link(transfer.link);
+            let first = link.lane(transfer.direction).packets.front().map(|packet| &packet.content);
+            let Some(Content::Message(envelope)) = first else { continue };
+            let Route { from, to, is_catch_up } = transfer.route;
+            all.push(TransferStatus {
+                connection: link.connection,
+                direction: transfer.direction,
+                correlation: envelope.correlation,
+                from,
+                to,
+                kind: match (transfer.direction, to) {
+                    (Direction::Request, _) => TransferKind::Produce,
+                    (Direction::Response, NodeId::Broker(_)) => TransferKind::Replication,
+                    (Direction::Response, _) => TransferKind::Consume,
+                },
+                is_catch_up,
+                bytes: transfer.bytes,
+                bytes_left: transfer.remaining_after(elapsed).div_ceil(PER_BYTE),
+                rate: transfer.rate,
+                time_left: transfer.time_left().map(|left| Micros(left.0.saturating_sub(elapsed.0))),
+                bottleneck: transfer.bottleneck,
+            });
+        }
+        all
+    }
+
+    /// The transfer of the first message in one direction of a connection. Later messages wait behind it.
+    pub fn transfer(&self, connection: Connection, direction: Direction) -> Option<TransferStatus> {
+        self.transfers()
+            .into_iter()
+            .find(|transfer| (transfer.connection, transfer.direction) == (connection, direction))
+    }
+
+    /// The bytes per second that transfers take from a resource now.
+    pub fn load(&self, broker: BrokerId, resource: Resource) -> u64 {
+        let transfers = self.transfers();
+        transfers.iter().filter(|it| it.uses(broker, resource)).fold(0, |sum, it| sum.saturating_add(it.rate))
+    }
+
+    pub fn log_recovery(&self, broker: BrokerId) -> Option<LogRecovery> {
+        let slot = self.slot(NodeId::Broker(broker))?;
+        let Node::Broker(process) = slot.node()? else { return None };
+        let (bytes, rate) = (process.log_recovery()?.bytes, self.limits(broker).disk?);
+        let time_left = slot.timers.get(&Timer::LogRecovery).map_or(Micros(0), |timer| timer.at.since(self.now));
+        Some(LogRecovery { bytes, bytes_left: bytes.min(time_left.0.saturating_mul(rate) / PER_BYTE), rate, time_left })
+    }
+
+    /// The size of a broker's disk in bytes; `None` is unlimited.
+    pub fn capacity(&self, broker: BrokerId) -> Option<u64> {
+        self.slot(NodeId::Broker(broker))?.disk.capacity
+    }
+
+    pub fn disk_usage(&self, broker: BrokerId) -> u64 {
+        self.slot(NodeId::Broker(broker)).map_or(0, |slot| slot.disk.used_bytes())
+    }
+
+    /// The bytes that the leader's log has beyond the end of this replica's; 0 without a leader.
+    pub fn backlog(&self, broker: BrokerId, partition: TopicPartition) -> u64 {
+        let end = self.log(broker, partition).map_or(Offset::ZERO, Log::log_end_offset);
+        let leaders_log = self.registration(partition).and_then(|record| self.log(record.leader?, partition));
+        leaders_log.map_or(0, |log| log.bytes_from(end))
+    }
+}

@@ -1,0 +1,36 @@
+//! I-62: a leader that is over its throttle sends no records of a throttled partition to a follower outside the ISR.
+//!
+//! With n samples of length w, Kafka's quota always remembers the last (n - 1) × w, and divides by at most (n + 1) × w. So
+//! whenever the leader sends such records, what it has sent of them in the former time is at most the rate times the latter.
+//! Traffic to in-sync replicas only makes the quota stricter, and is left out. The follower's throttle is not checked.
+
+use replication::base::id::{NodeId, TopicPartition};
+
+use super::{Check, Invariant, Report};
+use crate::world::World;
+
+pub const INVARIANT: Invariant = Invariant {
+    code: "I-62",
+    statement: "a leader over its throttle sends no throttled records to a follower outside the ISR",
+    source: "ReplicaManager.shouldLeaderThrottle, Rate.windowSize; KIP-73",
+    check: Check::State(check),
+    situation: "a throttled leader has sent records to a follower outside the ISR",
+    is_reached: |world, _| world.truth.throttled.is_some(),
+};
+
+/// Checks the partition's latest response.
+fn check(world: &World, partition: TopicPartition, report: &mut Report) {
+    let Some(responses) = &world.truth.throttled else { return };
+    let mut earlier = responses.iter().rev();
+    let Some(latest) = earlier.find(|response| response.partition == partition) else { return };
+    let broker = latest.leader.0;
+    let Some(config) = world.cluster.slot(NodeId::Broker(broker)).map(|slot| slot.config.broker()) else { return };
+    let (samples, seconds) = (config.quota_window_num as u64, config.quota_window_seconds as u64);
+    let remembered = ((samples - 1) * seconds).saturating_mul(1_000_000);
+    let recent = earlier.take_while(|response| latest.at.since(response.at).0 < remembered);
+    // The partitions of one response are all read before any of them is counted.
+    let counted = recent.filter(|response| response.leader == latest.leader && response.at < latest.at);
+    let sent: u64 = counted.map(|response| response.bytes).sum();
+    let allowed = latest.rate.saturating_mul((samples + 1) * seconds);
+    report.expect(sent <= allowed, &[broker], &[("sent", sent as i64), ("allowed", allowed as i64)]);
+}
