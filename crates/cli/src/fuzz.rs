@@ -63,6 +63,9 @@ struct Options {
     /// Add transactional producers
     #[arg(long)]
     transactions: bool,
+    /// Add large records, bandwidth limits, full disks, retention, throttles and racks
+    #[arg(long)]
+    capacity: bool,
     /// Switch off these rules of Kafka, separated by commas
     #[arg(long, value_name = "RULE", value_delimiter = ',', action = clap::ArgAction::Set, value_parser = rule_parser())]
     without: Vec<&'static str>,
@@ -79,6 +82,7 @@ impl Options {
             controllers: self.controllers,
             groups: self.groups,
             transactions: self.transactions,
+            capacity: self.capacity,
         }
     }
 }

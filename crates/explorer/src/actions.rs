@@ -1,4 +1,6 @@
 //! Building blocks of fault plans.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use replication::base::id::BrokerId;
 

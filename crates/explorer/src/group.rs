@@ -28,6 +28,7 @@ pub(crate) fn settings(run: &mut FuzzRun) -> String {
     )
 }
 
+/// Adds the topics and the members.
 pub(crate) fn set_up(run: &mut FuzzRun) {
     let shared = Vec::from_iter(run.state_of(0).record.replicas.iter().map(|id| id.0.to_string())).join(",");
     let (replicas, min_isr) = (run.random.pick(&[&*shared, &shared, "3,1,2"]), run.random.pick(&[1, 2, 2]));
@@ -51,6 +52,7 @@ pub(crate) fn set_up(run: &mut FuzzRun) {
     }
 }
 
+/// `running`, `paused` or `down`.
 pub(crate) fn state_of(run: &FuzzRun, name: &str) -> &'static str {
     let cluster = &run.world().cluster;
     cluster.client_named(name).map_or("down", |id| state(cluster, NodeId::Client(id)))
@@ -69,6 +71,7 @@ pub(crate) fn commit(run: &mut FuzzRun) -> &'static str {
     name
 }
 
+/// Makes every member run, poll and subscribe again.
 pub(crate) fn restart(run: &mut FuzzRun) {
     for name in MEMBERS {
         // After a fatal error the application needs a new consumer.

@@ -8,10 +8,11 @@
 //! and elections close together. So a run consists of *fault plans*, short sequences of that kind, and each seed
 //! weights them differently.
 //!
-//! Modules use only those before them: `random`, `options`, `run`, the features (`group`, `quorum`, `txn`), `actions`,
+//! Modules use only those before them: `random`, `options`, `run`, the features (`capacity`, `group`, `quorum`, `txn`), `actions`,
 //! then `setup`, `faults` and `liveness`, and last `fuzz`.
 
 mod actions;
+mod capacity;
 mod faults;
 mod fuzz;
 mod group;

@@ -13,12 +13,15 @@ use simulation::world::World;
 
 use crate::actions::restart_all;
 use crate::run::{FuzzRun, PartitionState, leaders_without_their_last_epoch};
-use crate::{group, txn};
+use crate::{capacity, group, txn};
 
 /// Heals all faults and waits for the cluster to settle.
 pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     if run.transactions.is_some() {
         txn::abandon(run);
+    }
+    if run.capacity {
+        capacity::relax_hardware(run);
     }
     run.execute("release all".into());
     run.heal_all();
@@ -33,6 +36,13 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     for wait in [1_000_000, 1_000_000, 20_000_000] {
         run.wait(wait);
         restart_all(run);
+    }
+    if run.capacity {
+        // A broker takes its new throttle only once it has recovered its logs.
+        let is_recovering =
+            |world: &World| world.cluster.brokers().any(|(id, _)| world.cluster.log_recovery(id).is_some());
+        run.wait_until(300_000_000, |_, world| !is_recovering(world));
+        capacity::relax_throttles(run);
     }
     replace_diverged_copies(run);
     cancel_contradictory_moves(run);
@@ -57,7 +67,7 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     if run.group.is_some() {
         group::repair(run)?;
     }
-    run.try_execute("settle max=5min".into())?;
+    settle(run)?;
     // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
     for picked in run.partition_states() {
         if picked.leader().is_none() && run.disks_lose_records {
@@ -67,7 +77,13 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     // A cancellation is refused while it would leave the ISR empty, so the first one may have failed.
     cancel_contradictory_moves(run);
     txn::await_timeouts(run);
-    run.try_execute("settle max=5min".into())
+    settle(run)
+}
+
+/// Waits for the cluster to settle within five minutes, plus the time that its backlog needs under rates and throttles.
+fn settle(run: &mut FuzzRun) -> Result<(), StoryError> {
+    let limit = if run.capacity { format!("{}s", 300 + capacity::catch_up_seconds(run)) } else { "5min".into() };
+    run.try_execute(format!("settle max={limit}"))
 }
 
 /// A reassignment that was changed midway may add and remove the same broker, as in Kafka. It can only be cancelled.

@@ -12,10 +12,19 @@ pub struct FuzzOptions {
     pub transactions: bool,
     /// Whether a consumer group takes part.
     pub groups: bool,
+    /// Whether there are large records, rates, capacities, retention, throttles and racks.
+    pub capacity: bool,
 }
 
 impl Default for FuzzOptions {
     fn default() -> Self {
-        FuzzOptions { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false, groups: false }
+        FuzzOptions {
+            length: 600_000_000,
+            without: Vec::new(),
+            controllers: None,
+            transactions: false,
+            groups: false,
+            capacity: false,
+        }
     }
 }

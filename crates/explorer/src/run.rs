@@ -47,6 +47,8 @@ pub(crate) struct FuzzRun {
     pub quorum: Option<QuorumKind>,
     pub transactions: Option<TxnKind>,
     pub group: Option<Protocols>,
+    /// As `FuzzOptions::capacity`.
+    pub capacity: bool,
     /// The controller that was active when the current fault plan began.
     pub controller: ControllerId,
 }
@@ -118,6 +120,7 @@ impl FuzzRun {
             quorum: None,
             transactions: None,
             group: None,
+            capacity: false,
             controller: ControllerId(1),
         }
     }

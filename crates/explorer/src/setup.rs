@@ -3,7 +3,7 @@
 use crate::options::FuzzOptions;
 use crate::random::Random;
 use crate::run::{FuzzRun, TxnKind};
-use crate::{group, quorum, txn};
+use crate::{capacity, group, quorum, txn};
 
 /// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each of the
 /// `fault_plans`.
@@ -28,6 +28,10 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     if options.transactions {
         txn::add_settings(&mut run, &mut settings);
     }
+    if options.capacity {
+        run.capacity = true;
+        settings += &capacity::settings(&mut run);
+    }
     add_cluster(&mut run, lag, session, &settings);
     for rule in &options.without {
         run.execute(format!("rule {rule} off"));
@@ -49,6 +53,9 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     }
     if options.groups {
         run.consumers.extend(group::MEMBERS);
+    }
+    if options.capacity {
+        capacity::set_up(&mut run);
     }
     run.execute("settle".into());
     run.execute("begin".into());

@@ -1,5 +1,7 @@
 //! Fault plans around elections: quick successive ones, delayed metadata, and leaders that are down or deposed without
 //! knowing it.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use crate::actions::{
     depose, elect, hold_fetches, leader_and_follower, produce, produce_and_wait, restart_all, take_down, wait_briefly,

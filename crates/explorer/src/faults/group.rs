@@ -1,4 +1,6 @@
 //! Fault plans aimed at a consumer group: members come and go, and the coordinator fails during a commit or a rebalance.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use replication::base::id::BrokerId;
 use replication::client::consumer::Consumer;
@@ -8,6 +10,7 @@ use crate::actions::{FaultPlan, take_down, wait_briefly};
 use crate::group::{GROUP, MEMBERS, commit, consumer, restart, state_of};
 use crate::run::FuzzRun;
 
+/// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     let plans: [FaultPlan; 4] = [change_member, change_member, failover_after_commit, failover_in_rebalance];
     run.random.pick(&plans)(run);
@@ -20,6 +23,7 @@ fn coordinator(run: &FuzzRun) -> Option<BrokerId> {
     run.world().cluster.group_coordinator(GROUP)
 }
 
+/// Stops, starts or disturbs a random member.
 fn change_member(run: &mut FuzzRun) {
     let name = run.random.pick(&MEMBERS);
     let line = match (state_of(run, name), coordinator(run)) {
@@ -53,6 +57,7 @@ fn failover_after_commit(run: &mut FuzzRun) {
     run.wait_random();
 }
 
+/// Takes the coordinator down as soon as the group changes its state.
 fn failover_in_rebalance(run: &mut FuzzRun) {
     change_member(run);
     let state = |world: &World| world.cluster.coordinated_group(GROUP).map(|group| group.membership.state());

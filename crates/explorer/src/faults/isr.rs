@@ -1,5 +1,7 @@
 //! Fault plans around the ISR: followers fall behind, restart and return while AlterPartition requests about them are
 //! in flight.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use crate::actions::{depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;

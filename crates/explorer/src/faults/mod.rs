@@ -1,6 +1,7 @@
 //! Fault plans: short sequences of faults aimed at the places where replication could go wrong. Each one picks its
 //! victims and its timing at random, and may leave its faults in place for the next.
 
+mod capacity;
 mod election;
 mod group;
 mod isr;
@@ -45,6 +46,9 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     }
     if run.quorum.is_some() && run.random.chance(50) {
         quorum::run_fault_plan(run);
+    }
+    if run.capacity && run.random.chance(60) {
+        capacity::run_fault_plan(run);
     }
     run.controller = run.world().cluster.deciding_controller().unwrap_or(run.controller);
     // One plan in eight ignores the seed's weights, so that every plan can occur.

@@ -1,4 +1,6 @@
 //! Fault plans around operators' work: reassignments while brokers are slow or down, and deletion of records.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use replication::base::id::BrokerId;
 

@@ -1,5 +1,7 @@
 //! Fault plans that leave a producer unsure whether a batch was stored: responses are lost or late, it retries at
 //! another broker, or it is idle until its producer id expires.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use crate::actions::{depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;

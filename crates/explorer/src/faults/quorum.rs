@@ -1,6 +1,8 @@
 //! Fault plans for a controller quorum. They alternate with those for brokers, which run with whatever these leave broken.
 //!
 //! Static voters never lose a disk here, and dynamic ones only one at a time: KRaft promises nothing beyond that.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use replication::base::id::{ControllerId, NodeId};
 
@@ -8,6 +10,7 @@ use crate::actions::{FaultPlan, produce_and_wait, single_fault, wait_briefly};
 use crate::quorum::{controllers, restart, state_of};
 use crate::run::{FuzzRun, QuorumKind};
 
+/// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     let plans: [FaultPlan; 7] =
         [leaders_in_a_row, uncommitted_tail, split_vote, lagging_voter, all_down, bad_link, change_voters];
@@ -25,6 +28,7 @@ fn leader(run: &FuzzRun) -> ControllerId {
     run.world().cluster.deciding_controller().expect("a cluster has a controller")
 }
 
+/// Crashes, stops, pauses or isolates a controller, if it is running.
 fn take_out(run: &mut FuzzRun, id: ControllerId) {
     // On a combined node a power loss would take records from the broker.
     let hard = if run.quorum == Some(QuorumKind::Combined) { "crash" } else { "power-loss" };
@@ -34,6 +38,7 @@ fn take_out(run: &mut FuzzRun, id: ControllerId) {
     }
 }
 
+/// Makes the controller write a record, by changing a setting of `t`.
 fn write_metadata(run: &mut FuzzRun) {
     let bytes = run.random.between(100_000, 999_999);
     run.execute(format!("config topic t max.message.bytes={bytes}"));
@@ -97,6 +102,7 @@ fn lagging_voter(run: &mut FuzzRun) {
     await_election(run);
 }
 
+/// Takes out every controller in turn, and brings them back after another fault.
 fn all_down(run: &mut FuzzRun) {
     write_metadata(run);
     for id in controllers(run) {
@@ -108,6 +114,7 @@ fn all_down(run: &mut FuzzRun) {
     restart(run);
 }
 
+/// Obstructs a link between two controllers, or slows the disk of one.
 fn bad_link(run: &mut FuzzRun) {
     let (from, to) = (random_controller(run), random_controller(run));
     let (fault, way) = (run.random.pick(&["cut", "hold", "reset", "lose"]), run.random.pick(&["-", ">"]));
@@ -115,6 +122,7 @@ fn bad_link(run: &mut FuzzRun) {
     produce_and_wait(run);
 }
 
+/// Adds or removes a voter, or loses a disk, as the kind of quorum allows.
 fn change_voters(run: &mut FuzzRun) {
     let cluster = &run.world().cluster;
     let voters = cluster.voter_keys();

@@ -1,4 +1,6 @@
 //! Fault plans aimed at transactions.
+//!
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use simulation::txn;
 
@@ -6,6 +8,7 @@ use crate::actions::{take_down, wait_briefly};
 use crate::run::FuzzRun;
 use crate::txn::{advance_transaction, commit_or_abort, recover, session, write};
 
+/// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     let plans: [fn(&mut FuzzRun); 5] = [coordinator_fails, coordinator_fails, zombie, late_verification, busy];
     recover(run, "pay");
