@@ -51,7 +51,7 @@ console-meaning = { $kind ->
     [move-in-progress] An added replica is not in the ISR yet.
     [move-completed] The replicas match the plan, in its order.
     [no-move] No reassignment is running, and the replicas do not match the plan.
-    [throttles] The tool removes the move's throttles. This model has none.
+    [throttles] The tool removes the move's throttles from the brokers and the topics.
     [move] A partition that is being moved: its current and future replicas, those being added, and those to be removed.
     [created] The controller has recorded the topic. Brokers learn of it from the metadata log.
     [metric-names] In metric names, both characters become underscores.

@@ -25,6 +25,7 @@ error-explained = { $error ->
     [INVALID_VOTER_KEY] { $error }: this controller’s directory id is not the one in the voter set.
     [DUPLICATE_VOTER] { $error }: a voter with this id already exists. Remove it first, even if its disk is gone.
     [VOTER_NOT_FOUND] { $error }: it is not a voter, or it is the last one.
+    [KAFKA_STORAGE_ERROR] { $error }: the broker could not write to its disk. This attempt wrote nothing.
     [MESSAGE_TOO_LARGE] { $error }: the batch is larger than the broker accepts.
     [NOT_ENOUGH_REPLICAS] { $error }: the ISR has fewer members than min.insync.replicas asks for. This attempt wrote nothing.
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: the ISR fell below min.insync.replicas after the records were written. They stay in the log.

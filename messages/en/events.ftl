@@ -21,6 +21,14 @@ event-acted = { $command ->
         [0] The disk of { NODE($nodes) } is no longer slowed.
        *[other] Each append of { NODE($nodes) } now takes { DURATION($value) } longer.
     }
+    [bandwidth] { $value ->
+        [none] The limit on the { event-device } of { NODE($nodes) } was removed.
+       *[other] An operator limited the { event-device } of { NODE($nodes) } to { $value }.
+    }
+    [capacity] { $value ->
+        [none] The limit on the disk space of { NODE($nodes) } was removed.
+       *[other] The disk space of { NODE($nodes) } was set to { $value }.
+    }
     [retention] Retention ran on { NODE($nodes) } for the records of { $name } below offset { $value }.
     [hold-replica] { event-actors } stopped fetching { narration-followed }.
     [release-replica] { event-actors } may fetch { narration-followed } again.
@@ -28,6 +36,7 @@ event-acted = { $command ->
     [add-controller] { event-actors } was added as an observer.
     [alias] The story gave { NODE($nodes) } an alias.
     [isolate] The network between { NODE($nodes) } and the other brokers and controllers was cut.
+    [split] The network was split: { NODE($nodes) } on one side, { NODE($value) } on the other.
     [cut] The network was cut { $link }.
     [heal] The network was healed { $link }.
     [slow] { $value ->
@@ -77,12 +86,14 @@ event-acted = { $command ->
     [reassign] An operator asked to move { $name } to the replicas { $value }.
     [reassign-plan] An operator asked to move { AND($name) }.
     [reassign-cancel] An operator asked to cancel the move of { AND($name) }.
+    [reassign-verify] An operator verified the move of { AND($name) }.
     [finish] The test began.
     [unregister] An operator asked to unregister { NODE($nodes) }.
     [add-voter] An operator asked to add { NODE($nodes) } to the voters.
     [remove-voter] An operator asked to remove { NODE($nodes) } from the voters.
     [config-topic] An operator asked to set { AND($value) } for { $name }.
     [config-cluster] An operator asked to set { AND($value) } for the whole cluster.
+    [config-broker] An operator asked to set { AND($value) } for { NODE($nodes) }.
     [config-process] { event-configured }
     [config-producer] { event-configured }
     [config-consumer] { event-configured }
@@ -91,6 +102,11 @@ event-acted = { $command ->
        *[false] The rule { $name } was switched off.
     }
    *[other] The story ran its command “{ $command }”.
+}
+event-device = { $name ->
+    [network] network
+    [disk] disk
+   *[both] network and disk
 }
 event-configured = An operator set { AND($value) } for { NODE($nodes) }.
 event-election-asked = { $value ->

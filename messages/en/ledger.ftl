@@ -15,6 +15,7 @@ loss-leader-replaced = Broker { $broker } stopped leading
 loss-leader-stopped = Broker { $broker } stopped
 loss-leader-crashed = Broker { $broker } crashed
 loss-leader-lost-power = Broker { $broker } lost power
+loss-leader-halted = Broker { $broker } halted with a full disk
 loss-leader-lost-disk = Broker { $broker } lost its disk
 loss-deposed-leader = Broker { $broker } accepted it when it was no longer the leader: broker { $leader } had been elected in
     epoch { $epoch }, and broker { $broker } had not heard of that.

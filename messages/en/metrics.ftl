@@ -22,6 +22,11 @@ metric-meaning = { $name ->
     [GlobalPartitionCount] Partitions of the cluster.
     [UncleanLeaderElectionsPerSec] Leaders chosen from outside the ISR and the ELR: committed records may be lost. A second one before the partition has recovered is not counted.
     [ElectionFromEligibleLeaderReplicasPerSec] Leaders chosen from the ELR, because the ISR had nobody to lead.
+    [BrokerState] 1 starting, 2 recovering its logs or waiting to be unfenced, 3 running, 6 in controlled shutdown, 7 shutting down.
+    [byte-rate] { $variant ->
+        [LeaderReplication] Bytes per second that throttled replicas have sent to their followers, over the quota window.
+       *[FollowerReplication] Bytes per second that throttled replicas have fetched from their leaders, over the quota window.
+    }
     [PurgatorySize] { $variant ->
         [Produce] Produce requests parked here until the ISR has their records, each counted once per partition.
        *[Fetch] Fetch requests parked here until records arrive, each counted once per partition.

@@ -13,6 +13,10 @@ timer-name = { $kind ->
     [initial-registration] end of initial.broker.registration.timeout.ms
     [controlled-shutdown] end of the controlled shutdown
     [log-deletion] removal of a deleted log
+    [log-retention] retention check
+    [segment-deletion] removal of deleted segments
+    [log-recovery] end of the log recovery
+    [transfer] end of a transfer
     [isr-expiration] check of the ISR
     [delayed-produce] time-out of a parked produce
     [delayed-delete-records] time-out of a parked DeleteRecords
@@ -61,6 +65,10 @@ timer-effect = { $kind ->
     [initial-registration] A broker that has not registered by then exits.
     [controlled-shutdown] The broker stops without the controller's permission.
     [log-deletion] Its directory is removed log.segment.delete.delay.ms after it was renamed.
+    [log-retention] Segments beyond retention.bytes or retention.ms are deleted: log.retention.check.interval.ms.
+    [segment-deletion] Their space is free log.segment.delete.delay.ms after they were deleted.
+    [log-recovery] The broker has scanned its logs, and asks to be unfenced.
+    [transfer] The last byte of the records has been transferred, at the current rate.
     [isr-expiration] Members that lag for longer than replica.lag.time.max.ms are proposed for removal.
     [delayed-produce] What is not replicated by then is answered with REQUEST_TIMED_OUT.
     [delayed-delete-records] It is answered with REQUEST_TIMED_OUT if a live replica's log still starts below the offset.

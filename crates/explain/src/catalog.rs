@@ -21,6 +21,7 @@ macro_rules! english {
 const FORMAT: &[&str] = english!["format"];
 const SENTENCES: &[&str] = english![
     "acts",
+    "capacity",
     "common",
     "compare",
     "console",

@@ -7,7 +7,7 @@ use simulation::observe::field::{Fields, Value};
 use view::event::{Event, FetchProgress, OutOfSyncView, ProduceInput, TimedEvent};
 
 use crate::message::acks_arg;
-use crate::{Arg, Message, ToArg, records};
+use crate::{Arg, Message, ToArg, amount, records};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
@@ -52,7 +52,7 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
             Event::FetchAnswered { leader: l, partition: p, base_offset: o, records: r, .. },
         ) => (leader, partition, base_offset, records) == (l, p, o, r),
         (Event::Acted { given: Some(a), .. }, Event::Acted { given: Some(b), .. }) => {
-            a.rate.or(b.rate).is_none() && a.producer == b.producer && a.topic == b.topic
+            a.rate.or(b.rate).is_none() && a.producer == b.producer && a.topic == b.topic && a.size == b.size
         }
         _ => false,
     }
@@ -206,7 +206,14 @@ fn plain(event: &Fields<Value>, names: &[String]) -> Message {
     };
     let number = |name| if let Some(Arg::Number(number)) = message.arg(name) { *number } else { 0 };
     let is_filled = |name| message.text_arg(name).is_some_and(|text| !text.is_empty());
+    let bytes = |name| amount::bytes(number(name) as u64).to_arg();
     let derived = match event.kind {
+        "disk-full" => vec![("used_size", bytes("used")), ("size", bytes("capacity"))],
+        "recovery-began" | "retention-deleted" => vec![("size", bytes("bytes"))],
+        "throttle-changed" => {
+            let is_set = matches!(message.arg("rate"), Some(Arg::Number(_)));
+            vec![("limit", is_set.then(|| amount::rate(number("rate") as u64)).to_arg())]
+        }
         "truncated" => vec![("what", records::at(names, number("to"), number("from") - number("to")).to_arg())],
         "metadata-appended" => vec![("count", (number("from") - number("to")).abs().to_arg())],
         "partitions-added" => vec![("last", (number("first") + number("count") - 1).to_arg())],
@@ -229,7 +236,7 @@ fn plain(event: &Fields<Value>, names: &[String]) -> Message {
 }
 
 fn records_given(
-    ProduceInput { producer, topic, key, records, rate }: &ProduceInput,
+    ProduceInput { producer, topic, key, records, rate, size }: &ProduceInput,
     merged: &[TimedEvent],
 ) -> Message {
     let (mut keys, mut records) = (Vec::from_iter(key), *records);
@@ -239,8 +246,12 @@ fn records_given(
             records += given.records;
         }
     }
-    match rate {
+    let given = match rate {
         Some(rate) => message!("event-given-at-rate", producer, topic, records, rate),
         None => message!("event-given", producer, topic, records, keys),
+    };
+    match size {
+        Some(size) => message!("event-given-with-size", given, producer, records, size = amount::bytes(*size)),
+        None => given,
     }
 }

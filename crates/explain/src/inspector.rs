@@ -1,5 +1,6 @@
 //! The inspector: each field of the selection under Kafka's name, with its value and meaning.
 
+mod capacity;
 mod client;
 mod network;
 mod partition;

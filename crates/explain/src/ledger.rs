@@ -73,6 +73,7 @@ pub fn history(row: &LedgerRow) -> History {
     if !row.places.is_empty() {
         holders(&row.copies, &mut steps);
         steps.push(committed(row));
+        steps.extend(row.has_expired.then(|| message!("history-expired")));
     } else if row.fate != Fate::Waiting {
         steps.push(message!("history-never-appended"));
     }

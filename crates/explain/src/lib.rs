@@ -5,6 +5,8 @@
 #[macro_use]
 mod message;
 
+mod amount;
+mod bottleneck;
 #[cfg(feature = "catalog")]
 mod catalog;
 pub mod compare;

@@ -20,6 +20,7 @@ pub fn cause(cause: &LossCause) -> Message {
                 Some(ProcessEnd::Crashed) => message!("loss-leader-crashed", broker),
                 Some(ProcessEnd::PowerLost) => message!("loss-leader-lost-power", broker),
                 Some(ProcessEnd::DiskLost) => message!("loss-leader-lost-disk", broker),
+                Some(ProcessEnd::Halted) => message!("loss-leader-halted", broker),
             };
             message!("loss-not-copied", ending, leader, epoch)
         }

@@ -1,5 +1,6 @@
 //! The answers of Why as messages. `view::read_why` finds the causes.
 
+mod capacity;
 mod cause;
 mod group;
 mod question;

@@ -1,6 +1,8 @@
 //! Describes a story line for the page: its command's name, the processes that it names, and a short label.
 
+use replication::base::config::ConfigResource;
 use replication::message;
+use replication::message::admin::AlterConfigsRequest;
 use scenario::facts;
 use scenario::language::command::{Command, Line};
 use scenario::language::group::GroupCommand;
@@ -15,7 +17,7 @@ use simulation::history::History;
 use crate::name;
 
 /// The `key=value` arguments that a label keeps.
-const LABEL_KEYS: [&str; 6] = ["key", "acks", "partition", "by", "to", "replicas"];
+const LABEL_KEYS: [&str; 9] = ["rack", "size", "throttle", "key", "acks", "partition", "by", "to", "replicas"];
 const LABEL_CHARACTERS: usize = 48;
 
 /// The name of the line's command in the registry, such as `crash` or `config topic`. A call of one of Kafka's tools
@@ -29,9 +31,22 @@ pub fn command_name(line: &Line) -> &str {
     registry::find(first, words.next()).map_or(first, |spec| spec.name)
 }
 
-/// The processes that an act names. A role such as `active` stands for the controller that had it then.
+/// The command that describes a line. A line that repeats one command for each broker of a rack gives the first.
+pub fn main_command(line: &Line) -> &Command {
+    match &line.command {
+        Command::Each(commands) => commands.first().unwrap_or(&line.command),
+        command => command,
+    }
+}
+
+/// The processes that an act names.
 pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
-    let resolve = |process: &NodeName| match process {
+    resolve(&named_processes(&act.line.command), act, history)
+}
+
+/// The board's names of some of an act's processes. A role such as `active` stands for the controller that had it then.
+pub fn resolve(processes: &[NodeName], act: &ExecutedLine, history: &History) -> Vec<String> {
+    let name = |process: &NodeName| match process {
         NodeName::Role(_) => {
             let cluster = history.clone().world_at(act.from.position).cluster;
             facts::node(&cluster, process).map_or_else(|| process.to_string(), |id| name::node(&cluster, id))
@@ -39,7 +54,7 @@ pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
         _ => process.to_string(),
     };
     let mut all = Vec::new();
-    for name in named_processes(&act.line.command).iter().map(resolve) {
+    for name in processes.iter().map(name) {
         if !all.contains(&name) {
             all.push(name);
         }
@@ -54,6 +69,11 @@ fn named_processes(command: &Command) -> Vec<NodeName> {
             return all.clone();
         }
         Isolate(all) | Roll { brokers: all, .. } | SlowDisk { brokers: all, .. } => return all.clone(),
+        Bandwidth { brokers, .. } | Capacity { brokers, .. } => {
+            return brokers.iter().map(|id| NodeName::Broker(id.0)).collect();
+        }
+        Split(sides) => return sides.concat(),
+        Each(commands) => return commands.iter().flat_map(named_processes).collect(),
         AddBroker { id, .. } | HoldReplica { broker: id, .. } => NodeName::Broker(id.0),
         Retention { broker: process, .. } | Configure { process, .. } | Request { to: process, .. } => process.clone(),
         Quorum(QuorumCommand::Alias { of: controller, .. } | QuorumCommand::ChangeVoter { controller, .. }) => {
@@ -62,6 +82,9 @@ fn named_processes(command: &Command) -> Vec<NodeName> {
         Quorum(QuorumCommand::AddController { id, .. }) => NodeName::Controller(id.0),
         Admin(admin) => match &admin.request {
             message::Request::UnregisterBroker(request) => NodeName::Broker(request.broker.0),
+            message::Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Broker(id), .. }) => {
+                NodeName::Broker(id.0)
+            }
             _ => return Vec::new(),
         },
         _ => match (links(command), client(command)) {

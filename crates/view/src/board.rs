@@ -3,7 +3,9 @@
 //! These are plain data types that are serialised to JSON; `read_board` fills them in. Times are in µs since the
 //! story's `begin`.
 
+mod capacity;
 mod group;
+mod rack;
 mod raft;
 mod record;
 mod txn;
@@ -12,7 +14,9 @@ use replication::base::id::RecordId;
 use replication::log::record::Record;
 use serde::Serialize;
 
+pub use capacity::*;
 pub use group::*;
+pub use rack::*;
 pub use raft::*;
 pub use record::*;
 pub use txn::*;
@@ -49,6 +53,14 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub raw_clients: Option<Vec<RawClientView>>,
+    /// Absent if no broker has a rack.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub racks: Option<Vec<RackView>>,
+    /// The splits whose cuts are all still in force.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub splits: Option<Vec<SplitView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -100,6 +112,26 @@ pub struct BrokerView {
     pub last_heartbeat: Option<i64>,
     /// When its session expires unless another heartbeat arrives. None if it has no session.
     pub session_ends: Option<i64>,
+    /// Present if its network or disk has a rate.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub bandwidth: Option<BandwidthView>,
+    /// Present if its disk has a capacity.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub disk: Option<DiskView>,
+    /// Present, and true, if it is down because its disk was full.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub halted: Option<bool>,
+    /// Present while it recovers its logs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub recovery: Option<RecoveryView>,
+    /// Present if it has a replication throttle.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub throttle: Option<ThrottleView>,
 }
 
 /// The summary of a topic in a paginated board.
@@ -248,6 +280,14 @@ pub struct ReplicaView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub cut: Option<Vec<LostRecordView>>,
+    /// The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention setting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub log_bytes: Option<u64>,
+    /// Present if copying takes time in this cluster, and this follower is behind.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub backlog: Option<BacklogView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -266,6 +306,10 @@ pub struct RecordView {
     pub epoch: i32,
     pub key: Option<String>,
     pub value: Option<String>,
+    /// The size of the value in bytes, if it was produced with `size=`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub size: Option<u32>,
     /// The sequence number, if the producer is idempotent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -423,7 +467,7 @@ pub struct MessageView {
     pub from: String,
     pub to: String,
     pub sent_at: i64,
-    /// The time of arrival. None while the connection is cut or held.
+    /// The time of arrival. None while the connection is cut or held, or while the transfer is stalled or queued.
     pub deliver_at: Option<i64>,
     pub held: bool,
     /// Its content per partition.
@@ -432,6 +476,14 @@ pub struct MessageView {
     pub fields: Vec<FieldView>,
     /// Routine traffic: an empty fetch or a heartbeat.
     pub idle: bool,
+    /// The size of its records. Present if one of them has a size, or if `transfer` is present.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub bytes: Option<u64>,
+    /// Present if its records cross a limited network or disk.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub transfer: Option<TransferView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -512,6 +564,10 @@ pub struct LinkView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub delay: Option<i64>,
+    /// Present, and true, if this cut is part of one of the board's splits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub split: Option<bool>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]

@@ -155,7 +155,10 @@ fn arg_kind(kind: Kind) -> ArgKind {
         | Kind::Assignment
         | Kind::Replicas
         | Kind::Ids
+        | Kind::Rack
         | Kind::Racks
+        | Kind::Side
+        | Kind::Amount(_)
         | Kind::StartPosition
         | Kind::OffsetSpec
         | Kind::Subject => ArgKind::Text,

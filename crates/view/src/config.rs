@@ -97,7 +97,7 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         name: setting.name,
         kind: match setting.kind {
             Kind::Millis { .. } | Kind::Int { .. } => ConfigKind::Number,
-            Kind::Text => ConfigKind::Text,
+            Kind::Text | Kind::Replicas => ConfigKind::Text,
             _ => ConfigKind::Choice,
         },
         unit: unit(setting),
@@ -139,7 +139,7 @@ pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
             scope: ConfigScope::Topic,
             of: match resource {
                 ConfigResource::Topic(topic) => topic.to_string(),
-                ConfigResource::Cluster => String::new(),
+                ConfigResource::Cluster | ConfigResource::Broker(_) => String::new(),
             },
             values: image
                 .configs

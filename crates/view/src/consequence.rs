@@ -8,7 +8,7 @@ use std::sync::Arc;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
-use replication::base::why::Why;
+use replication::base::why::{DeletionCause, Why};
 use replication::broker::lifecycle::BrokerState;
 use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
 use simulation::ground_truth::{BatchTruth, Election, LossCause};
@@ -22,7 +22,7 @@ use crate::internal;
 use crate::read_board::as_broker;
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
-/// ISR changes, refusals), only the first and the newest are read. Refusals are searched for among `MOMENTS` moments at
+/// ISR changes, deletions, refusals), only the first and the newest are read. Refusals are searched for among `MOMENTS` moments at
 /// either end of the interval.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
@@ -46,6 +46,8 @@ pub struct Consequence {
 /// Ordered from the most to the least important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
+    /// A broker halted because its disk was full.
+    Halted,
     Leaderless,
     Elected,
     ControllerElected,
@@ -66,6 +68,12 @@ pub enum Kind {
     /// reported.
     LeftElr,
     JoinedIsr,
+    /// A follower emptied its log, because its leader had deleted the records that it needed next.
+    FollowerRestarted,
+    RecoveryBegan,
+    RecoveryEnded,
+    /// `retention.bytes` or `retention.ms` deleted segments.
+    RetentionDeleted,
     Created,
 }
 
@@ -92,6 +100,10 @@ pub enum Reason {
         cause: LossCause,
         first: i64,
         count: i64,
+    },
+    /// The limit was `retention.bytes` if `by_size`, and otherwise `retention.ms`.
+    Retention {
+        by_size: bool,
     },
     /// Kafka's name of an error or an exception.
     Error(Arc<str>),
@@ -179,7 +191,7 @@ fn lost_in(world: &World, history: &History) -> Losses {
 fn notable_steps(history: &History, after: Position) -> Set<Position> {
     use MomentKind::*;
     let (track, now) = (history.track(), history.position());
-    let [mut elections, mut isr_changes, mut others] = [Set::new(), Set::new(), Set::new()];
+    let [mut elections, mut isr_changes, mut deletions, mut others] = [(); 4].map(|()| Set::new());
     for lane in track.lanes().values() {
         let mut epoch = None;
         for point in lane.leaders.iter().take_while(|point| point.position <= now) {
@@ -193,7 +205,10 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
     let newest = track.moments_up_to(now).rev().take(count.saturating_sub(MOMENTS).min(MOMENTS));
     for moment in track.moments_from(after + 1).take(count.min(MOMENTS)).chain(newest) {
         match moment.kind {
-            ControllerActivated | MetadataTruncated | ElrChanged => elections.insert(moment.position),
+            Retention | FollowerRestarted => deletions.insert(moment.position),
+            ControllerActivated | MetadataTruncated | ElrChanged | DiskFull | LogRecovery => {
+                elections.insert(moment.position)
+            }
             Refused | ProduceRefused | ProposalRefused | MemberFailed | TransactionFailed => {
                 others.insert(moment.position)
             }
@@ -202,7 +217,7 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
             _ => false,
         };
     }
-    let sorts = [elections, isr_changes, others];
+    let sorts = [elections, isr_changes, deletions, others];
     sorts
         .iter()
         .flat_map(|all| all.iter().take(FIRST_STEPS).chain(all.iter().rev().take(NEWEST_STEPS)))
@@ -273,6 +288,21 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
             }
             Change::ControllerActivated { controller, .. } => {
                 add(Kind::ControllerElected, None, Some(*controller), None, Reason::None);
+            }
+            Change::DiskFull { broker: id, .. } => add(Kind::Halted, None, broker(id), None, Reason::None),
+            Change::RecoveryBegan { broker: id, .. } => add(Kind::RecoveryBegan, None, broker(id), None, Reason::None),
+            Change::RecoveryEnded { broker: id } => add(Kind::RecoveryEnded, None, broker(id), None, Reason::None),
+            Change::FollowerRestarted { broker: id, partition, .. } => {
+                add(Kind::FollowerRestarted, Some(partition), broker(id), None, Reason::None)
+            }
+            Change::RetentionDeleted { broker: id, partition, cause, .. } if *cause != DeletionCause::LogStart => {
+                add(
+                    Kind::RetentionDeleted,
+                    Some(partition),
+                    broker(id),
+                    None,
+                    Reason::Retention { by_size: *cause == DeletionCause::Size },
+                );
             }
             Change::MetadataTruncated { node, .. } => {
                 add(Kind::MetadataTruncated, None, Some(*node), None, Reason::None)

@@ -237,6 +237,8 @@ pub struct ProduceInput {
     pub records: i64,
     /// Records per second; none if they are given all at once.
     pub rate: Option<u64>,
+    /// The size of each value in bytes, if the line gives one.
+    pub size: Option<u64>,
 }
 
 /// Serialises like a variant of `Event`.

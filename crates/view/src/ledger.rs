@@ -70,6 +70,10 @@ pub struct LedgerRow {
     pub committed_at: Option<i64>,
     /// A consumer can fetch it from the leader.
     pub readable: bool,
+    /// It was committed, and retention or a DeleteRecords request has deleted it since.
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub has_expired: bool,
     pub read_by: Vec<String>,
     /// Its removals from logs, oldest first.
     pub removed: Vec<LedgerRemoval>,
@@ -260,6 +264,8 @@ pub enum ProcessEnd {
     Crashed,
     PowerLost,
     DiskLost,
+    /// Its disk was full.
+    Halted,
 }
 
 /// A setting such as `acks` = `all`. For one of Kafka's safety rules, only the name is given.

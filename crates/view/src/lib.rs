@@ -8,7 +8,9 @@
 //! A module `x` defines types, and `read_x` builds them. `session_view` is the entry point.
 
 pub mod act;
+pub mod backlog;
 pub mod board;
+pub mod capacity_fact;
 pub mod check;
 pub mod command;
 pub mod config;

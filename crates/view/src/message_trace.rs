@@ -13,7 +13,6 @@ use crate::viewport::{Viewport, VisiblePartitions};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageTrace {
     pub message: MessageView,
     /// The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.

@@ -1,13 +1,16 @@
 //! What a broker or controller reports to JMX, by Kafka's own names.
 
+use replication::base::id::BrokerId;
+use replication::broker::lifecycle::BrokerState;
+use replication::broker::quota::Side;
 use serde::Serialize;
-use simulation::cluster::Cluster;
+use simulation::cluster::{Cluster, Slot};
 
 use crate::name;
+use crate::read_board::as_broker;
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MetricView {
     /// `kafka.server:type=ReplicaManager`
     pub mbean: &'static str,
@@ -18,12 +21,37 @@ pub struct MetricView {
 
 /// The metrics of the named process. Empty while it is down.
 pub fn metrics(cluster: &Cluster, process: &str) -> Vec<MetricView> {
-    let named = cluster.slots.iter().find(|(id, _)| name::node(cluster, **id) == process);
-    let reported = named.map(|(_, slot)| slot.metrics()).unwrap_or_default();
-    let view = |metric: replication::base::metric::Metric| MetricView {
-        mbean: metric.mbean,
-        name: metric.name,
-        value: metric.value,
+    let Some((id, slot)) = cluster.slots.iter().find(|(id, _)| name::node(cluster, **id) == process) else {
+        return Vec::new();
     };
-    reported.into_iter().map(view).collect()
+    let mut all =
+        Vec::from_iter(slot.metrics().iter().map(|it| MetricView { mbean: it.mbean, name: it.name, value: it.value }));
+    all.extend(id.broker().and_then(|broker| capacity_metrics(cluster, broker, slot)).into_iter().flatten());
+    all
+}
+
+/// The rates of a broker's throttles if it has any, and its state if its disk has a rate, so that recovery takes time.
+/// Source: ReplicationQuotaManager.rateMetricName; KafkaBroker; BrokerState.
+fn capacity_metrics(cluster: &Cluster, id: BrokerId, slot: &Slot) -> Option<Vec<MetricView>> {
+    let broker = as_broker(slot)?;
+    let sides = [
+        (Side::Leader, "kafka.server:type=LeaderReplication"),
+        (Side::Follower, "kafka.server:type=FollowerReplication"),
+    ];
+    let mut all = Vec::from_iter(sides.into_iter().filter_map(|(side, mbean)| {
+        Some(MetricView { mbean, name: "byte-rate", value: broker.quota(side, cluster.now)?.measured as i64 })
+    }));
+    let value = match broker.lifecycle.state {
+        BrokerState::Starting => 1,
+        BrokerState::Recovery => 2,
+        BrokerState::Running => 3,
+        BrokerState::PendingControlledShutdown => 6,
+        BrokerState::ShuttingDown => 7,
+    };
+    all.extend(cluster.limits(id).disk.map(|_| MetricView {
+        mbean: "kafka.server:type=KafkaServer",
+        name: "BrokerState",
+        value,
+    }));
+    Some(all)
 }

@@ -3,8 +3,10 @@
 //! A partition's leader, ISR and ELR come from the controller's metadata. A replica's role and high watermark come from
 //! its broker's process, and its log from the broker's disk, which can be read while the process is down.
 
+mod capacity;
 mod closed;
 mod group;
+mod rack;
 mod raft;
 mod txn;
 
@@ -33,7 +35,9 @@ use simulation::cluster::{Cluster, Slot};
 use simulation::ground_truth::GroundTruth;
 use simulation::network::{Condition, Path};
 
+pub use self::capacity::{add_capacity, disk, has_halted};
 pub use self::closed::remove_closed_clients;
+pub use self::rack::{add_racks, add_splits};
 use crate::board::*;
 use crate::health;
 use crate::internal;
@@ -66,6 +70,8 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         quorum: cluster.quorum.as_ref().map(|quorum| raft::quorum(cluster, quorum)),
         groups: None,
         raw_clients: None,
+        racks: None,
+        splits: None,
     };
     if cluster.has_groups() {
         group::add_groups(cluster, &mut board);
@@ -137,6 +143,11 @@ impl BoardReader<'_> {
             slow_disk: slot.slow_disk.0 as i64,
             last_heartbeat: session.map(|(last_heartbeat, _)| self.clock.time(last_heartbeat)),
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
+            bandwidth: None,
+            disk: None,
+            halted: None,
+            recovery: None,
+            throttle: None,
         }
     }
 
@@ -237,6 +248,8 @@ impl BoardReader<'_> {
             all_flushed: log.recovery_point() >= log.log_end_offset(),
             diverges_at,
             cut: None,
+            log_bytes: None,
+            backlog: None,
             records: self.newest_records(log, held, diverges_at, records),
             epochs: log
                 .epochs
@@ -332,6 +345,7 @@ impl BoardReader<'_> {
             diverges: false,
             name: None,
             mark: None,
+            size: record.payload.value_size(),
             id: record.id,
             nature: (batch.is_transactional || batch.control.is_some()).then(|| txn::nature(log, batch)).flatten(),
             gist: batch.coordinator.as_deref().map(|content| match content {
@@ -499,6 +513,7 @@ impl BoardReader<'_> {
                 purpose: path.purpose.map(|purpose| name::purpose(purpose).to_string()),
                 state,
                 delay: condition.slow.map(|by| by.0 as i64),
+                split: None,
             })
         };
         self.cluster.network.conditions().iter().filter_map(view).collect()

@@ -40,15 +40,15 @@ pub fn events(observed: &ObservedStep, after: &World) -> Vec<(Event, &'static st
 }
 
 /// The event for a violated invariant: its statement, the brokers involved, and the evidence.
-pub fn finding_event(finding: &Violation, after: &World) -> Event {
+pub fn violation_event(violation: &Violation, after: &World) -> Event {
     let brokers: Vec<String> =
-        finding.brokers.iter().map(|broker| name::node(&after.cluster, NodeId::Broker(*broker))).collect();
-    let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name} {value}")).collect();
-    let parts = [finding.statement().to_string(), brokers.join(", "), facts.join(", ")];
+        violation.brokers.iter().map(|broker| name::node(&after.cluster, NodeId::Broker(*broker))).collect();
+    let facts: Vec<String> = violation.facts.iter().map(|(name, value)| format!("{name} {value}")).collect();
+    let parts = [violation.statement().to_string(), brokers.join(", "), facts.join(", ")];
     let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     Event::Finding {
-        invariant: finding.invariant.to_string(),
-        partition: Some(name::partition(after.cluster.metadata(), finding.partition)),
+        invariant: violation.invariant.to_string(),
+        partition: Some(name::partition(after.cluster.metadata(), violation.partition)),
         text: parts.join("; "),
     }
 }
@@ -236,7 +236,11 @@ impl EventReader<'_> {
             },
             Change::ProcessEnded { node, end } => match end {
                 End::Stopped => Event::ProcessStopped { node: self.node(*node) },
-                End::Crashed | End::PowerLost | End::DiskLost => Event::ProcessCrashed { node: self.node(*node) },
+                // `Change::DiskFull` already says that the broker has halted.
+                End::Halted if node.broker().is_some() => return None,
+                End::Crashed | End::PowerLost | End::DiskLost | End::Halted => {
+                    Event::ProcessCrashed { node: self.node(*node) }
+                }
             },
             Change::LinkChanged { path, from, to } => self.link_changed(*path, *from, *to)?,
             _ => Event::Plain(PlainEvent(change.fields(self.after)?)),
@@ -280,7 +284,7 @@ impl EventReader<'_> {
 
     /// µs since the application called `send()`.
     fn since_sent(&self, record: RecordId) -> i64 {
-        let sent = self.truth.record(record).map(|(ghost, _)| ghost.sent_at);
+        let sent = self.truth.record(record).map(|(truth, _)| truth.sent_at);
         sent.map_or(0, |sent| self.observed.step.at.since(sent).0 as i64)
     }
 

@@ -178,6 +178,7 @@ impl<'a> LedgerReader<'a> {
             // A record that retention has deleted stays committed.
             readable: self.is_readable(entry.fate)
                 && batch.is_some_and(|batch| self.facts.appends_at_leader(batch).next().is_some()),
+            has_expired: batch.is_some_and(|batch| self.facts.has_expired(batch)),
             read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, index_in_batch)),
             removed: match (batch, partition) {
                 (Some(batch), Some(partition)) => self.removed(batch, partition),
@@ -267,8 +268,8 @@ impl<'a> LedgerReader<'a> {
     }
 
     fn removed(&self, batch: &BatchTruth, partition: TopicPartition) -> Vec<LedgerRemoval> {
-        let ghost = self.facts.world.truth.partitions.get(&partition);
-        let terms = ghost.map_or(&[][..], |ghost| &ghost.leaderships);
+        let truth = self.facts.world.truth.partitions.get(&partition);
+        let terms = truth.map_or(&[][..], |truth| &truth.leaderships);
         let epoch_at = |step| terms.iter().rev().find(|term| term.step <= step).map(|term| term.epoch.0);
         let removed = |removal: &Removal| LedgerRemoval {
             broker: removal.broker.0,
@@ -420,6 +421,7 @@ pub fn cause(cause: Cause) -> LossCause {
                 End::Crashed => ProcessEnd::Crashed,
                 End::PowerLost => ProcessEnd::PowerLost,
                 End::DiskLost => ProcessEnd::DiskLost,
+                End::Halted => ProcessEnd::Halted,
             }),
             leader: leader.0,
             epoch: epoch.0,

@@ -12,7 +12,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::set::Set;
-use replication::log::record_batch::TransactionResult;
+use replication::log::record_batch::{RecordBatch, TransactionResult};
 use replication::message::fetch::Reader;
 use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
 use replication::quorum::image::MetadataImage;
@@ -20,7 +20,8 @@ use simulation::act::Direction;
 use simulation::cluster::Cluster;
 use simulation::network::{Content, Lane, Link, Packet};
 
-use crate::board::{FieldView, MessageKind, MessagePartView, MessageView};
+use crate::backlog::transfer_bottleneck;
+use crate::board::{FieldView, MessageKind, MessagePartView, MessageView, TransferView};
 use crate::name;
 use crate::read_board::hosted_partition;
 use crate::time::Clock;
@@ -85,6 +86,8 @@ fn message(
         return None;
     }
     let held = lane.is_blocked();
+    let (transfer, is_stalled) = transfer(cluster, link, envelope);
+    let bytes = (transfer.is_some() || has_sized_record(&envelope.body)).then(|| envelope.body.record_bytes());
     let (sender, receiver) = (envelope.sender(), envelope.receiver());
     Some(MessageView {
         key,
@@ -93,12 +96,52 @@ fn message(
         from: name::node(cluster, sender),
         to: name::node(cluster, receiver),
         sent_at: clock.time(packet.sent_at),
-        deliver_at: (!held).then(|| clock.time(packet.arrives_at)),
+        deliver_at: (!held && !is_stalled).then(|| clock.time(packet.arrives_at)),
+        bytes,
+        transfer,
         held,
         idle,
         fields: fields(image, envelope, if is_selected { usize::MAX } else { viewport.max_fields }),
         parts,
     })
+}
+
+/// The progress of a message's records through limited networks and disks, and whether the message is not moving. Only
+/// the first message in each direction of a connection is transferred; the others wait behind it.
+fn transfer(cluster: &Cluster, link: &Link, envelope: &Envelope) -> (Option<TransferView>, bool) {
+    let ends = [envelope.sender(), envelope.receiver()];
+    if ends.iter().filter_map(|node| node.broker()).all(|broker| cluster.limits(broker) == Default::default()) {
+        return (None, false);
+    }
+    let direction = if matches!(envelope.body, Body::Request(_)) { Direction::Request } else { Direction::Response };
+    let (bytes, current) = (envelope.body.record_bytes(), cluster.transfer(link.connection, direction));
+    let is_first =
+        link.lane(direction).packets.front().is_some_and(
+            |first| matches!(&first.content, Content::Message(it) if it.correlation == envelope.correlation),
+        );
+    let is_queued = direction == Direction::Request && link.is_muted() || !is_first;
+    let at_rest = |bytes_left| (bytes > 0).then_some(TransferView { bytes_left, rate: 0, bottleneck: None });
+    match current {
+        Some(status) if is_first => {
+            let bottleneck = transfer_bottleneck(cluster, &status);
+            (Some(TransferView { bytes_left: status.bytes_left, rate: status.rate, bottleneck }), status.rate == 0)
+        }
+        Some(_) => (at_rest(bytes), true),
+        None if is_queued => (at_rest(bytes), bytes > 0),
+        None => (at_rest(0), false),
+    }
+}
+
+/// Whether a message has a record that was produced with `size=`.
+fn has_sized_record(body: &Body) -> bool {
+    let is_sized = |batch: &RecordBatch| batch.records.first().is_some_and(|it| it.payload.value_size().is_some());
+    match body {
+        Body::Request(Request::Produce(produce)) => produce.batches.iter().any(|(_, batch)| is_sized(batch)),
+        Body::Response(Response::Fetch(fetch)) => {
+            fetch.partitions.iter().flat_map(|it| &it.records).any(|batch| is_sized(batch))
+        }
+        _ => false,
+    }
 }
 
 /// The message with this key, if it is still in flight.

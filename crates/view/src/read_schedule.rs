@@ -27,6 +27,9 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
             Event::Arrival(link, direction) => {
                 ("message", cluster.network.link(*link).receiver(*direction), None, true)
             }
+            Event::Transfer(link, direction) => {
+                ("transfer", cluster.network.link(*link).receiver(*direction), None, false)
+            }
             Event::Feed(number) => {
                 let Some(feeding) = cluster.feeds.get(number) else {
                     continue;
@@ -75,6 +78,9 @@ fn timer_name(timer: Timer) -> (&'static str, bool) {
         Timer::DeliveryTimeout => ("delivery-timeout", false),
         Timer::MetadataRefresh => ("metadata-refresh", false),
         Timer::LogStartOffsetCheckpoint => ("log-start-checkpoint", true),
+        Timer::LogRetention => ("log-retention", false),
+        Timer::SegmentDeletion => ("segment-deletion", false),
+        Timer::LogRecovery => ("log-recovery", false),
         Timer::LogDeletion => ("log-deletion", true),
         Timer::DirectoryAssignment => ("directory-assignment", false),
         Timer::Rebootstrap => ("rebootstrap", true),

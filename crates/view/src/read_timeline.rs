@@ -77,7 +77,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
                 printed: act.printed.clone(),
             })
             .collect(),
-        findings: findings(session, from, image, clock),
+        findings: violations(session, from, image, clock),
     }
 }
 
@@ -98,7 +98,7 @@ fn moments(session: &Session, from: u64, clock: Clock, indexes: &LaneIndexes) ->
         .collect()
 }
 
-fn findings(session: &Session, from: u64, image: Option<&MetadataImage>, clock: Clock) -> Vec<FindingMark> {
+fn violations(session: &Session, from: u64, image: Option<&MetadataImage>, clock: Clock) -> Vec<FindingMark> {
     let track = session.history().track();
     let found = track.violations().iter().filter(|(at, _)| *at >= from);
     let time = |position: u64| {
@@ -106,12 +106,12 @@ fn findings(session: &Session, from: u64, image: Option<&MetadataImage>, clock: 
         here.map_or(0, |moment| clock.time(moment.at))
     };
     found
-        .map(|(position, finding)| FindingMark {
+        .map(|(position, violation)| FindingMark {
             position: *position,
             time: time(*position),
-            invariant: finding.invariant.to_string(),
-            statement: finding.statement().to_string(),
-            partition: name::partition(image, finding.partition),
+            invariant: violation.invariant.to_string(),
+            statement: violation.statement().to_string(),
+            partition: name::partition(image, violation.partition),
         })
         .collect()
 }

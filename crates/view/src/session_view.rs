@@ -34,8 +34,8 @@ use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
 use crate::message_trace::{Filter, MessageTrace, trace_messages};
 use crate::metric::{MetricView, metrics};
-use crate::read_board::{board, remove_closed_clients};
-use crate::read_event::{events, finding_event};
+use crate::read_board::{add_capacity, add_racks, add_splits, board, remove_closed_clients};
+use crate::read_event::{events, violation_event};
 use crate::read_lane::lanes;
 use crate::read_ledger::{TrafficTotals, ledger};
 use crate::read_schedule::scheduled;
@@ -64,8 +64,8 @@ pub struct SessionView {
     traffic_before_begin: TrafficTotals,
     /// Cached events by position.
     event_cache: Map<u64, Vec<TimedEvent>>,
-    /// Cached lookups for answers to "why?".
-    why_cache: LookupCache,
+    /// Cached lookups in past steps, and the forecast of backlogs.
+    lookups: LookupCache,
     consequences: consequence::Reader,
     tool_printer: ToolPrinter,
     /// The partition indexes of the last time line that was requested.
@@ -121,7 +121,7 @@ impl SessionView {
             clock: Clock { begin: SimTime(begin.time) },
             session,
             event_cache: Map::new(),
-            why_cache: LookupCache::default(),
+            lookups: LookupCache::default(),
             consequences: consequence::Reader::default(),
             tool_printer: ToolPrinter::default(),
             indexes: LaneIndexes::default(),
@@ -167,9 +167,13 @@ impl SessionView {
     /// Seeks to a position, and returns the part of its board that the viewport asks for.
     pub fn board(&mut self, position: u64, viewport: &Viewport) -> Board {
         self.session.history_mut().seek(position);
+        let forecast = self.lookups.forecast.get(self.session.history_mut());
         let world = self.session.history().world();
         let mut board = board(&world.cluster, &world.truth, self.clock, viewport);
         remove_closed_clients(&mut board, self.session.history());
+        add_capacity(&mut board, world, forecast.as_deref(), self.clock);
+        add_racks(&mut board);
+        add_splits(&mut board, &self.session);
         if viewport.records > 0 {
             annotate(&mut board, self.session.history(), self.clock);
         }
@@ -270,11 +274,12 @@ impl SessionView {
             drop(names);
             let found = self.session.history().track().violations().iter();
             let here: Vec<Violation> =
-                found.filter(|(at, _)| *at == position).map(|(_, finding)| finding.clone()).collect();
+                found.filter(|(at, _)| *at == position).map(|(_, violation)| violation.clone()).collect();
             if !here.is_empty() {
                 let after = self.session.history_mut().world_at(position);
                 list.extend(
-                    here.iter().map(|finding| happened(finding_event(finding, &after), MUST_HOLD.name, Vec::new())),
+                    here.iter()
+                        .map(|violation| happened(violation_event(violation, &after), MUST_HOLD.name, Vec::new())),
                 );
             }
             self.event_cache.insert(position, list);
@@ -295,6 +300,7 @@ impl SessionView {
                 topic: produce.topic.clone(),
                 key: produce.records.key.clone(),
                 records: produce.records.count,
+                size: produce.records.size,
                 rate: produce.every.map(|micros| 1_000_000 / micros.max(1)),
             }),
             _ => None,
@@ -305,7 +311,7 @@ impl SessionView {
 
     /// Answers a question at the current position.
     pub fn why(&mut self, question: &Question) -> Vec<Cause> {
-        why(self.session.history_mut(), &mut self.why_cache, question)
+        why(self.session.history_mut(), &mut self.lookups, question)
     }
 
     /// The ledger at the current position, with rows for the `newest` records and for those that are lost or
@@ -362,7 +368,7 @@ impl SessionView {
     pub fn finish_act(&mut self, position: u64, act: SessionLoader) -> Result<Mark, StoryError> {
         self.session = act.finish().map_err(|error| story_error(&error))?;
         self.event_cache.retain(|known, _| *known <= position);
-        self.why_cache = LookupCache::default();
+        self.lookups = LookupCache::default();
         self.consequences = consequence::Reader::default();
         self.tool_printer.clear_cache();
         Ok(self.current_mark())
@@ -372,7 +378,7 @@ impl SessionView {
     pub fn undo_to(&mut self, position: u64) -> Mark {
         let end = self.session.undo_to(position);
         self.event_cache.retain(|known, _| *known <= end.position);
-        self.why_cache = LookupCache::default();
+        self.lookups = LookupCache::default();
         self.consequences = consequence::Reader::default();
         self.tool_printer.clear_cache();
         mark(end, self.clock)

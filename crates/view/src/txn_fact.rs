@@ -4,7 +4,6 @@ use serde::Serialize;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum TxnFact {
     LastStableOffset {
         last_stable_offset: i64,

@@ -7,6 +7,7 @@
 use serde::Serialize;
 
 use crate::board::{LinkState, ProcessState};
+use crate::capacity_fact::CapacityFact;
 use crate::group_fact::GroupFact;
 use crate::ledger::{LossCause, SettingValue};
 use crate::raft_fact::QuorumFact;
@@ -64,11 +65,18 @@ pub enum Question {
     Rebalance { group: String },
     /// What became of this consumer's last commit?
     Commit { consumer: String },
+    /// How far is this follower behind, and what limits its copying?
+    Backlog { partition: String, broker: i32 },
+    /// What does this partition's reassignment wait for?
+    Reassignment { partition: String },
+    /// How full is this broker's disk, and has it halted or is it recovering?
+    Disk { broker: i32 },
+    /// What has retention deleted from this partition, and what does it keep?
+    Retention { partition: String },
 }
 
 /// One link of a chain.
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cause {
     pub because: Because,
     /// Causes that hold at the same time. Only the last fact of a chain has them.
@@ -76,7 +84,6 @@ pub struct Cause {
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Branch {
     pub chain: Vec<Cause>,
 }
@@ -90,7 +97,6 @@ impl From<Because> for Cause {
 /// A fact. Those listed under "Roots" can end a chain.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Because {
     Transaction {
         fact: TxnFact,
@@ -769,11 +775,13 @@ pub enum Because {
     Group {
         fact: GroupFact,
     },
+    Capacity {
+        fact: CapacityFact,
+    },
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ReplicaPosition {
     pub broker: i32,
     /// As the leader knows it; -1 before the first fetch in this epoch.
@@ -783,7 +791,6 @@ pub struct ReplicaPosition {
 /// Why a leader refused a producer's batch or marker. `known` is the epoch in the leader's producer state.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ProducerFaultView {
     OldEpoch { known: i32 },
     NewEpochBeginsAtZero { known: i32 },
@@ -795,7 +802,6 @@ pub enum ProducerFaultView {
 /// How a replica lost records.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum LossKind {
     Truncation,
     PowerLoss,
@@ -805,7 +811,6 @@ pub enum LossKind {
 /// Why the high watermark waits for a replica that is not in the ISR on record, or is about to leave it.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum CountedAs {
     Joining,
     Leaving,
@@ -816,7 +821,6 @@ pub enum CountedAs {
 /// Why a broker was elected.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ElectionReason {
     /// It led already; the epoch changed for another reason.
     LedAlready,
@@ -834,7 +838,6 @@ pub enum ElectionReason {
 /// Why a replica does not lead.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum NotElectedReason {
     NotRegistered,
     Fenced,

@@ -81,7 +81,7 @@ name: string, isRule: boolean,
  */
 values: Array<string>, 
 /**
- * What the run has.
+ * The setting with its current values.
  */
 label: Sentence, };
 
@@ -95,7 +95,7 @@ sides: Array<WhatIfSide>, differenceTime: number | null,
  */
 partition: string | null, 
 /**
- * About acts that make no sense in the second run, or are played differently there.
+ * Notes about acts that do not apply in the second run, or are played differently there.
  */
 notes: Array<Sentence>, };
 
@@ -159,7 +159,7 @@ inspection: Inspection | null, questions: Array<SuggestedQuestion>, };
 
 export type Inspection = { title: Arg, 
 /**
- * What it is, and what it is not.
+ * Sentences above the fields.
  */
 notes: Array<Sentence>, 
 /**
@@ -177,13 +177,13 @@ export type ExplainedLedger = { ledger: import('./view').Ledger, summary: Senten
  */
 omitted: Sentence | null, 
 /**
- * Of the expanded row, if the ledger has it.
+ * The history of the expanded row, if the ledger has that row.
  */
 history: History | null, };
 
 export type History = { 
 /**
- * That the record is lost, or duplicated.
+ * The record's loss or duplication, if any.
  */
 problems: Array<Problem>, 
 /**

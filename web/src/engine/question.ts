@@ -29,6 +29,11 @@ export type Question =
   | { kind: 'commit'; consumer: string }
   /** Is this broker behind in the metadata? */
   | { kind: 'metadata'; broker: number }
+  /** How far is this follower behind, and what limits its copying? */
+  | { kind: 'backlog'; partition: string; broker: number }
+  | { kind: 'reassignment'; partition: string }
+  | { kind: 'disk'; broker: number }
+  | { kind: 'retention'; partition: string }
   | { kind: 'quorum' }
   | { kind: 'controller'; node: string }
   /** Why was a request refused in the step that led to this position? */

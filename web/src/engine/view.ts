@@ -2,33 +2,41 @@
 
 export type Board = { 
 /**
- * Steps applied since the run began; a position of the time line.
+ * The number of steps since the run began.
  */
 position: number, time: number, controllers: Array<ControllerView>, brokers: Array<BrokerView>, 
 /**
- * Of a small board all; of a larger one those in sight and those that are open.
+ * All partitions of a small cluster. In a larger one, only the visible rows and the open partitions.
  */
 partitions: Array<PartitionView>, partitionCount: number, 
 /**
- * Topic summaries, present only when not all partitions are included.
+ * Topic summaries. Empty unless the partitions are paginated.
  */
 topics: Array<TopicView>, producers: Array<ProducerView>, consumers: Array<ConsumerView>, messages: Array<MessageView>, parked: Array<ParkedView>, links: Array<LinkView>, 
 /**
- * Rules of Kafka that are switched off, as a story writes them.
+ * The names of Kafka's safety rules that are switched off in this run.
  */
 rulesOff: Array<string>, 
 /**
- * Absent with the lone controller.
+ * Absent if the cluster has a single controller.
  */
 quorum?: QuorumView, groups?: Array<GroupView>, 
 /**
  * Clients that have sent raw Produce requests.
  */
-rawClients?: Array<RawClientView>, };
+rawClients?: Array<RawClientView>, 
+/**
+ * Absent if no broker has a rack.
+ */
+racks?: Array<RackView>, 
+/**
+ * The splits whose cuts are all still in force.
+ */
+splits?: Array<SplitView>, };
 
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
- * Where its metadata log ends.
+ * The end offset of its metadata log.
  */
 metadataOffset: number, };
 
@@ -46,13 +54,73 @@ dynamic: boolean,
  */
 members: Array<QuorumMemberView>, };
 
-export type QuorumFact = { "kind": "active", node: string, epoch: number, reached: number, voters: number, needed: number, } | { "kind": "no-majority", reached: number, voters: number, needed: number, } | { "kind": "electing" } | { "kind": "follows", node: string, leader: string, epoch: number, isVoter: boolean, } | { "kind": "leads", node: string, epoch: number, isActive: boolean, } | { "kind": "asks-for-votes", node: string, epoch: number, preVote: boolean, granted: number, refused: number, needed: number, } | { "kind": "resigned", node: string, epoch: number, } | { "kind": "knows-no-leader", node: string, } | { "kind": "on-another-disk", node: string, } | { "kind": "uncommitted", node: string, records: number, } | { "kind": "times-out", node: string, role: string, endsIn: number, } | { "kind": "answer-waits", node: string, api: string, offset: number, highWatermark: number, } | { "kind": "knows-old-leader", node: string, leader: string, };
+export type BandwidthView = { networkIn: ResourceView | null, networkOut: ResourceView | null, disk: ResourceView | null, };
 
-export type GroupFact = { "kind": "lag", group: string, partition: string, committed: number | null, highWatermark: number | null, } | { "kind": "only-markers" } | { "kind": "pending-in-transaction", offset: number, } | { "kind": "nobody-reads", partition: string, members: number, } | { "kind": "reads", consumer: string, position: number | null, } | { "kind": "next-commit", consumer: string, 
+export type ResourceView = { limit: number, produce: number, replication: number, consume: number, };
+
+export type DiskView = { used: number, capacity: number, 
 /**
- * `None` without `enable.auto.commit`.
+ * The part of `used` that is deleted, but whose files have not been removed yet.
  */
-dueIn: number | null, } | { "kind": "committing", consumer: string, } | { "kind": "committed", consumer: string, } | { "kind": "commit-failed", consumer: string, exception: string, error: string, } | { "kind": "is", group: string, state: string | null, epoch: number, members: number, } | { "kind": "last-change", cause: string, member: string | null, ago: number, } | { "kind": "initial-delay", endsIn: number, } | { "kind": "waits-for", consumer: string, api: string, toGiveUp: Array<string>, } | { "kind": "abandoned", consumer: string, } | { "kind": "session-ends", consumer: string, endsIn: number, } | { "kind": "next-heartbeat", consumer: string, dueIn: number, } | { "kind": "not-polling", consumer: string, leavesIn: number | null, } | { "kind": "throws", consumer: string, exception: string, } | { "kind": "not-fetching", consumer: string, phase: string, } | { "kind": "spare", consumer: string, } | { "kind": "lives-in", group: string, partition: string, } | { "kind": "partition-missing", partitions: number, } | { "kind": "loading", broker: number, } | { "kind": "seeks-coordinator", consumer: string, };
+awaitingDeletion: number, };
+
+export type RecoveryView = { bytes: number, bytesLeft: number, endsAt: number, };
+
+export type ThrottleView = { leader: number | null, follower: number | null, };
+
+export type BacklogView = { bytes: number, outlook: Outlook, 
+/**
+ * The average rate at which the follower copies.
+ */
+rate: number, 
+/**
+ * The average rate at which the leader appends.
+ */
+writeRate: number, 
+/**
+ * When it will have caught up if nobody acts. Present only if it is catching up.
+ */
+endsAt: number | null, 
+/**
+ * A replication throttle applies to it.
+ */
+throttled: boolean, bottleneck: Bottleneck | null, };
+
+export type Outlook = "catching-up" | "not-catching-up" | "unknown";
+
+export type Bottleneck = { broker: number, kind: BottleneckKind, limit: number, };
+
+export type BottleneckKind = "leader-throttle" | "follower-throttle" | "network-in" | "network-out" | "disk";
+
+export type TransferView = { bytesLeft: number, 
+/**
+ * 0 while it is stalled or queued behind another message, and when it is complete.
+ */
+rate: number, bottleneck: Bottleneck | null, };
+
+export type RackView = { name: string, 
+/**
+ * The rack as a story line names it: `rack=a`.
+ */
+target: string, brokers: Array<number>, state: RackState, 
+/**
+ * Its brokers are cut off from all other brokers.
+ */
+isolated: boolean, 
+/**
+ * The acts on the whole rack that are possible now.
+ */
+controls: Array<RackControl>, };
+
+export type RackState = "up" | "partly-down" | "down";
+
+export type RackControl = { command: 'crash' | 'start' | 'isolate' | 'heal', line: string, };
+
+export type SplitView = { sides: [Array<string>, Array<string>], 
+/**
+ * The story line that ends it.
+ */
+heal: string, };
 
 export type QuorumMemberView = { node: string, 
 /**
@@ -78,7 +146,7 @@ batches: Array<MetadataBatchView>, };
 
 export type MetadataBatchView = { 
 /**
- * Its number among the batches of this log that change something.
+ * Its index among the batches of this log, not counting no-op batches.
  */
 index: number, offset: number, records: number, epoch: number, change: MetadataChange, 
 /**
@@ -102,7 +170,7 @@ export type GroupView = { name: string,
  */
 protocol: string, 
 /**
- * Kafka's name of it; none while no coordinator knows the group.
+ * Kafka's name of the group's state. None while no coordinator knows the group.
  */
 state: string | null, 
 /**
@@ -124,7 +192,7 @@ lag: number | null, };
 
 export type MemberView = { node: string, 
 /**
- * The coordinator counts it as a member, which outlasts a crash by the session time-out.
+ * The coordinator lists it as a member. After a crash this stays true until its session expires.
  */
 listed: boolean, 
 /**
@@ -142,7 +210,7 @@ export type GroupOffsetView = { partition: string,
  */
 saved: number | null, 
 /**
- * Sent within a transaction that has not ended.
+ * An offset that was sent in a transaction that has not ended yet.
  */
 pending: number | null, 
 /**
@@ -152,7 +220,7 @@ lag: number | null, };
 
 export type TransactionView = { id: string, 
 /**
- * As the producer has it; none while it is down.
+ * The producer's own state. None while it is down.
  */
 state: 'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null, 
 /**
@@ -182,13 +250,17 @@ export type ProcessState = "starting" | "running" | "fenced" | "stopping" | "pau
 
 export type BrokerView = { node: string, id: number, rack: string | null, state: ProcessState, 
 /**
- * As the controller has it.
+ * Whether it is fenced in the controller's metadata.
  */
 fenced: boolean, brokerEpoch: number, 
 /**
- * Metadata records it has applied; fewer than the controller's log holds means it is behind.
+ * The offset up to which it has applied the metadata log.
  */
-metadataOffset: number, metadataBehind: number, 
+metadataOffset: number, 
+/**
+ * The number of metadata records that it has not applied yet.
+ */
+metadataBehind: number, 
 /**
  * How many partitions the controller says it leads.
  */
@@ -198,25 +270,45 @@ leads: number,
  */
 slowDisk: number, 
 /**
- * Of its last heartbeat that the controller has got; none while it has no session.
+ * When the controller received its last heartbeat. None if it has no session.
  */
 lastHeartbeat: number | null, 
 /**
- * When its session ends if no other heartbeat arrives; none while it has none.
+ * When its session expires unless another heartbeat arrives. None if it has no session.
  */
-sessionEnds: number | null, };
+sessionEnds: number | null, 
+/**
+ * Present if its network or disk has a rate.
+ */
+bandwidth?: BandwidthView, 
+/**
+ * Present if its disk has a capacity.
+ */
+disk?: DiskView, 
+/**
+ * Present, and true, if it is down because its disk was full.
+ */
+halted?: boolean, 
+/**
+ * Present while it recovers its logs.
+ */
+recovery?: RecoveryView, 
+/**
+ * Present if it has a replication throttle.
+ */
+throttle?: ThrottleView, };
 
 export type TopicView = { name: string, 
 /**
- * Partitions that match the filter; all without one.
+ * The number of partitions that match the viewport's filters.
  */
 matching: number, noLeader: number, underMinIsr: number, 
 /**
- * Not counting those that are under min ISR.
+ * Excludes partitions that are under min ISR or have no leader.
  */
 underReplicated: number, 
 /**
- * A letter for each partition: `w` well, `u` under-replicated, `m` under min ISR, `n` no leader.
+ * One letter per partition: `w` healthy, `u` under-replicated, `m` under min ISR, `n` no leader.
  */
 health: string, };
 
@@ -226,11 +318,11 @@ export type PartitionView = {
  */
 name: string, 
 /**
- * Which row it is, from 0, of those that are not folded away; none when it has no row and is only open.
+ * Its row among the partitions of expanded topics, from 0. None if it is included only because it is open.
  */
 row: number | null, topic: string, partition: number, 
 /**
- * The controller's record.
+ * This and the following fields come from the controller's metadata.
  */
 leader: number | null, leaderEpoch: number, partitionEpoch: number, 
 /**
@@ -238,7 +330,7 @@ leader: number | null, leaderEpoch: number, partitionEpoch: number,
  */
 assigned: Array<number>, isr: Array<number>, elr: Array<number>, lastKnownElr: Array<number>, 
 /**
- * As it is set.
+ * The configured value.
  */
 minInsyncReplicas: number, 
 /**
@@ -246,7 +338,7 @@ minInsyncReplicas: number,
  */
 effectiveMinInsyncReplicas: number, 
 /**
- * acks=all is refused, and the high watermark stands.
+ * acks=all is refused, and the high watermark cannot advance.
  */
 underMinIsr: boolean, 
 /**
@@ -258,7 +350,7 @@ underReplicated: boolean,
  */
 replicas: Array<ReplicaView>, 
 /**
- * Of an open partition: the last few records that it has lost, by offset.
+ * The last few lost records, by offset. Present only if the partition is open.
  */
 lost?: Array<LostRecordView>, };
 
@@ -270,11 +362,11 @@ export type IsrMembership = "in" | "out" | "joining" | "leaving";
 
 export type ReplicaView = { broker: number, 
 /**
- * What this replica itself believes it is.
+ * The role according to the broker's own metadata.
  */
 role: ReplicaRole, standing: RoleStatus, 
 /**
- * The controller's record names it the leader, whatever it believes or whether it is up.
+ * It is the leader in the controller's metadata, even if it is down or does not know yet.
  */
 named: boolean, 
 /**
@@ -294,39 +386,39 @@ removing: boolean, preferred: boolean, logStartOffset: number, logEndOffset: num
  */
 highWatermark: number | null, lastStableOffset: number | null, 
 /**
- * Records by which its log is shorter than that of the leader on record, or without one than the longest.
+ * How many records it is behind the leader's log, or behind the longest log if there is no leader.
  */
 behind: number, 
 /**
- * Everything below is flushed to disk.
+ * The recovery point: everything below this offset is flushed to disk.
  */
 flushed: number, 
 /**
- * There is nothing above that.
+ * The whole log is flushed.
  */
 allFlushed: boolean, 
 /**
- * From here on its log is not that of the leader on record: it will be truncated when it follows that leader.
+ * The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
  */
 divergesAt: number | null, 
 /**
- * Of an open partition the newest records, oldest first; at most as many as were asked for.
+ * The newest records, oldest first. Empty unless the partition is open.
  */
 records: Array<RecordView>, epochs: Array<EpochView>, 
 /**
- * Of a follower: its log end offset as the leader knows it from its last fetch; -1 before the first in this epoch.
+ * A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
  */
 leaderKnows: number | null, 
 /**
- * Of a follower: the leader's high watermark waits for it.
+ * The leader's high watermark waits for this follower.
  */
 counts: boolean, 
 /**
- * Of a follower: when the leader last found it caught up.
+ * When the leader last found this follower caught up.
  */
 caughtUpAt: number | null, 
 /**
- * The same, only while the leader considers it behind.
+ * Equal to `caught_up_at` while the leader considers the follower behind, and otherwise none.
  */
 behindSince: number | null, 
 /**
@@ -334,29 +426,45 @@ behindSince: number | null,
  */
 lagEnds: number | null, 
 /**
- * Of a leader: who holds back its last stable offset.
+ * On a leader: the open transaction that holds back its last stable offset.
  */
 holder?: HolderView, 
 /**
- * Of an open partition, while the log ends where it was last cut: the first few records that went.
+ * The first few records that the last truncation removed. Present until the next append, if the partition is open.
  */
-cut?: Array<LostRecordView>, };
+cut?: Array<LostRecordView>, 
+/**
+ * The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention setting.
+ */
+logBytes?: number, 
+/**
+ * Present if copying takes time in this cluster, and this follower is behind.
+ */
+backlog?: BacklogView, };
 
 export type EpochView = { epoch: number, startOffset: number, };
 
 export type RecordView = { offset: number, epoch: number, key: string | null, value: string | null, 
 /**
- * Of an idempotent producer's record.
+ * The size of the value in bytes, if it was produced with `size=`.
+ */
+size?: number, 
+/**
+ * The sequence number, if the producer is idempotent.
  */
 sequence?: number, headers: Array<HeaderView>, 
 /**
- * ms since the story's begin.
+ * In ms since the story's `begin`.
  */
 timestamp: number, 
 /**
- * Who sent it, and which of its records it was. Empty for markers and coordinators' records.
+ * The producer's name. Empty for transaction markers and coordinators' records.
  */
-producer: string, n: number, 
+producer: string, 
+/**
+ * The record's number among those of its producer, from 0.
+ */
+n: number, 
 /**
  * It is below the high watermark that this replica knows; none when its process is down.
  */
@@ -366,15 +474,15 @@ committed: boolean | null,
  */
 flushed: boolean, 
 /**
- * The log of the leader on record does not have it: it goes when this replica follows that leader.
+ * The leader's log does not have it, so this replica will truncate it.
  */
 diverges: boolean, 
 /**
- * Absent for a plain record.
+ * Absent if the record is not part of a transaction.
  */
 nature?: RecordNature, 
 /**
- * Of a coordinator's record: the offset or the state that it stores, in one word.
+ * For a coordinator's record: a short summary of the offset or state that it stores.
  */
 gist?: string, 
 /**
@@ -388,7 +496,7 @@ export type SendResult = "waiting" | "retrying" | "written" | "sent" | "failed" 
 
 export type SentRecordView = { name: string, 
 /**
- * Which of the producer's records it is.
+ * The record's number among those of its producer, from 0.
  */
 n: number, sentAt: number, 
 /**
@@ -396,7 +504,7 @@ n: number, sentAt: number,
  */
 act: number, 
 /**
- * Of the leader that appended it last.
+ * The epoch of the leader that appended it last.
  */
 epoch: number | null, result: SendResult, 
 /**
@@ -404,11 +512,11 @@ epoch: number | null, result: SendResult,
  */
 attempts: number, 
 /**
- * Of a written record: the offset that the producer was told.
+ * The offset in the acknowledgement.
  */
 offset: number | null, 
 /**
- * Of a failed one: Kafka's name of the error.
+ * Kafka's name of the error, if the send failed.
  */
 error: string | null, mark: RecordMark | null, };
 
@@ -418,7 +526,7 @@ export type ReadView = { name: string, partition: string, offset: number, epoch:
 
 export type LostRecordView = { name: string, 
 /**
- * Where it was. Another record may have that offset now.
+ * Its former offset, which another record may have by now.
  */
 offset: number, };
 
@@ -442,11 +550,11 @@ waiting: number,
  */
 inFlight: number, 
 /**
- * Absent while it runs.
+ * Absent while the process is running.
  */
 state?: ProcessState, transaction?: TransactionView, 
 /**
- * Its newest records and older ones that are marked, oldest first.
+ * The results of its newest records, and of older ones that are marked. Oldest first.
  */
 told?: Array<SentRecordView>, };
 
@@ -456,7 +564,7 @@ export type ConsumerView = { node: string, isolation: string, partitions: Array<
  */
 read?: Array<ReadView>, 
 /**
- * Absent while it runs.
+ * Absent while the process is running.
  */
 state?: ProcessState, };
 
@@ -466,16 +574,15 @@ export type ConsumerPositionView = { partition: string,
  */
 position: number | null, 
 /**
- * Its group's committed offset, or without a group what is in its own store.
+ * Its group's committed offset, or without a group the offset that its application has saved.
  */
 saved: number | null, 
 /**
- * High watermark of the last answer minus position.
+ * The high watermark in the last response minus the position.
  */
 lag: number | null, 
 /**
- * Whom it asks: the leader, or the follower that the leader has sent it to (KIP-392). Before it knows of one, the leader on
- * record.
+ * The broker that it fetches from: the leader, or the follower that the leader redirected it to (KIP-392).
  */
 readsFrom: number | null, };
 
@@ -483,7 +590,7 @@ export type MessageKind = "produce" | "produce-answer" | "fetch" | "fetch-answer
 
 export type MessageView = { 
 /**
- * Stays the same while the message is on its way.
+ * Identifies the message for as long as it is in flight.
  */
 key: string, kind: MessageKind, 
 /**
@@ -491,53 +598,51 @@ key: string, kind: MessageKind,
  */
 api: string, from: string, to: string, sentAt: number, 
 /**
- * None while it is held on its way.
+ * The time of arrival. None while the connection is cut or held, or while the transfer is stalled or queued.
  */
 deliverAt: number | null, held: boolean, 
 /**
- * What it carries, per partition.
+ * Its content per partition.
  */
 parts: Array<MessagePartView>, 
 /**
- * Decoded fields, in Kafka's order and names: of a message that is not opened only the first few.
+ * Decoded fields with Kafka's names and order. Only the selected message has all of them.
  */
 fields: Array<FieldView>, 
 /**
  * Routine traffic: an empty fetch or a heartbeat.
  */
-idle: boolean, };
+idle: boolean, 
+/**
+ * The size of its records. Present if one of them has a size, or if `transfer` is present.
+ */
+bytes?: number, 
+/**
+ * Present if its records cross a limited network or disk.
+ */
+transfer?: TransferView, };
 
 export type MessagePartView = { partition: string, 
 /**
- * The offset asked for, of a Fetch.
+ * In a Fetch request: the fetch offset.
  */
 fetchOffset: number | null, 
 /**
- * Offset of the first record it carries, or was given.
+ * The offset of the first record in a Fetch response, or the one assigned in a Produce response.
  */
 baseOffset: number | null, records: number, leaderEpoch: number | null, 
 /**
- * The high watermark an answer carries.
+ * The high watermark in a Fetch response.
  */
 highWatermark: number | null, 
 /**
- * Of an answer with an error: Kafka's name of it.
+ * Kafka's name of the error in a response.
  */
 error: string | null, 
 /**
- * Of the first three records. A marker has an empty name.
+ * The names of the first three records. A transaction marker has an empty name.
  */
 names?: Array<string>, };
-
-export type MessageTrace = { message: MessageView, 
-/**
- * The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
- */
-ended: number | null, 
-/**
- * It was not delivered: its connection closed, or its receiver was down.
- */
-lost: boolean, };
 
 export type FieldView = { name: string, value: string, };
 
@@ -553,13 +658,17 @@ offset: number, };
 
 export type LinkView = { from: string, to: string, 
 /**
- * `fetch`, `client`, …; all purposes when none.
+ * The kind of traffic that is affected, such as `fetch` or `client`. None means all traffic.
  */
 purpose: string | null, state: LinkState, 
 /**
- * Of a slowed connection: the µs that it adds to each message.
+ * The latency (µs) that a slowed connection adds to each message.
  */
-delay?: number, };
+delay?: number, 
+/**
+ * Present, and true, if this cut is part of one of the board's splits.
+ */
+split?: boolean, };
 
 export type LinkState = "cut" | "held" | "slow";
 
@@ -583,15 +692,15 @@ behindFor: number, };
 
 export type Ledger = { position: number, counts: LedgerCounts, 
 /**
- * Newest first: the newest, then of the older ones those that are lost or there twice.
+ * The newest records, followed by older ones that are lost or duplicated. Newest first.
  */
 rows: Array<LedgerRow>, 
 /**
- * Records without a row.
+ * The number of records that have no row.
  */
 folded: number, 
 /**
- * Of these, lost or there twice.
+ * How many of those are lost or duplicated.
  */
 foldedHarmed: number, costs: Costs, };
 
@@ -607,7 +716,7 @@ aborted: number, };
 
 export type LedgerRow = { producer: string, 
 /**
- * Which of its records; counted from 0.
+ * The record's number among those of its producer, from 0.
  */
 n: number, 
 /**
@@ -615,7 +724,7 @@ n: number,
  */
 name: string, key: string | null, value: string | null, 
 /**
- * None as long as it is not known.
+ * None while it is not known.
  */
 topic: string | null, partition: string | null, 
 /**
@@ -623,7 +732,7 @@ topic: string | null, partition: string | null,
  */
 acks: string, sentAt: number, 
 /**
- * Produce requests that carried it.
+ * The number of Produce requests that carried it.
  */
 attempts: number, told: ProducerResult, fate: Fate, 
 /**
@@ -631,11 +740,11 @@ attempts: number, told: ProducerResult, fate: Fate,
  */
 transaction: string | null, 
 /**
- * Where it lies, or lay, in the log of a leader; several when it was appended again.
+ * Each append of the record by a leader. There are several if a retry duplicated it.
  */
 places: Array<LedgerPlace>, 
 /**
- * Of the replicas the partition has now, and of others that hold it.
+ * One entry for each current replica, and for each other broker that still has the record.
  */
 copies: Array<LedgerCopy>, 
 /**
@@ -643,11 +752,11 @@ copies: Array<LedgerCopy>,
  */
 committedAt: number | null, 
 /**
- * A consumer that asks the leader for it gets it.
+ * A consumer can fetch it from the leader.
  */
 readable: boolean, readBy: Array<string>, 
 /**
- * Logs it went from, oldest first.
+ * Its removals from logs, oldest first.
  */
 removed: Array<LedgerRemoval>, loss: LedgerLoss | null, 
 /**
@@ -665,17 +774,17 @@ export type LedgerPlace = { offset: number, epoch: number,
  */
 broker: number, at: number, 
 /**
- * The acting leader's log holds it there.
+ * The current leader's log still has it at this offset.
  */
 holds: boolean, };
 
 export type LedgerCopy = { broker: number, process: ProcessState, 
 /**
- * The partition's acting leader.
+ * This broker is the current leader.
  */
 leads: boolean, 
 /**
- * Where its log holds the record; none when it does not.
+ * The record's offset in this broker's log, if it is there.
  */
 offset: number | null, 
 /**
@@ -687,13 +796,13 @@ export type RemovalCause = "truncation" | "power-loss" | "disk-loss";
 
 export type LedgerRemoval = { broker: number, by: RemovalCause, 
 /**
- * Of a truncation: the epoch that it was about to follow, as the controller had it.
+ * For a truncation: the partition's leader epoch at that time.
  */
 epoch: number | null, at: number, };
 
 export type LedgerLoss = { cause: LossCause, 
 /**
- * When that was settled; the last copy may go later.
+ * When the loss became certain. The last copy may be removed later.
  */
 at: number, 
 /**
@@ -707,13 +816,13 @@ keptWith: Array<Array<SettingValue>>, };
 
 export type LossCause = { "kind": "never-appended", sentTo: number | null, readBy: number | null, led: boolean, } | { "kind": "not-copied", appendedBy: number, ended: ProcessEnd | null, leader: number, epoch: number, } | { "kind": "deposed-leader", appendedBy: number, leader: number, epoch: number, } | { "kind": "unclean-election", leader: number, epoch: number, asked: boolean, } | { "kind": "last-known-leader", leader: number, epoch: number, } | { "kind": "unflushed", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "disk-lost", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "rule-off", leader: number, epoch: number, } | { "kind": "topic-deleted" } | { "kind": "leader-without", leader: number, epoch: number, };
 
-export type ProcessEnd = "stopped" | "crashed" | "power-lost" | "disk-lost";
+export type ProcessEnd = "stopped" | "crashed" | "power-lost" | "disk-lost" | "halted";
 
 export type SettingValue = { name: string, value: string | null, };
 
 export type Costs = { waited: Array<LatencyView>, brokers: Array<BrokerCost>, replicas: Array<ReplicaCost>, 
 /**
- * Replicas that hold records and are not listed.
+ * The number of further replicas that hold records but are not listed.
  */
 replicasFolded: number, };
 
@@ -735,19 +844,9 @@ fromLeaders: number, toConsumers: number, };
 
 export type ReplicaCost = { partition: string, broker: number, bytes: number, flushed: number, };
 
-export type MetricView = { 
-/**
- * `kafka.server:type=ReplicaManager`
- */
-mbean: string, name: string, 
-/**
- * A gauge as it stands; of a meter, how often it was marked since the process started.
- */
-value: number, };
-
 export type ConsoleReply = { moves: Array<ConsoleMove>, entries: Array<ConsoleEntry>, editor: ConsoleEditor | null, 
 /**
- * The page does this next, for the last entry, and then resumes with `rest`.
+ * Work that the page does next, for the last entry, before it resumes the shell with `rest`.
  */
 deferred: ConsoleDeferred | null, rest: string, };
 
@@ -781,25 +880,29 @@ export type Candidate = { text: string, help: string, };
 
 export type EventRule = { 
 /**
- * Stays the same in every language.
+ * A stable id.
  */
-name: string, says: string, 
+name: string, 
 /**
- * `Partition.maybeIncrementLeaderHW; KIP-497`. Empty where it is no rule of Kafka.
+ * The rule in one sentence.
+ */
+says: string, 
+/**
+ * Where Kafka implements it, such as `Partition.maybeIncrementLeaderHW; KIP-497`. Empty for the model's own rules.
  */
 source: string, 
 /**
- * Names of the rules that have a part in it and can be switched off.
+ * The names of the related safety rules that a story can switch off.
  */
 switches: Array<string>, };
 
 export type RuleListing = { 
 /**
- * As a story writes it: `rule NAME off`.
+ * The name in `rule NAME off`.
  */
 name: string, 
 /**
- * What it demands, in one sentence.
+ * The rule in one sentence.
  */
 says: string, 
 /**
@@ -807,7 +910,7 @@ says: string,
  */
 without: string, 
 /**
- * Where Kafka decides it, and the KIP or issue that brought it: `Partition.isUnderMinIsr; KIP-966`.
+ * Where Kafka implements it, and the KIP or issue that introduced it: `Partition.isUnderMinIsr; KIP-966`.
  */
 source: string, 
 /**
@@ -815,113 +918,17 @@ source: string,
  */
 since: string, };
 
-export type Cause = { because: Because, 
-/**
- * Several that hold at once; only at the end of a chain.
- */
-branches: Array<Branch>, };
-
-export type Branch = { chain: Array<Cause>, };
-
-export type Because = { "kind": "transaction", fact: TxnFact, } | { "kind": "record-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-there", partition: string, offset: number, logEndOffset: number, } | { "kind": "record-deleted", partition: string, offset: number, logStartOffset: number, } | { "kind": "record-not-stable", consumer: string, offset: number, lastStableOffset: number, } | { "kind": "record-undecided", partition: string, offset: number, } | { "kind": "record-not-readable", consumer: string, offset: number, highWatermark: number, } | { "kind": "record-readable", consumer: string, offset: number, highWatermark: number, position: number | null, } | { "kind": "not-told-yet", producer: string, acks: string, sentAgo: number, } | { "kind": "told-failed", producer: string, error: string, everSent: boolean, after: number, } | { "kind": "stored-by", broker: number, partition: string, offset: number, epoch: number, ago: number, again: number, } | { "kind": "lost-from", broker: number, cause: LossKind, ago: number, } | { "kind": "lost", cause: LossCause, 
-/**
- * A high watermark had passed it before.
- */
-committed: boolean, ago: number, } | { "kind": "kept-with", ways: Array<Array<SettingValue>>, 
-/**
- * The producer reported success (with acks=0: sent).
- */
-promised: boolean, } | { "kind": "high-watermark-is-smallest", partition: string, highWatermark: number, counted: Array<ReplicaPosition>, } | { "kind": "high-watermark-does-not-go-back", partition: string, highWatermark: number, counted: Array<ReplicaPosition>, } | { "kind": "high-watermark-frozen", partition: string, highWatermark: number, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "held-back-by", broker: number, partition: string, logEndOffset: number, lastFetchAgo: number | null, } | { "kind": "counted-though", broker: number, because: CountedAs, } | { "kind": "has-more-than-leader-knows", broker: number, partition: string, logEndOffset: number, leaderKnows: number, } | { "kind": "follower-high-watermark", broker: number, partition: string, highWatermark: number, leader: number, leaders: number, } | { "kind": "fetch-without-it", broker: number, leader: number, partition: string, } | { "kind": "not-arrived", api: string, answer: boolean, from: string, to: string, ago: number, } | { "kind": "asked", api: string, from: string, to: string, ago: number, } | { "kind": "waits-in-socket", api: string, node: string, } | { "kind": "behind", api: string, before: number, } | { "kind": "answers-one-at-a-time", node: string, api: string, answersFirst: string, } | { "kind": "link-slow", from: string, to: string, by: number, } | { "kind": "in-isr", broker: number, partition: string, logEndOffset: number, 
-/**
- * `None`: not since the leader was elected.
- */
-caughtUpAgo: number | null, } | { "kind": "not-in-isr", broker: number, partition: string, } | { "kind": "joining", broker: number, partition: string, } | { "kind": "leaving", broker: number, partition: string, logEndOffset: number, caughtUpAgo: number | null, } | { "kind": "needs-high-watermark", broker: number, logEndOffset: number, highWatermark: number, } | { "kind": "needs-epoch-start", broker: number, logEndOffset: number, epochStartOffset: number, } | { "kind": "never-fetched-in-epoch", broker: number, epoch: number, } | { "kind": "fetched-as-former", broker: number, } | { "kind": "isr-needs-controller", leader: number, partition: string, } | { "kind": "proposal-pending", partition: string, leader: number, 
-/**
- * The error that it was answered with, if the leader now waits for metadata instead.
- */
-refused: string | null, } | { "kind": "leader-has-other-isr", leader: number, isr: Array<number>, onRecord: Array<number>, } | { "kind": "acts-in-epoch", broker: number, partition: string, epoch: number, onRecord: number, } | { "kind": "leads", broker: number, partition: string, epoch: number, preferred: boolean, } | { "kind": "elected", broker: number, epoch: number, ground: ElectionReason, ago: number, 
-/**
- * Who led before it, if somebody did.
- */
-before: number | null, } | { "kind": "does-not-act-yet", broker: number, partition: string, epoch: number, } | { "kind": "still-acts", broker: number, partition: string, epoch: number, } | { "kind": "no-leader", partition: string, isr: Array<number>, elr: Array<number>, lastKnown: number | null, } | { "kind": "not-elected", broker: number, partition: string, because: NotElectedReason, } | { "kind": "broker-is-fenced", broker: number, 
-/**
- * `None`: not within a session.
- */
-lastContactAgo: number | null, 
-/**
- * This incarnation sent a heartbeat, however long ago.
- */
-wasHeard: boolean, } | { "kind": "broker-not-registered", broker: number, } | { "kind": "broker-is-shutting-down", broker: number, } | { "kind": "shutdown-waits", broker: number, leads: boolean, behind: Array<number>, } | { "kind": "broker-is-unfenced", broker: number, lastContactAgo: number, sessionEndsIn: number, } | { "kind": "needs-own-registration", broker: number, metadataOffset: number, registrationOffset: number, } | { "kind": "metadata-behind", broker: number, metadataOffset: number, newest: number, 
-/**
- * Records it has not read; none while it waits to be told that it has caught up.
- */
-behind: number, } | { "kind": "producer-has", producer: string, waiting: number, inFlight: number, } | { "kind": "consumer-assigned", consumer: string, partitions: number, } | { "kind": "send-waits-for-metadata", producer: string, topic: string, endsIn: number, behind: number, } | { "kind": "batch-queued", partition: string, records: number, attempts: number, } | { "kind": "batch-behind-another", partition: string, numbered: boolean, } | { "kind": "no-producer-id", node: string, } | { "kind": "in-flight-limit", node: string, broker: number, limit: number, } | { "kind": "knows-no-leader", node: string, partition: string, } | { "kind": "metadata-first", node: string, } | { "kind": "position-unsettled", consumer: string, partition: string, 
-/**
- * It asks where the log begins or ends, else whether its position is still there.
- */
-resets: boolean, } | { "kind": "produce-waits", partition: string, requiredOffset: number, highWatermark: number, endsIn: number, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "proposal-refused", leader: number, partition: string, error: string, } | { "kind": "not-enough-replicas", partition: string, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "producer-fault", partition: string, producerId: number, epoch: number, 
-/**
- * -1 of a marker.
- */
-sequence: number, fault: ProducerFaultView, } | { "kind": "does-not-lead", broker: number, partition: string, 
-/**
- * As it believes itself.
- */
-leader: number | null, epoch: number, 
-/**
- * It acted as leader, and still did not take the request as one to it.
- */
-leads: boolean, } | { "kind": "spoke-of-epoch", node: string, partition: string, epoch: number, broker: number, brokers: number, 
-/**
- * The sender has learnt of the broker's epoch since.
- */
-caughtUp: boolean, } | { "kind": "high-watermark-too-late", partition: string, offset: number, highWatermark: number, } | { "kind": "lies-on", brokers: Array<number>, 
-/**
- * Of these, those whose disk has it for certain.
- */
-flushed: Array<number>, allFlushed: boolean, } | { "kind": "lies-nowhere", partition: string, offset: number, } | { "kind": "never-stored", producer: string, } | { "kind": "sender-gone", producer: string, } | { "kind": "promised", acks: string, } | { "kind": "acknowledged", producer: string, acks: string, partition: string | null, baseOffset: number | null, after: number, } | { "kind": "consumer-has-read", consumer: string, offset: number, position: number, } | { "kind": "consumer-passed-over", consumer: string, offset: number, position: number, } | { "kind": "not-assigned", consumer: string, partition: string, } | { "kind": "high-watermark-at-log-end", partition: string, highWatermark: number, } | { "kind": "high-watermark-may-move", partition: string, to: number, } | { "kind": "told-with-divergence", broker: number, partition: string, leader: number, highWatermark: number, } | { "kind": "follower-has-high-watermark", broker: number, partition: string, highWatermark: number, } | { "kind": "on-its-way", api: string, from: string, to: string, arrivesIn: number, } | { "kind": "link-is", from: string, to: string, state: LinkState, } | { "kind": "process-is", node: string, state: ProcessState, } | { "kind": "gives-up", node: string, setting: string, endsIn: number, } | { "kind": "tries-again", node: string, setting: string, endsIn: number, } | { "kind": "fetch-waits-for-bytes", node: string, setting: string, minBytes: number, endsIn: number, } | { "kind": "fetch-parked", broker: number, leader: number, partition: string, fetchOffset: number, endsIn: number, } | { "kind": "fetch-waits", partition: string, fetchOffset: number, endsIn: number, } | { "kind": "replica-held-back", broker: number, partition: string, } | { "kind": "fetching-stopped", broker: number, partition: string, } | { "kind": "will-leave-isr", broker: number, partition: string, lagEndsIn: number, checkedIn: number, 
-/**
- * Where the high watermark moves then, if nothing else changes; none when it stays.
- */
-to: number | null, 
-/**
- * The ISR has fewer members then than `min.insync.replicas` asks for.
- */
-underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, endsIn: number, } | { "kind": "at-leaders-end", broker: number, limit: number, } | { "kind": "leader-is-in-isr", broker: number, partition: string, } | { "kind": "joins-with-next-fetch", broker: number, partition: string, } | { "kind": "not-a-replica", broker: number, partition: string, assigned: Array<number>, } | { "kind": "leads-until", broker: number, sessionEndsIn: number, } | { "kind": "preferred-check", broker: number, endsIn: number | null, } | { "kind": "awaits-election", broker: number, endsIn: number | null, } | { "kind": "cannot-start", broker: number, setting: string, } | { "kind": "unclean-election", allowed: boolean, endsIn: number | null, } | { "kind": "session-ends", broker: number, endsIn: number, every: number, } | { "kind": "next-heartbeat", broker: number, endsIn: number, } | { "kind": "old-session", broker: number, endsIn: number, } | { "kind": "metadata-up-to-date", broker: number, metadataOffset: number, } | { "kind": "lingers", partition: string, endsIn: number, } | { "kind": "nothing-waits", node: string, } | { "kind": "read-failed", consumer: string, partition: string, } | { "kind": "none-refused", node: string, 
-/**
- * There are more refusals than were searched: so many of the newest.
- */
-amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, } | { "kind": "quorum", fact: QuorumFact, } | { "kind": "group", fact: GroupFact, };
-
-export type ReplicaPosition = { broker: number, 
-/**
- * As the leader knows it; -1 before the first fetch in this epoch.
- */
-logEndOffset: number, };
-
-export type ProducerFaultView = { "kind": "old-epoch", known: number, } | { "kind": "new-epoch-begins-at-zero", known: number, } | { "kind": "not-next", expected: number, } | { "kind": "transaction-open", since: number, } | { "kind": "old-coordinator-epoch", known: number, };
-
-export type TxnFact = { "kind": "last-stable-offset", lastStableOffset: number, highWatermark: number, } | { "kind": "at-coordinator", transactionalId: string, coordinator: number, state: string, epoch: number, } | { "kind": "holds", firstOffset: number, producerId: number, transactionalId: string | null, } | { "kind": "ongoing", timesOutIn: number, } | { "kind": "marker-pending", coordinator: number, partition: string, commits: boolean, } | { "kind": "marker-not-replicated" } | { "kind": "hangs", topic: string, partition: number, firstOffset: number, } | { "kind": "left-out", consumer: string, offset: number, isMarker: boolean, } | { "kind": "call-blocks", producer: string, method: string, endsIn: number, } | { "kind": "must-repeat", producer: string, method: string, } | { "kind": "in-error", producer: string, error: string, isFatal: boolean, } | { "kind": "coordinated-in", key: string, partition: string, } | { "kind": "no-internal-topic", topic: string, replicationFactor: number, brokers: number, } | { "kind": "awaits-verification", broker: number, transactionalId: string, } | { "kind": "not-verified", error: string, } | { "kind": "state-not-replicated", coordinator: number, state: string, partition: string, };
-
-export type LossKind = "truncation" | "power-loss" | "disk-loss";
-
-export type CountedAs = "joining" | "leaving" | "caught-up";
-
-export type ElectionReason = "led-already" | "preferred" | "first-in-isr" | "first-in-elr" | "last-known-leader" | "unclean" | "without-consent";
-
-export type NotElectedReason = "not-registered" | "fenced" | "shutting-down" | "leaving" | "unclean-shutdown" | "directory-lost" | "not-in-isr" | "in-elr-but-isr-not-empty" | "last-known-but-elr-not-empty" | "eligible";
-
 export type TimelinePart = { 
 /**
- * ReplicaPosition and time at which the story begins to be shown.
+ * Position and time at which the story begins to be shown.
  */
 begin: Mark, 
 /**
- * Where what has been played so far ends. One can go on from there.
+ * The end of the run so far. The run can be extended from there.
  */
 end: Mark, 
 /**
- * Names of partitions. Moments and lanes speak of a partition by its place here, which it keeps.
+ * Moments and lanes refer to a partition by its index in this list, which never changes.
  */
 partitions: Array<string>, 
 /**
@@ -930,7 +937,7 @@ partitions: Array<string>,
  */
 moments: Array<number>, captions: Array<Caption>, 
 /**
- * What the story and the person did.
+ * The acts of the story and of the user.
  */
 acts: Array<ActMark>, findings: Array<FindingMark>, };
 
@@ -946,45 +953,46 @@ export type FindingMark = { position: number, time: number, invariant: string, s
 
 export type RunExtension = { end: Mark, 
 /**
- * Up to here nothing more happens than was played.
+ * No further step is due up to this time.
  */
 time: number, 
 /**
- * Nothing is scheduled, or a run may not be longer.
+ * The run cannot be extended: nothing is scheduled, or it has reached its limit.
  */
 over: boolean, };
 
 export type ScheduledEvent = { time: number, 
 /**
- * Which timer runs out, or `message` for one that arrives.
+ * The timer's name, or `message` for an arrival.
  */
 kind: string, 
 /**
- * Whose timer it is, or who gets the message.
+ * The timer's process, or the message's receiver.
  */
 node: string, partition: string | null, 
 /**
- * It comes again and again, whatever happens.
+ * It recurs even in an idle cluster.
  */
 routine: boolean, };
 
 export type Lanes = { lanes: Array<Lane>, 
 /**
- * Of those partitions that are asked for in full.
+ * Only for the partitions that were requested in full.
  */
 clients: Array<ClientMark>, };
 
 export type Lane = { 
 /**
- * Its place among the partitions of the time line.
+ * Its index in `TimelinePart::partitions`.
  */
 partition: number, 
 /**
- * Who led and who was in sync: each holds to the next one. Of several in one column the worst comes first.
+ * The leader and the ISR over time. Each band lasts until the next. If several fall into one column, the worst is
+ * shown there.
  */
 bands: Array<Band>, 
 /**
- * The leader's offsets: each holds to the next one. None of a partition that is not asked for in full.
+ * The leader's offsets over time. Empty unless the partition was requested in full.
  */
 offsets: Array<LaneOffsets>, };
 
@@ -998,11 +1006,11 @@ export type ClientMark = {
  */
 sign: string, 
 /**
- * None for records that never got as far as a partition.
+ * None for records that were never assigned to a partition.
  */
 partition: number | null, count: number, records: number, 
 /**
- * Of the first one.
+ * The position and time of the first of the merged marks.
  */
 position: number, time: number, };
 
@@ -1012,13 +1020,13 @@ export type Caption = { id: string, position: number, time: number, headline: st
  */
 focus: Array<string>, subjects: Subjects, 
 /**
- * Where its step stops, if not at its own position.
+ * Where playback stops for this caption, if not at its own position.
  */
 stop?: Mark, };
 
 export type Subjects = { 
 /**
- * As `focus` names them.
+ * The details that the stage shows, by their names in a `focus` line.
  */
 signs: Array<SignName>, 
 /**
@@ -1058,7 +1066,7 @@ newTopic?: string,
  */
 label: string, 
 /**
- * Done by the person at the page, not by the story.
+ * It is the user's act, not the story's.
  */
 byHand: boolean, 
 /**
@@ -1068,15 +1076,15 @@ printed?: string, };
 
 export type CommandListing = { 
 /**
- * How a line begins: `crash`, `config topic`.
+ * The command's first words, such as `crash` or `config topic`.
  */
 name: string, 
 /**
- * Chapter of the language: `Processes and disks`.
+ * The chapter of the story reference, such as `Processes and disks`.
  */
 chapter: string, 
 /**
- * Empty where no menu offers it.
+ * The menus that offer it, if any.
  */
 menus: Array<MenuListing>, help: string, 
 /**
@@ -1088,11 +1096,11 @@ summary: string,
  */
 usage: string, 
 /**
- * In their order, after the name.
+ * The positional arguments, in order.
  */
 words: Array<ArgListing>, 
 /**
- * `key=value`s in any order.
+ * The `key=value` arguments.
  */
 keys: Array<ArgListing>, 
 /**
@@ -1106,21 +1114,25 @@ export type MenuListing = {
  */
 of: string, label: string, };
 
-export type ArgListing = { name: string, kind: ArgKind, must: boolean, 
+export type ArgListing = { name: string, kind: ArgKind, 
 /**
- * One or more, to the end of the words.
+ * It is required.
+ */
+must: boolean, 
+/**
+ * It accepts one or more values.
  */
 many: boolean, 
 /**
- * What belongs there, in words.
+ * A description of the expected value.
  */
 describe: string, 
 /**
- * More about it; may be empty.
+ * Further help; may be empty.
  */
 help: string, 
 /**
- * All there is to choose from, where that is a fixed set.
+ * The allowed values, if they are a fixed set.
  */
 choices: Array<string>, };
 
@@ -1136,7 +1148,7 @@ name: string,
  */
 default: string, meaning: string, 
 /**
- * All there is to choose from, where that is a fixed set.
+ * The allowed values, if they are a fixed set.
  */
 choices: Array<string>, };
 
@@ -1154,7 +1166,7 @@ name: string, kind: ConfigKind,
  */
 unit: string, 
 /**
- * Bounds of a number; empty where Kafka has none but those of its type.
+ * The minimum of a number. `most` is its maximum, which is empty if only the number's type limits it.
  */
 least: string, most: string, choices: Array<string>, 
 /**
@@ -1162,7 +1174,7 @@ least: string, most: string, choices: Array<string>,
  */
 default: string, meaning: string, 
 /**
- * Kafka 4.3 changes it while everything runs. Otherwise a process reads it when it starts.
+ * It can be changed at run time. Otherwise a process reads it only when it starts.
  */
 dynamic: boolean, };
 
@@ -1172,7 +1184,7 @@ export type ConfigView = { scope: ConfigScope,
  */
 of: string, 
 /**
- * What is not Kafka's default, and of topics what is set on them.
+ * A topic's explicit settings, or a process's settings that differ from Kafka's defaults.
  */
 values: Array<ConfigValueView>, };
 
@@ -1180,7 +1192,7 @@ export type ConfigValueView = { name: string, value: string, };
 
 export type StoryListing = { 
 /**
- * File name without its ending: `the_life_of_a_batch`.
+ * The file name without its extension: `the_life_of_a_batch`.
  */
 name: string, 
 /**
@@ -1192,13 +1204,13 @@ title: string,
  */
 summary: string, 
 /**
- * The heading under which it is offered; none for how Kafka is.
+ * The heading under which the page lists it. None for the main group.
  */
 group: string | null, };
 
 export type StoryError = { 
 /**
- * Stays the same in every language, e.g. `unknown-broker`.
+ * A stable id, such as `unknown-broker`.
  */
 code: string, 
 /**
@@ -1220,7 +1232,7 @@ reason: string, };
 
 export type Ask = { id: string, at: Mark, question: string, answers: Array<AskAnswer>, 
 /**
- * Where the run has proved the right answer.
+ * The point at which the run has shown the right answer.
  */
 reveal: Mark, };
 
@@ -1240,7 +1252,7 @@ fewest: number | null,
  */
 isShortest: boolean, hints: Array<string>, 
 /**
- * The lines to act at the start, the ending's included.
+ * The story lines of a solution, including the one that plays the ending.
  */
 solution: string, closing: string, 
 /**
@@ -1256,7 +1268,7 @@ export type Verdict = {
  */
 parts: Array<GoalState>, 
 /**
- * Made so far, or until it was solved.
+ * The number of moves made so far, or until it was solved.
  */
 moves: number, 
 /**
@@ -1274,11 +1286,11 @@ export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "pro
 
 export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: FetchProgress, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
 /**
- * Of a leader: records that it passed, which are committed now.
+ * On a leader: the number of records that this move has committed.
  */
 committed: number, } | { "kind": "acknowledged", producer: string, partition: string | null, baseOffset: number | null, records: number, acks: string, after: number, } | { "kind": "send-failed", producer: string, partition: string | null, records: number, error: string, everSent: boolean, } | { "kind": "duplicate-recognised", broker: number, partition: string, producerId: number, epoch: number, sequence: number, lastSequence: number, baseOffset: number, } | { "kind": "producer-epoch-bumped", producer: string, epoch: number | null, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "answered", client: string, api: string, from: string, 
 /**
- * None when it was not refused.
+ * Kafka's name of the error, if any.
  */
 error: string | null, fields: Array<FieldView>, } | { "kind": "consumer-read", consumer: string, partition: string, from: number, position: number, } | { "kind": "consumer-saved", consumer: string, partition: string, offset: number, } | { "kind": "isr-changed", partition: string, from: Array<number>, to: Array<number>, 
 /**
@@ -1286,7 +1298,7 @@ error: string | null, fields: Array<FieldView>, } | { "kind": "consumer-read", c
  */
 minInsyncReplicas: number, underMinIsr: boolean, } | { "kind": "isr-proposed", broker: number, partition: string, from: Array<number>, to: Array<number>, outOfSync: Array<OutOfSyncView>, 
 /**
- * Who is to come in.
+ * The brokers that the proposal adds.
  */
 caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from: number | null, to: number | null, epoch: number, unclean: boolean, } | { "kind": "became-leader", broker: number, partition: string, epoch: number, logEndOffset: number, highWatermark: number, } | { "kind": "became-follower", broker: number, partition: string, leader: number | null, epoch: number, } | { "kind": "process-crashed", node: string, } | { "kind": "process-stopped", node: string, } | { "kind": "topic-created", topic: string, partitions: number, } | { "kind": "link-cut", from: string, to: string, } | { "kind": "link-healed", from: string, to: string, } | { "kind": "link-held", from: string, to: string, } | { "kind": "link-slowed", from: string, to: string, latency: number, } | { "kind": "finding", invariant: string, partition: string | null, text: string, }
 | { "kind": "replica-deleted", broker: number, partition: string, }
@@ -1334,7 +1346,13 @@ caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from
 | { "kind": "txn-state-changed", broker: number, id: string, state: string, epoch: number, expired: boolean, fenced: boolean, }
 | { "kind": "txn-markers-resumed", broker: number, id: string, state: string, }
 | { "kind": "txn-marker-written", partition: string, offset: number, committed: boolean, }
-| { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, };
+| { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, }
+| { "kind": "disk-full", broker: number, partition: string, used: number, capacity: number, }
+| { "kind": "recovery-began", broker: number, bytes: number, }
+| { "kind": "recovery-ended", broker: number, }
+| { "kind": "retention-deleted", broker: number, partition: string, to: number, segments: number, bytes: number, cause: string, }
+| { "kind": "follower-restarted", broker: number, partition: string, from: number, to: number, }
+| { "kind": "throttle-changed", broker: number, is_leader: boolean, rate: number | null, };
 
 export const momentLabels: Record<string, string> = {
   "appended": "appended",
@@ -1342,16 +1360,16 @@ export const momentLabels: Record<string, string> = {
   "replica-deleted": "replica deleted",
   "log-removed": "log directory removed",
   "log-start-moved": "old records deleted",
-  "log-start-restored": "deleted records back",
+  "log-start-restored": "deleted records restored",
   "truncated": "log truncated",
   "high-watermark-moved": "high watermark moved",
-  "high-watermark-learnt": "high watermark heard of",
-  "role-changed": "role taken up",
-  "fetched": "follower's progress heard",
+  "high-watermark-learnt": "follower's high watermark moved",
+  "role-changed": "role changed",
+  "fetched": "follower's position updated",
   "isr-proposed": "ISR proposed",
   "proposal-refused": "ISR proposal refused",
   "produce-sent": "records sent",
-  "produce-refused": "refused and tried again",
+  "produce-refused": "produce refused",
   "duplicate-recognised": "duplicate recognised",
   "fetch-refused": "fetch refused",
   "fetch-answered": "fetch answered",
@@ -1388,6 +1406,11 @@ export const momentLabels: Record<string, string> = {
   "member-failed": "commit or poll failed",
   "transaction-failed": "transactional call failed",
   "transaction": "transaction",
+  "disk-full": "disk full",
+  "log-recovery": "log recovery",
+  "retention": "segments deleted",
+  "follower-restarted": "follower restarted at the log start",
+  "throttle-changed": "throttle changed",
   "acknowledged": "acknowledged",
   "refused": "failed",
   "consumer-read": "records read",

@@ -42,7 +42,7 @@ impl Outcome {
         let (world, names) = (history.world(), Names::new(history));
         let ledger = Ledger::new(world, history.track());
         let mut outcome = Outcome {
-            broken_invariant: history.track().violations().first().map(|(_, finding)| finding.invariant),
+            broken_invariant: history.track().violations().first().map(|(_, violation)| violation.invariant),
             leaderless: leaderless(history, begin),
             ..Outcome::default()
         };

@@ -284,7 +284,7 @@ fn has_retried(run: &Runner, producer: &str) -> bool {
 /// The error with which the controller answered an administrator's request.
 fn refusal(run: &Runner, done: &ExecutedLine) -> Option<&'static str> {
     let Command::Admin(_) = done.line.command else { return None };
-    let tag = (done.from.position..done.to.position).find_map(|position| match run.history.act_at(position) {
+    let tag = (done.from.position..done.to.position).rev().find_map(|position| match run.history.act_at(position) {
         Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
         _ => None,
     })?;
@@ -325,7 +325,9 @@ fn is_undecided(run: &Runner) -> bool {
     let pending = settled(run.history.world()).err().unwrap_or_default();
     // An application that goes on sending always has records without an answer.
     !pending.iter().any(|what| matches!(what, RecordsToSend { .. }))
-        && pending.iter().any(|what| matches!(what, RecordsPending { .. } | SessionRuns(_) | LeaderNotActing(_)))
+        && pending
+            .iter()
+            .any(|what| matches!(what, RecordsPending { .. } | SessionRuns(_) | LeaderNotActing(_) | Recovering(_)))
 }
 
 fn run_to_line(time: u64) -> String {

@@ -40,7 +40,7 @@ impl Rewriter<'_> {
             _ if words.0.iter().any(|word| is_internal(&word.text)) => {}
             (Setting::MinIsr | Setting::UncleanElection, _) if creates_topic => words.set(name, value),
             (Setting::MinIsr | Setting::UncleanElection, Command::Admin(_)) => words.replace(name, value),
-            (Setting::Copies, Command::Admin(_) | Command::Given) => {
+            (Setting::Copies, Command::Admin(_) | Command::Given | Command::VerifyReassignment { .. }) => {
                 set_copies(&mut words, value.parse().ok()?, brokers);
                 if words.begin_with(&["topic"]) && words.get("assignment").is_none() {
                     words.set("replication-factor", value);
@@ -93,7 +93,7 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
         replicas[..copies.min(replicas.len())].join(",")
     };
     let before = words.get("replicas").unwrap_or_default().to_string();
-    let is_plan = words.begin_with(&["reassign", "plan"]);
+    let is_plan = words.begin_with(&["reassign", "plan"]) || words.begin_with(&["reassign", "verify"]);
     for word in &mut words.0 {
         let Some(key) = word.key.as_deref().filter(|key| !is_internal(key)) else { continue };
         if matches!(key, "assignment" | "replicas") || is_plan && key.ends_with(|last: char| last.is_ascii_digit()) {
@@ -150,6 +150,7 @@ fn without_tool(line: &Line) -> Option<String> {
             for one in &request.partitions {
                 text += &format!(" {}={}", one.partition, ids(one.replicas.as_ref()?));
             }
+            text.extend(admin.throttle.map(|rate| format!(" throttle={rate}")));
         }
         _ => return None,
     }

@@ -3,17 +3,17 @@
 use replication::base::config::ConfigResource;
 use replication::message::Request;
 use replication::message::admin::ElectionType;
-use scenario::language::command::{Command, Line};
+use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
-use view::act::{command_name, links};
+use view::act::{command_name, main_command};
 
-use crate::narration::act::{link, setting};
-use crate::{Message, ToArg};
+use crate::narration::act::{device, link, setting};
+use crate::{Message, ToArg, amount};
 
 /// Whether the act's immediate effect is an event that says the same.
 pub fn has_own_event(line: &Line) -> bool {
     use Command::*;
-    matches!(line.command, Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
+    matches!(main_command(line), Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
 }
 
 /// The sentence is chosen by the command's name. `name` is what it acts on, and `value` its main argument.
@@ -23,7 +23,23 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
     }
     let nothing = None::<bool>;
     let pair = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
-    let (name, value) = match &line.command {
+    let (name, value) = match main_command(line) {
+        Command::Bandwidth { rate, network, disk, .. } => pair(&device(*network, *disk), &rate.map(amount::rate)),
+        Command::Capacity { bytes, .. } => pair(&nothing, &bytes.map(amount::bytes)),
+        Command::Split(sides) => {
+            let [side, other] = sides.each_ref().map(|side| Vec::from_iter(side.iter().map(ToString::to_string)));
+            return message!(
+                "event-acted",
+                command = "split",
+                nodes = side,
+                link = nothing,
+                name = nothing,
+                value = other
+            );
+        }
+        Command::VerifyReassignment { plan, .. } => {
+            pair(&Vec::from_iter(plan.iter().map(|(name, _)| name.to_string())), &nothing)
+        }
         Command::SlowDisk { per_append: by, .. } | Command::Slow { by, .. } => pair(&nothing, by),
         Command::HoldRequests(_) => pair(&nothing, &true),
         Command::Step { count, .. } => pair(&nothing, count),
@@ -62,6 +78,18 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
     };
     let command = command_name(line);
     let command = if command.starts_with("request ") { "request".into() } else { command.replace(' ', "-") };
-    let link = links(&line.command).map(|links| link(links, processes));
-    message!("event-acted", command, nodes = processes, link, name, value)
+    let acted = message!(
+        "event-acted",
+        command,
+        nodes = processes,
+        link = link(line, processes, &|ends| ends.to_arg()),
+        name,
+        value
+    );
+    match &line.command {
+        Command::Admin(AdminRequest { throttle: Some(rate), .. }) => {
+            message!("event-acted-with-throttle", acted, rate = amount::rate(*rate))
+        }
+        _ => acted,
+    }
 }

@@ -2,7 +2,7 @@
 
 use view::board::{Board, FieldView, LinkState, LinkView, MessageKind, MessageView, ParkedKind, ParkedView};
 
-use super::{Inspection, Selection, variant_name};
+use super::{Inspection, Selection, capacity, variant_name};
 use crate::{Subject, ToArg};
 
 pub(super) fn message(message: &MessageView, now: i64) -> Inspection {
@@ -18,9 +18,11 @@ pub(super) fn message(message: &MessageView, now: i64) -> Inspection {
     out.field(&message!("label-sent-at"), &sent_at, message!("means-simulated-time"));
     let (arrives, meaning) = match message.deliver_at.filter(|_| !message.held) {
         Some(time) => (message!("value-in", micros = (time - now).max(0)), message!("means-simulated-time")),
+        None if !message.held => (message!("not-known"), message!("means-stalled")),
         None => (message!("value-held"), message!("means-held")),
     };
     out.field(&message!("label-arrives"), &arrives, meaning);
+    capacity::message(message, &mut out);
     for FieldView { name, value } in &message.fields {
         match name.as_str() {
             "partition" => out.section(value),

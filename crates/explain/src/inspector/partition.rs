@@ -2,7 +2,7 @@
 
 use view::board::{IsrMembership, PartitionView, RecordNature, RecordView, ReplicaRole, ReplicaView};
 
-use super::{Inspection, or, or_not_known, variant_name};
+use super::{Inspection, capacity, or, or_not_known, variant_name};
 use crate::ToArg;
 
 pub(super) fn partition(partition: &PartitionView) -> Inspection {
@@ -75,6 +75,7 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
         replica.epochs.iter().map(|one| message!("value-epoch-start", epoch = one.epoch, offset = one.start_offset));
     let epochs = message!("value-epochs", epochs = Vec::from_iter(epochs));
     out.field(&"leader-epoch-checkpoint", &epochs, message!("means-epoch-checkpoint"));
+    capacity::replica(replica, now, &mut out);
     out
 }
 
@@ -97,6 +98,9 @@ pub(super) fn record(partition: &str, replica: &ReplicaView, record: &RecordView
     out.field(&"partitionLeaderEpoch", &record.epoch, message!("means-record-epoch"));
     out.field(&"key", &or(&record.key, &"null"), message!("means-key"));
     out.field(&"value", &or(&record.value, &"null"), message!("means-value"));
+    if let Some(size) = record.size {
+        out.field(&message!("label-size"), &crate::amount::bytes(size.into()), message!("means-value-size"));
+    }
     for header in &record.headers {
         out.field(&message!("label-header", key = header.key), &header.value, message!("means-header"));
     }

@@ -5,7 +5,7 @@ use view::board::{
     QuorumMemberView, QuorumView, RoleStatus,
 };
 
-use super::{Inspection, or_not_known, variant_name};
+use super::{Inspection, capacity, or_not_known, variant_name};
 use crate::Message;
 
 /// Longer lists of partitions end in "and 3 more".
@@ -14,7 +14,12 @@ const MAX_LISTED: usize = 4;
 pub(super) fn broker(board: &Board, broker: &BrokerView) -> Inspection {
     let mut out = Inspection::new(&message!("inspect-process", node = broker.node));
     leadership_notes(board, broker, &mut out);
-    out.field(&"state", &variant_name(&broker.state), state_meaning(broker.state));
+    let state = match (broker.halted, &broker.recovery) {
+        (Some(_), _) => message!("means-halted"),
+        (_, Some(_)) if broker.state != ProcessState::Paused => message!("means-recovering"),
+        _ => state_meaning(broker.state),
+    };
+    out.field(&"state", &variant_name(&broker.state), state);
     out.field(&"fenced", &broker.fenced, message!("means-is-fenced"));
     let (session, meaning) = match broker.session_ends.map(|end| end - board.time) {
         Some(..=0) => (message!("value-session-ended"), message!("means-session")),
@@ -33,6 +38,7 @@ pub(super) fn broker(board: &Board, broker: &BrokerView) -> Inspection {
         let latency = message!("value-slow-disk", micros = broker.slow_disk);
         out.field(&message!("label-slow-disk"), &latency, message!("means-slow-disk"));
     }
+    capacity::broker(broker, board.time, &mut out);
     out
 }
 

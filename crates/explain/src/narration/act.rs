@@ -1,30 +1,35 @@
 //! The caption of the act itself: what was done, and what to watch.
 
 use replication::base::config::ConfigResource;
+use replication::base::set::Set;
 use replication::message::admin::ElectionType;
 use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
-use scenario::language::command::Command;
+use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
 use scenario::language::txn::TxnCommand;
 use scenario::language::value::{LinksName, purpose_name};
-use simulation::act::Operation;
+use simulation::act::{Act, Operation};
 use view::consequence::Kind;
 use view::{name, read_board};
 
 use super::caption::{Caption, Rank};
 use super::partition::under_min_isr_sentence;
+use super::rack;
 use super::situation::{Situation, last_operation};
 use crate::message::acks_arg;
-use crate::{Message, Subject};
+use crate::{Arg, Message, Subject, ToArg, amount};
 
 fn say(headline: Message, text: Message) -> Caption {
     Caption::new(Rank::Act, headline, text, &[])
 }
 
 pub fn caption(situation: &Situation<'_>) -> Caption {
+    if let Some(caption) = throttle_not_set(situation) {
+        return caption;
+    }
     let answer = match last_operation(situation.session, situation.act) {
         Some(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => {
             situation.session.history().track().answer(*tag, situation.board.position)
@@ -50,7 +55,11 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         Some(Answer::Disconnected | Answer::NotExpected) | None => false,
     };
     let mut caption = match situation.command() {
-        Command::Admin(admin) => of_request(situation, &admin.request, done),
+        Command::Admin(admin) => of_request(situation, &admin.request, done).map(|mut caption| {
+            let throttle = admin.throttle.filter(|_| caption.rank == Rank::Act);
+            caption.text.extend(throttle.map(|rate| message!("narration-move-throttle", rate = amount::rate(rate))));
+            caption
+        }),
         command => of_process(situation, command)
             .or_else(|| of_link(situation, command))
             .or_else(|| of_client(situation, command)),
@@ -58,6 +67,44 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
     .unwrap_or_else(|| of_cluster(situation));
     caption.subjects.processes.clone_from(&situation.processes);
     caption
+}
+
+/// The tool sets the throttles before it asks for the move, and gives up if a broker does not answer (KAFKA-13392).
+fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
+    let (act, history) = (situation.act, situation.session.history());
+    let Command::Admin(AdminRequest { throttle: Some(_), request: Request::AlterPartitionReassignments(plan), .. }) =
+        &act.line.command
+    else {
+        return None;
+    };
+    if situation.board.position < act.to.position || act.from.time == act.to.time {
+        return None;
+    }
+    let mut unanswered = Set::new();
+    for entry in &plan.partitions {
+        let cluster = situation.cluster();
+        let current =
+            cluster.registration(cluster.partition_named(&entry.partition.topic, entry.partition.partition)?)?;
+        current
+            .replicas
+            .iter()
+            .chain(entry.replicas.iter().flatten())
+            .for_each(|broker| _ = unanswered.insert(*broker));
+    }
+    for (_, choice) in history.choices().range(act.from.position..act.to.position) {
+        let Act::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) = &choice.act
+        else {
+            continue;
+        };
+        let Request::AlterConfigs(request) = &**request else { return None };
+        if let (ConfigResource::Broker(broker), Some(Answer::Response(_))) =
+            (&request.resource, history.track().answer(*tag, act.to.position))
+        {
+            unanswered.remove(broker);
+        }
+    }
+    let text = message!("narration-throttle-not-set-why", brokers = name::numbers(&unanswered));
+    (!unanswered.is_empty()).then(|| Caption::new(Rank::Refused, message!("narration-throttle-not-set"), text, &[]))
 }
 
 /// The controller accepts or refuses each partition of a reassignment by itself.
@@ -71,34 +118,60 @@ fn refused(text: Message) -> Caption {
 }
 
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    let nodes = &situation.processes;
+    // A headline names a rack as a whole.
+    let (nodes, targets) = (&situation.processes, rack::targets(situation, false));
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
     let (headline, of_broker, signs): (_, _, &[_]) = match command {
         Command::Crash(_) => {
-            (message!("narration-crash", nodes), message!("narration-crash-text", nodes), &[Controller])
+            (message!("narration-crash", nodes = targets), message!("narration-crash-text", nodes), &[Controller])
         }
         Command::Stop(_) if is_client => (message!("narration-close", nodes), message!("narration-client-text"), &[]),
-        Command::Stop(_) => (message!("narration-stop", nodes), message!("narration-stop-text", nodes), &[Controller]),
-        Command::Start(_) => (message!("narration-start", nodes), message!("narration-start-text", nodes), &[]),
-        Command::Roll { .. } => (message!("narration-roll", nodes), message!("narration-roll-text", nodes), &[]),
+        Command::Stop(_) => {
+            (message!("narration-stop", nodes = targets), message!("narration-stop-text", nodes), &[Controller])
+        }
+        Command::Start(_) => {
+            (message!("narration-start", nodes = targets), message!("narration-start-text", nodes), &[])
+        }
+        Command::Roll { .. } => {
+            (message!("narration-roll", nodes = targets), message!("narration-roll-text", nodes), &[])
+        }
         Command::Pause(_) => {
-            (message!("narration-pause", nodes), message!("narration-pause-text", nodes), &[Controller])
+            (message!("narration-pause", nodes = targets), message!("narration-pause-text", nodes), &[Controller])
         }
-        Command::Resume(_) => (message!("narration-resume", nodes), message!("narration-resume-text", nodes), &[]),
-        Command::PowerLoss(_) => {
-            (message!("narration-power-loss", nodes), message!("narration-power-loss-text", nodes), &[Disks])
+        Command::Resume(_) => {
+            (message!("narration-resume", nodes = targets), message!("narration-resume-text", nodes), &[])
         }
-        Command::LoseDisk(_) => {
-            (message!("narration-lose-disk", nodes), message!("narration-lose-disk-text", nodes), &[])
-        }
+        Command::PowerLoss(_) => (
+            message!("narration-power-loss", nodes = rack::targets(situation, true)),
+            message!("narration-power-loss-text", nodes),
+            &[Disks],
+        ),
+        Command::LoseDisk(_) => (
+            message!("narration-lose-disk", nodes = rack::targets(situation, true)),
+            message!("narration-lose-disk-text", nodes),
+            &[],
+        ),
         Command::Isolate(_) => {
-            (message!("narration-isolate", nodes), message!("narration-isolate-text", nodes), &[Controller])
+            (message!("narration-isolate", nodes = targets), message!("narration-isolate-text", nodes), &[Controller])
         }
         Command::SlowDisk { per_append: by, .. } => {
-            (message!("narration-slow-disk", nodes, by), message!("narration-slow-text", by), &[])
+            (message!("narration-slow-disk", nodes = targets, by), message!("narration-slow-text", by), &[])
         }
+        Command::Bandwidth { rate, network, disk, .. } => {
+            let (device, rate) = (device(*network, *disk), rate.map(amount::rate));
+            (
+                message!("narration-bandwidth", nodes = targets, device, rate),
+                message!("narration-bandwidth-text", rate),
+                &[],
+            )
+        }
+        Command::Capacity { bytes, .. } => {
+            let size = bytes.map(amount::bytes);
+            (message!("narration-capacity", nodes = targets, size), message!("narration-capacity-text", size), &[])
+        }
+        Command::Split(sides) => return Some(rack::split(situation, sides)),
         _ => return None,
     };
     Some(match (is_broker, is_client) {
@@ -108,20 +181,49 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     })
 }
 
-/// "between broker 1 and broker 2". `processes` are the ends that `links` names.
-pub fn link(links: &LinksName, processes: &[String]) -> Message {
-    let (from, to) = (processes.first(), processes.last());
-    match links {
+/// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
+/// and `name` turns some of those into an argument for `NODE`.
+pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
+    Some(match view::act::links(view::act::main_command(line))? {
         LinksName::One(link) => {
-            message!("narration-link", from, to, both_ways = link.both_ways, purpose = link.purpose.map(purpose_name))
+            let mut ends = [Vec::from_iter(processes.first().cloned()), Vec::from_iter(processes.last().cloned())];
+            if let Command::Each(commands) = &line.command {
+                ends = ends_of_all(commands);
+            }
+            let ([from, to], purpose) = (ends.map(|end| name(&end)), link.purpose.map(purpose_name));
+            message!("narration-link", from, to, both_ways = link.both_ways, purpose)
         }
-        LinksName::Of(_) => message!("narration-links-of", node = from),
+        LinksName::Of(_) => message!("narration-links-of", node = name(processes)),
         LinksName::All => message!("narration-all-links"),
+    })
+}
+
+/// The senders and the receivers of the connections that a rack stands for.
+fn ends_of_all(commands: &[Command]) -> [Vec<String>; 2] {
+    let mut ends = [Vec::new(), Vec::new()];
+    for links in commands.iter().filter_map(view::act::links) {
+        let LinksName::One(link) = links else { continue };
+        for (names, name) in ends.iter_mut().zip([link.from.to_string(), link.to.to_string()]) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+    }
+    ends
+}
+
+/// What a `bandwidth` line limits, as a variant of `narration-device`.
+pub fn device(network: bool, disk: bool) -> &'static str {
+    match (network, disk) {
+        (true, true) => "both",
+        (true, false) => "network",
+        (false, _) => "disk",
     }
 }
 
 fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    let link = link(view::act::links(command)?, &situation.processes);
+    let link =
+        link(&situation.act.line, &situation.processes, &|ends| rack::with_racks(situation, ends, false).to_arg())?;
     Some(match command {
         Command::Cut(_) => say(message!("narration-cut", link), message!("narration-cut-text")),
         Command::Heal(_) => say(message!("narration-heal", link), message!("narration-goes-on")),
@@ -202,6 +304,12 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             };
             say(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
         }
+        Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
+            let settings =
+                request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
+            let (settings, nodes) = (Vec::from_iter(settings), rack::targets(situation, false));
+            say(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
+        }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
             let settings =
@@ -255,7 +363,7 @@ pub fn setting(name: &str, value: &str) -> Message {
 }
 
 fn of_cluster(situation: &Situation<'_>) -> Caption {
-    let node = situation.processes.first();
+    let node = rack::targets(situation, matches!(situation.command(), Command::HoldReplica { .. }));
     match situation.command() {
         Command::AddBroker { .. } => say(message!("narration-add-broker", node), message!("narration-add-broker-text")),
         Command::Quorum(QuorumCommand::AddController { .. }) => {
@@ -283,6 +391,9 @@ fn of_cluster(situation: &Situation<'_>) -> Caption {
             say(message!("narration-rule", rule = rule.name(), on), message!("narration-rule-text", on))
         }
         Command::Request { .. } => say(message!("narration-request", node), message!("narration-request-text")),
+        Command::VerifyReassignment { preserve_throttles, .. } => {
+            say(message!("narration-verify"), message!("narration-verify-text", preserve_throttles))
+        }
         Command::KafkaTool => {
             let program = situation.act.line.tool.as_ref().map(|tool| tool.program());
             say(message!("narration-tool", program), message!("narration-tool-text"))

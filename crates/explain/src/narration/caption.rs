@@ -30,9 +30,13 @@ pub enum Rank {
     Elected,
     LeaderDown,
     Leaderless,
+    /// A broker that the act has started is recovering its logs.
+    Recovering,
     NoController,
     /// The act is about this client or its record.
     Client,
+    /// A broker's disk is full.
+    Halted,
     Lost,
 }
 

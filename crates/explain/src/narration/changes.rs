@@ -79,6 +79,8 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Reason::LastKnownLeader => "last-known-leader",
         Reason::Unclean => "unclean",
         Reason::Error(name) => name,
+        Reason::Retention { by_size: true } => "size",
+        Reason::Retention { by_size: false } => "time",
         Reason::Lagged(micros) => {
             limit = *micros;
             "lagged"
@@ -94,6 +96,11 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
     };
     let error = why;
     match change.kind {
+        Kind::Halted => message!("narration-change-halted", node),
+        Kind::RecoveryBegan => message!("narration-change-recovery-began", node),
+        Kind::RecoveryEnded => message!("narration-change-recovery-ended", node),
+        Kind::RetentionDeleted => message!("narration-change-retention", node, partitions, why),
+        Kind::FollowerRestarted => message!("narration-change-follower-restarted", node, partitions),
         Kind::Leaderless => message!("narration-change-leaderless", partitions, other, why, limit),
         Kind::Elected => message!("narration-change-elected", node, partitions, other, why, limit),
         Kind::ControllerElected => message!("narration-change-controller", node),

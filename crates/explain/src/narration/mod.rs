@@ -5,10 +5,12 @@
 //! `changes` lists everything that happened.
 
 pub(crate) mod act;
+mod capacity;
 mod caption;
 mod changes;
 mod group;
 mod partition;
+mod rack;
 mod raft;
 mod record;
 mod situation;
@@ -54,7 +56,9 @@ pub struct SentId {
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let situation = &Situation::read(view, audience)?;
     let urgent = suggestion::urgent(situation).filter(|_| situation.session.attempt().is_none());
-    let caption = choose(situation, urgent.is_some());
+    let mut caption = choose(situation, urgent.is_some());
+    rack::add_to(&mut caption, situation);
+    capacity::add_to(&mut caption, situation);
     let mut headline = caption.headline;
     if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
         headline[0] = message!("narration-in-partition", partition, headline = headline[0]);
@@ -92,6 +96,7 @@ fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
         }
     };
     consider(record::loss_caption(situation));
+    consider(capacity::caption(situation));
     if situation.board.producers.iter().any(|producer| producer.transaction.is_some()) {
         consider(txn::caption(situation));
     }

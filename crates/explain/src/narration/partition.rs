@@ -88,7 +88,7 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
     let is_one = situation.processes.len() == 1;
     let headline = match (is_by_this_act, is_one) {
         (true, true) => message!("narration-crashed-leader"),
-        (true, false) => message!("narration-crashed-several", nodes = situation.processes),
+        (true, false) => message!("narration-crashed-several", nodes = super::rack::targets(situation, false)),
         (false, _) => message!("narration-leader-down", broker),
     };
     let mut controllers = situation.board.controllers.iter();

@@ -16,7 +16,8 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
         situation.processes.iter().any(|node| matches!(Subject::process(node), Subject::Controller { .. }));
     let is_fault = match situation.command() {
         Command::SlowDisk { .. } | Command::Retention { .. } | Command::HoldReplica { .. } => false,
-        Command::Isolate(_) | Command::Heal(_) => true,
+        Command::Bandwidth { .. } | Command::Capacity { .. } => false,
+        Command::Isolate(_) | Command::Split(_) | Command::Heal(_) => true,
         _ => situation.act.line.group == Group::Processes,
     };
     let Some(node) = active.filter(|_| state == "active") else {

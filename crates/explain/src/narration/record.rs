@@ -19,6 +19,7 @@ use view::record_name::Names;
 use view::session_view::SessionView;
 use view::{name, read_board, read_ledger};
 
+use super::capacity;
 use super::caption::{Caption, Rank};
 use super::partition::lagged;
 use super::situation::{Situation, last_operation};
@@ -271,10 +272,15 @@ fn of_fate(
         _ => {
             let obstacle =
                 leader.and_then(|leader| Some((leader, obstacle(situation, &record.producer, leader, "client")?)));
+            let producer = NodeId::Client(record.id.producer);
+            let transfer =
+                leader.and_then(|leader| capacity::transfer(situation, producer, NodeId::Broker(BrokerId(leader))));
             let text = match obstacle {
                 Some((broker, obstacle)) => message!("narration-leader-obstacle", broker, obstacle),
                 None if record.loses_answer(situation) => message!("narration-answer-gets-lost"),
-                None if record.refusals(situation).is_empty() => message!("narration-waits-for", acks),
+                None if record.refusals(situation).is_empty() => {
+                    transfer.unwrap_or_else(|| message!("narration-waits-for", acks))
+                }
                 None => message!("narration-turned-away"),
             };
             say(message!("narration-sets-out"), text, &[])
@@ -300,6 +306,10 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     let appended = record.batch.as_ref().and_then(|batch| ledger::appends(batch).next_back());
     let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE);
     let leader = BrokerId(partition.leader.unwrap_or_default());
+    let to_follower = |id| capacity::transfer(situation, NodeId::Broker(leader), NodeId::Broker(BrokerId(id)));
+    if let Some(transfer) = counted.clone().find_map(|replica| to_follower(replica.broker)) {
+        return say(transfer);
+    }
     let held_up =
         counted.map(|replica| replica.broker).filter(|broker| partition.isr.contains(broker)).find_map(|broker| {
             let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;

@@ -91,7 +91,7 @@ impl<'a> Situation<'a> {
     pub fn command(&self) -> &'a Command {
         let ExecutedLine { line, from, to, .. } = self.act;
         let differs = from.time == to.time || matches!(line.command, Command::Consumer { .. });
-        if line.tool.is_some() && differs { &Command::KafkaTool } else { &line.command }
+        if line.tool.is_some() && differs { &Command::KafkaTool } else { view::act::main_command(line) }
     }
 
     pub fn partition(&self, name: &str) -> Option<&PartitionView> {

@@ -12,7 +12,7 @@ use simulation::event::Step;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
-use view::board::{PartitionView, ProcessState};
+use view::board::{BrokerView, PartitionView, ProcessState};
 
 use super::situation::Situation;
 use crate::Message;
@@ -117,11 +117,15 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
 
 /// Starts brokers that are down, so that they are active and the partition has a leader.
 fn restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
+    // A broker that halted would halt again at its next append, unless it has been given room.
+    let has_room = |broker: &BrokerView| broker.disk.as_ref().is_none_or(|disk| disk.used < disk.capacity / 2);
+    let is_full = |id| situation.board.brokers.iter().any(|it| it.id == id && it.halted.is_some() && !has_room(it));
+    let can_start = |broker: &i32| situation.is_down(*broker) && !is_full(*broker);
     // Those that may lead come first.
     let mut down: Vec<String> = Vec::new();
     for broker in partition.elr.iter().chain(&partition.last_known_elr).chain(&partition.assigned) {
         let name = BrokerId(*broker).to_string();
-        if situation.is_down(*broker) && !down.contains(&name) {
+        if can_start(broker) && !down.contains(&name) {
             down.push(name);
         }
     }

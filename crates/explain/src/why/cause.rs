@@ -3,7 +3,7 @@
 use view::board::{LinkState, ProcessState};
 use view::why::{Because, CountedAs, ElectionReason, LossKind, NotElectedReason, ProducerFaultView, ReplicaPosition};
 
-use super::{Records, group, quorum, transaction};
+use super::{Records, capacity, group, quorum, transaction};
 use crate::loss::{self, Remedies, Remedy};
 use crate::message::{acks_arg, sentences};
 use crate::{Arg, Message};
@@ -313,6 +313,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
         Because::AsksForMetadata { node, leader } => message!("why-asks-for-metadata", node, leader),
         Because::Quorum { fact } => quorum::message(fact),
         Because::Group { fact } => group::message(fact),
+        Because::Capacity { fact } => capacity::message(fact),
     };
     message.about_its_arguments()
 }

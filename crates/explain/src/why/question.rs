@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use view::board::{Board, GroupView, MessageView};
+use view::capacity_fact::CapacityFact;
 use view::why::{Because, Question};
 
 use super::Records;
@@ -50,6 +51,9 @@ pub fn partition_of(question: &Question) -> Option<&String> {
         | Question::Leadership { partition }
         | Question::Membership { partition, .. }
         | Question::LastStableOffset { partition }
+        | Question::Backlog { partition, .. }
+        | Question::Reassignment { partition }
+        | Question::Retention { partition }
         | Question::Lag { partition, .. } => Some(partition),
         _ => None,
     }
@@ -74,6 +78,11 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
         Selection::Replica { partition, broker } => return about_replica(board, partition, *broker),
         Selection::Partition { name } => about_partition(board, name, &mut all),
         Selection::Broker { id } => {
+            if let Some(broker) = board.brokers.iter().find(|it| it.id == *id)
+                && (broker.disk.is_some() || broker.recovery.is_some())
+            {
+                all.push(Question::Disk { broker: *id });
+            }
             all.push(Question::Session { broker: *id });
             all.push(Question::Metadata { broker: *id });
             for hosted in board.partitions.iter().filter(|partition| partition.assigned.contains(id)).take(MAX_PER_KIND)
@@ -161,17 +170,27 @@ fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
         all.swap(0, 1);
         all.insert(2, Question::HighWatermark { partition: partition.into(), broker: Some(broker) });
     }
+    if crate::inspector::replica(board, partition, broker).is_some_and(|(_, replica)| replica.backlog.is_some()) {
+        all.insert(0, Question::Backlog { partition: partition.into(), broker });
+    }
     all
 }
 
 fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     let Some(partition) = board.partitions.iter().find(|partition| partition.name == name) else { return };
+    let has_throttle = board.brokers.iter().any(|it| it.throttle.is_some() && partition.assigned.contains(&it.id));
+    if has_throttle || partition.replicas.iter().any(|replica| replica.adding || replica.removing) {
+        all.push(Question::Reassignment { partition: name.into() });
+    }
     if partition.replicas.iter().any(|replica| replica.holder.is_some()) {
         all.push(Question::LastStableOffset { partition: name.into() });
     }
     all.push(high_watermark(name));
     all.insert(all.len() - usize::from(partition.leader.is_none()), leadership(name));
     all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
+    if partition.replicas.iter().any(|replica| replica.log_bytes.is_some()) {
+        all.push(Question::Retention { partition: name.into() });
+    }
 }
 
 /// The question before its answer is known. `name` is that of the record at its offset, if known.
@@ -198,6 +217,10 @@ fn title(question: &Question, name_partition: bool, name: &[String]) -> Message 
         Question::Producer { node } | Question::Consumer { node } => message!("ask-client", node),
         Question::Session { broker } => message!("ask-session", broker),
         Question::Metadata { broker } => message!("ask-metadata", broker),
+        Question::Backlog { broker, .. } => message!("ask-backlog", partition, broker),
+        Question::Reassignment { partition } => message!("ask-reassignment", partition),
+        Question::Disk { broker } => message!("ask-disk", broker),
+        Question::Retention { partition } => message!("ask-retention", partition),
         Question::Quorum => message!("ask-quorum"),
         Question::Controller { node } => message!("ask-controller", node),
         Question::Refusal { .. } => message!("ask-refusal"),
@@ -254,6 +277,9 @@ pub(super) fn heading(question: &Question, first: Option<&Because>, records: &Re
         (Q::Session { broker }, Some(B::BrokerIsFenced { .. })) => message!("asked-fenced", broker),
         (Q::Session { broker }, Some(B::BrokerIsUnfenced { .. })) => message!("asked-not-fenced", broker),
         (Q::Metadata { broker }, Some(B::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
+        (Q::Reassignment { partition }, Some(B::Capacity { fact: CapacityFact::Moving { .. } })) => {
+            message!("asked-still-moving", partition)
+        }
         _ => title(question, false, &[]),
     }
 }

@@ -200,7 +200,7 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
     let acts = "run to 3.2s steps=1\nproduce orders value=order from=producer-acks-1\nrun 200ms\ncrash b1";
     let text = format!("{FREE_PLAY}{acts}\n");
     let compared = report(&text, "acks=all");
-    assert_eq!(outcomes(&compared), ["Record G is lost, although its send succeeded.", NO_HARM]);
+    assert_eq!(outcomes(&compared), ["Record D is lost, although its send succeeded.", NO_HARM]);
     assert_eq!(report(&format!("{text}run to 15s steps=1\n"), "acks=all"), compared);
     let [first, second] = [0, 1].map(|side| {
         let rows = SessionView::open(&compared.sides[side].story).unwrap().ledger(9).rows;
@@ -296,4 +296,24 @@ fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
             println!("{} {change}: {}", story.name, words.join(" | "));
         }
     }
+}
+
+#[test]
+fn limits_racks_splits_and_throttles_are_played_in_the_second_run() {
+    let story = "cluster brokers=4 racks=a,b,c,c\ntopic t assignment=1,2,3\nbegin\nbandwidth rack=c 1MB/s\ncapacity b3 1MB
+        produce t value=v size=400KB count=3\nrun 15s\ncapacity b3 off\nstart rack=c\nrun 10s\nsplit rack=a b2\nrun 1s\nheal
+        reassign t-0 replicas=1,2,4 throttle=5MB/s\nrun 10s\nreassign verify t-0=1,2,4\nrun 1s";
+    let report = report(story, "copies=2");
+    for line in [
+        "bandwidth rack=c 1MB/s",
+        "split rack=a b2",
+        "reassign t-0 replicas=1,2 throttle=5MB/s",
+        "reassign verify t-0=1,2",
+    ] {
+        assert!(report.sides[1].story.lines().any(|played| played.trim() == line), "{line}\n{}", report.sides[1].story);
+    }
+    // With two copies broker 3 has nothing to store, so it does not halt, and there is nobody to start.
+    assert!(notes(&report).iter().any(|note| note.starts_with("“start rack=c” is left out")), "{:?}", notes(&report));
+    let acks = self::report(story, "acks=1");
+    assert!(acks.sides[1].story.contains(" size=400KB ") && notes(&acks).is_empty(), "{:?}", notes(&acks));
 }

@@ -199,3 +199,29 @@ fn a_batch_is_not_named_after_records_that_went_to_another_partition() {
     let log = log_of(&format!("cluster brokers=1\ntopic t assignment=1/1\nbegin\n{sends}settle"));
     assert!(log.contains("appended 5 records from k0 to k8") && !log.contains("k0 to k4"), "{log}");
 }
+
+#[test]
+fn limits_and_what_follows_from_them_are_in_the_log() {
+    let log = log_of(
+        "cluster brokers=3 racks=a,a,b log.retention.check.interval.ms=1000\ntopic t assignment=1,2 segment.bytes=1048576 retention.bytes=1
+        run 30s\nbegin\nbandwidth rack=a 10MB/s only=disk\ncapacity b2 1.5MB\nproduce t value=v size=600KB count=5\nrun 20s
+        capacity b2 off\nstart b2\nrun 5s\nreassign t-0 replicas=1,3 throttle=2MB/s\nrun 5s\nreassign verify t-0\nsplit rack=a b3\nrun 1s",
+    );
+    for part in [
+        "An operator limited the disk of broker 1 and broker 2 to 10 MB/s.",
+        "The disk space of broker 2 was set to 1.5 MB.",
+        "producer was given 5 records for t. Each value has 600 KB.",
+        "Broker 2 halted: an append did not fit on its disk, which has 1.2 MB of 1.5 MB in use.",
+        "because the log was larger than retention.bytes.",
+        "Broker 2 began to recover its logs",
+        "Broker 2 emptied its log, which ended at 2,",
+        "An operator asked to move t-0 to the replicas 1, 3. The throttle is 2 MB/s.",
+        "The follower throttle of broker 3 was set to 2 MB/s.",
+        "The leader throttle of broker 1 was cleared.",
+        "An operator verified the move of t-0.",
+        "The network was split: broker 1 and broker 2 on one side, broker 3 on the other.",
+    ] {
+        assert!(log.contains(part), "{part}\n\n{log}");
+    }
+    assert!(!log.contains("crashed"), "{log}");
+}

@@ -62,7 +62,7 @@ impl WhyContext<'_> {
         if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
             return one(Because::CannotStart { broker: id.0, setting: setting.into() });
         }
-        if let Some(obstacle) = self.process_obstacle(NodeId::Broker(id)) {
+        if let Some(obstacle) = self.process_obstacle(NodeId::Broker(id)).or_else(|| self.recovery(id)) {
             return one(obstacle);
         }
         let Some((broker, _)) = self.broker(id) else {

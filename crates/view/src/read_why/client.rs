@@ -74,7 +74,9 @@ impl WhyContext<'_> {
 
     fn reconnects(self, pending_requests: &PendingRequests, broker: BrokerId) -> Chain {
         let client = NodeId::Client(pending_requests.client);
-        let obstacle = self.process_obstacle(client_connection(pending_requests.client, broker).to);
+        let obstacle = self
+            .process_obstacle(client_connection(pending_requests.client, broker).to)
+            .or_else(|| self.recovery(broker));
         let again = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
             node: self.node_name(client),
             setting: "reconnect.backoff.ms".to_string(),

@@ -10,12 +10,13 @@ use replication::message::{Connection, Purpose};
 use simulation::cluster::Slot;
 
 use super::{Chain, WhyContext, one};
+use crate::capacity_fact::CapacityFact;
 use crate::why::{Because, Cause};
 
 impl WhyContext<'_> {
     /// The state of a follower's fetching, down to what will happen next.
     pub(super) fn fetching(self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Chain {
-        if let Some(obstacle) = self.process_obstacle(NodeId::Broker(follower)) {
+        if let Some(obstacle) = self.process_obstacle(NodeId::Broker(follower)).or_else(|| self.recovery(follower)) {
             return one(obstacle);
         }
         let Some((broker, slot)) = self.broker(follower) else {
@@ -48,6 +49,9 @@ impl WhyContext<'_> {
             let stops = Because::BrokerIsShuttingDown { broker: follower.0 };
             return std::iter::once(stops.into()).chain(self.next_heartbeat(follower)).collect();
         };
+        if let Some(limited) = self.limited_follower(id, leader, follower) {
+            return limited;
+        }
         let node = NodeId::Broker(follower);
         let delayed = state.delayed_until.filter(|_| state.is_delayed(self.now()));
         if let Some(ends_in) = delayed.max(fetcher.sleeps_until).map(|until| self.time_until(until)) {
@@ -79,7 +83,12 @@ impl WhyContext<'_> {
     pub(super) fn is_making_progress(self, chain: &[Cause]) -> bool {
         matches!(
             chain.last().map(|last| &last.because),
-            Some(Because::OnItsWay { .. } | Because::FetchParked { .. } | Because::FetchWaitsForBytes { .. })
+            Some(
+                Because::OnItsWay { .. }
+                    | Because::FetchParked { .. }
+                    | Because::FetchWaitsForBytes { .. }
+                    | Because::Capacity { fact: CapacityFact::Saturated { .. } | CapacityFact::Throttled { .. } }
+            )
         )
     }
 

@@ -2,9 +2,11 @@
 //!
 //! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
 //! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
-//! Only elections and refusals are looked up in past steps; everything else is read from the current state.
+//! Elections, refusals and deletions by retention are looked up in past steps, and the rates of a backlog come from a
+//! `Forecast`. Everything else is read from the current state.
 
 mod broker;
+mod capacity;
 mod client;
 mod consumer;
 mod election;
@@ -37,7 +39,9 @@ use simulation::ground_truth::GroundTruth;
 use simulation::history::{History, Position};
 use simulation::world::World;
 
+use crate::backlog::{Forecast, ForecastCache};
 use crate::board::ProcessState;
+use crate::capacity_fact::CapacityFact;
 use crate::name;
 use crate::read_board::{as_broker, hosted_partition, process_state};
 use crate::why::{Because, Branch, Cause, ElectionReason, Question};
@@ -49,9 +53,10 @@ pub fn why(history: &mut History, cache: &mut LookupCache, question: &Question) 
     answer(history, cache, question).unwrap_or_default()
 }
 
-/// A cache of lookups in past steps, valid until the past changes.
-#[derive(Clone, PartialEq, Debug, Default)]
+/// Caches what answers need from other positions of the run. It must be replaced when the run changes.
+#[derive(Clone, Debug, Default)]
 pub struct LookupCache {
+    pub(crate) forecast: ForecastCache,
     /// How leaders were elected, by partition and step.
     elections: Map<(TopicPartition, Position), Option<ElectionReason>>,
     /// The last question about a refusal, the position of the newest refusal at that time, and the answer.
@@ -65,11 +70,30 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
         Question::Loss { producer, n } => record::loss(history, producer, *n),
         Question::Leadership { partition } => election::leadership(history, cache, partition),
         _ => {
+            let forecast = cache.forecast.get(history);
             let world = history.world();
-            let image = world.cluster.metadata()?;
-            WhyContext::of(world, image).answer(question)
+            let context =
+                WhyContext { forecast: forecast.as_deref(), ..WhyContext::of(world, world.cluster.metadata()?) };
+            let mut chain = context.answer(question)?;
+            add_deletion(history, question, &mut chain);
+            Some(chain)
         }
     }
+}
+
+/// Adds retention's last deletion to an answer about retention, or about a record that retention has deleted.
+fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -> Option<()> {
+    let (partition, offset, index) = match (question, &chain.first()?.because) {
+        (Question::Retention { partition }, _) => (partition, -1, 0),
+        (_, Because::RecordDeleted { partition, offset, .. }) => (partition, *offset, 1),
+        _ => return None,
+    };
+    let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
+    let fact = capacity::last_deletion(history, id)?;
+    if matches!(fact, CapacityFact::SegmentsDeleted { log_start_offset, .. } if offset < log_start_offset) {
+        chain.insert(index, Because::Capacity { fact }.into());
+    }
+    Some(())
 }
 
 /// The state from which questions are answered. Each submodule adds the methods for one subject.
@@ -78,11 +102,12 @@ struct WhyContext<'a> {
     cluster: &'a Cluster,
     truth: &'a GroundTruth,
     image: &'a MetadataImage,
+    forecast: Option<&'a Forecast>,
 }
 
 impl<'a> WhyContext<'a> {
     fn of(world: &'a World, image: &'a MetadataImage) -> Self {
-        WhyContext { cluster: &world.cluster, truth: &world.truth, image }
+        WhyContext { cluster: &world.cluster, truth: &world.truth, image, forecast: None }
     }
 
     fn answer(self, question: &Question) -> Option<Chain> {
@@ -115,6 +140,12 @@ impl<'a> WhyContext<'a> {
             Question::Commit { consumer } => self.last_commit(self.client(consumer)?)?,
             Question::Session { broker } => self.session(self.existing_broker(*broker)?),
             Question::Metadata { broker } => self.metadata(self.existing_broker(*broker)?),
+            Question::Backlog { partition, broker } => {
+                self.backlog(self.partition_named(partition)?, BrokerId(*broker))
+            }
+            Question::Reassignment { partition } => self.reassignment(self.partition_named(partition)?)?,
+            Question::Disk { broker } => self.disk(self.existing_broker(*broker)?),
+            Question::Retention { partition } => self.retention(self.partition_named(partition)?)?,
             // The free function `answer` handles these, because they need the history.
             Question::Acknowledgement { .. }
             | Question::Loss { .. }
@@ -198,12 +229,13 @@ impl<'a> WhyContext<'a> {
         Some(self.time_until(alarm.at))
     }
 
-    /// The fact that a process is down or paused, if it is.
+    /// The fact that a process is down, halted or paused, if it is.
     fn process_obstacle(self, node: NodeId) -> Option<Because> {
         let slot = self.cluster.slot(node)?;
         let state = process_state(slot, ProcessState::Running);
+        let halt = node.broker().and_then(|broker| self.halt(broker));
         matches!(state, ProcessState::Down | ProcessState::Paused)
-            .then(|| Because::ProcessIs { node: self.node_name(node), state })
+            .then(|| halt.unwrap_or_else(|| Because::ProcessIs { node: self.node_name(node), state }))
     }
 
     /// See `acting_leader`.

@@ -251,6 +251,7 @@ impl WhyContext<'_> {
         sent: Option<i32>,
     ) -> Chain {
         match error {
+            ErrorCode::KafkaStorageError => self.disk(broker),
             ErrorCode::NotLeaderOrFollower => self.does_not_lead(from, broker, id),
             ErrorCode::FencedLeaderEpoch | ErrorCode::UnknownLeaderEpoch => self.epochs_differ(from, broker, id, sent),
             _ => Chain::new(),

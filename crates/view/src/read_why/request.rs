@@ -88,6 +88,8 @@ impl WhyContext<'_> {
                 .into(),
             );
             chain.extend(self.at_server(link.connection, busy_with));
+        } else if let Some(transfer) = self.transfer(link.connection, direction, &api) {
+            chain.extend(transfer);
         } else {
             if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
                 chain.push(
@@ -195,6 +197,12 @@ impl WhyContext<'_> {
         {
             let end = |id| slot.disk.log(id).map(|log| log.log_end_offset());
             let has_some = |asked: &FetchPartition| end(asked.partition).is_some_and(|end| end > asked.fetch_offset);
+            let mut with_records = process.awaited_by(parked).into_iter().filter(has_some);
+            if let Some(throttle) =
+                with_records.find_map(|asked| self.leader_throttle(asked.partition, broker, follower))
+            {
+                return throttle;
+            }
             if parked.request.partitions.iter().any(has_some) {
                 return one(self.too_few_bytes(parked, "replica.fetch.min.bytes"));
             }

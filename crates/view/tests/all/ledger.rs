@@ -448,7 +448,12 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
             Some(offset) => assert!(offsets.contains(&offset) && copy.flushed == (offset < replica.flushed), "{at}"),
             None => assert!(offsets.is_empty(), "{at}"),
         }
-        if copy.leads {
+        if copy.leads
+            && row.places.iter().any(|place| place.offset < replica.log_start_offset)
+            && row.fate != Fate::Lost
+        {
+            assert!(row.has_expired && row.fate == Fate::Committed && !row.readable && offsets.is_empty(), "{at}");
+        } else if copy.leads {
             let in_log = matches!(row.fate, Fate::Committed | Fate::Uncommitted);
             assert_eq!(in_log, !offsets.is_empty(), "{at}");
             let below = offsets.iter().any(|offset| replica.high_watermark.is_some_and(|mark| *offset < mark));

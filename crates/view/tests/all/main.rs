@@ -1,6 +1,7 @@
 //! The integration tests of this crate as one program: one link instead of one for each file.
 
 mod board;
+mod capacity;
 mod completeness;
 mod editing;
 mod event_log;
@@ -8,6 +9,7 @@ mod ledger;
 mod message_trace;
 mod producers;
 mod queries;
+mod racks;
 mod record_status;
 mod subjects;
 mod timeline;

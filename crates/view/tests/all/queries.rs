@@ -68,7 +68,7 @@ fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
     let mut session = open("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
     let findings = |session: &mut SessionView| -> Vec<u64> {
         let findings = session.timeline(0).findings;
-        findings.iter().map(|finding| finding.position).collect()
+        findings.iter().map(|violation| violation.position).collect()
     };
     let [at] = findings(&mut session)[..] else { panic!("one finding") };
     let told = session.latest_events(at, 1);

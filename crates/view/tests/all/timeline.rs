@@ -159,10 +159,10 @@ fn bands_say_who_led_and_who_was_in_sync() {
 fn a_finding_stands_where_the_rule_was_broken() {
     let mut session = shipped("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
     let timeline = session.timeline(0);
-    let [finding] = &timeline.findings[..] else { panic!("one finding") };
-    assert_eq!((finding.invariant.as_str(), finding.partition.as_str()), ("I-07", "orders.placed-0"));
-    assert_eq!(finding.time, session.board(finding.position, &Viewport::default()).time);
-    assert!(!finding.statement.is_empty());
+    let [violation] = &timeline.findings[..] else { panic!("one finding") };
+    assert_eq!((violation.invariant.as_str(), violation.partition.as_str()), ("I-07", "orders.placed-0"));
+    assert_eq!(violation.time, session.board(violation.position, &Viewport::default()).time);
+    assert!(!violation.statement.is_empty());
 }
 
 /// The positions of the moments.

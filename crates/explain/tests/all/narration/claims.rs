@@ -6,9 +6,11 @@ use explain::narration::Narration;
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
+use replication::message::Api;
 use simulation::cluster::{Cluster, End};
 use simulation::txn;
 use simulation::world::World;
+use view::board::Board;
 use view::ledger::{Fate, Ledger, LedgerRow, ProducerResult};
 use view::name;
 
@@ -37,6 +39,7 @@ const RULES: [&str; 15] = [
 /// The state at one position, and what has happened since the act.
 pub struct Checker<'a> {
     pub world: &'a World,
+    pub board: &'a Board,
     /// Since the story's begin, in µs.
     pub time: i64,
     pub narration: &'a Narration,
@@ -45,6 +48,8 @@ pub struct Checker<'a> {
     pub facts: Vec<&'a Fact>,
     /// The act's own request has ended without a response.
     pub is_unanswered: bool,
+    /// The APIs of the act's requests.
+    pub requests: &'a [Api],
     pub ledger: &'a Ledger,
     /// The rows of records that were not lost before the act.
     pub lost: Vec<&'a LedgerRow>,
@@ -69,11 +74,11 @@ pub fn words(message: &Message, name: &str) -> Vec<String> {
     message.arg(name).map_or_else(Vec::new, of)
 }
 
-fn word(message: &Message, name: &str) -> Option<String> {
+pub fn word(message: &Message, name: &str) -> Option<String> {
     words(message, name).pop()
 }
 
-fn number(message: &Message, name: &str) -> Option<i64> {
+pub fn number(message: &Message, name: &str) -> Option<i64> {
     word(message, name).and_then(|word| word.parse().ok())
 }
 
@@ -118,7 +123,7 @@ impl Checker<'_> {
         problems
     }
 
-    fn cluster(&self) -> &Cluster {
+    pub fn cluster(&self) -> &Cluster {
         &self.world.cluster
     }
 
@@ -129,7 +134,7 @@ impl Checker<'_> {
         id.is_some_and(is_empty)
     }
 
-    fn id_of(&self, partition: &str) -> Option<TopicPartition> {
+    pub fn id_of(&self, partition: &str) -> Option<TopicPartition> {
         name::find_partition(self.cluster().metadata()?, partition)
     }
 
@@ -172,8 +177,10 @@ impl Checker<'_> {
             .then(|| "the caption omits the ISR shrink".into())
     }
 
-    fn names(&self, process: &str) -> bool {
-        self.line.split([' ', '-', '>', ':']).any(|word| word == process)
+    pub fn names(&self, process: &str) -> bool {
+        let rack = self.process(process).and_then(|node| self.cluster().rack_of(node.broker()?));
+        self.line.split([' ', '-', '>', ':', '=', ',']).any(|word| word == process)
+            || rack.is_some_and(|rack| self.line.contains(&format!("rack={rack}")))
             || self.line.contains(process) && process.len() > 2
     }
 
@@ -195,15 +202,22 @@ impl Checker<'_> {
         self.cluster().node(NodeId::Broker(broker)).is_none()
     }
 
-    fn process(&self, name: &str) -> Option<NodeId> {
+    pub fn process(&self, name: &str) -> Option<NodeId> {
         self.cluster().slots.keys().copied().find(|id| name::node(self.cluster(), *id) == name)
     }
 
     /// `None` where something that the sentence speaks of does not exist.
     fn holds(&self, message: &Message) -> Option<bool> {
         let id = short_id(message);
-        let checks =
-            [Self::of_partition, Self::of_record, Self::of_loss, Self::of_client, Self::of_quorum, Self::of_act];
+        let checks = [
+            Self::of_capacity,
+            Self::of_partition,
+            Self::of_record,
+            Self::of_loss,
+            Self::of_client,
+            Self::of_quorum,
+            Self::of_act,
+        ];
         for check in checks {
             match check(self, message) {
                 Some(Verdict::Unknown) => {}
@@ -565,6 +579,8 @@ impl Checker<'_> {
             "hold-replica" => &["release-replica"],
             "config" => &["config topic", "config cluster"],
             "configure" => &["config process", "config producer", "config consumer"],
+            "config-broker" => &["config broker"],
+            "verify" => &["reassign verify"],
             "move" | "moved" => &["reassign"],
             "cancel-move" => &["reassign cancel"],
             "close" => &["stop"],
@@ -574,7 +590,9 @@ impl Checker<'_> {
             _ => return Some(Verdict::Unknown),
         };
         let is_implicit = matches!(self.command, "add-broker" | "add-controller" | "consume" | "commit");
-        let named = ["node", "nodes", "topic", "name", "group"].into_iter().flat_map(|arg| words(message, arg));
+        let named = ["node", "nodes", "side", "other", "topic", "name", "group"]
+            .into_iter()
+            .flat_map(|arg| words(message, arg));
         let is_named = is_implicit || named.into_iter().all(|name| self.names(&name));
         let image = self.cluster().metadata()?;
         let partitions = || {
@@ -598,7 +616,7 @@ impl Checker<'_> {
     }
 }
 
-enum Verdict {
+pub enum Verdict {
     /// Another check knows this sentence.
     Unknown,
     Is(bool),

@@ -83,10 +83,10 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.does("produce orders value=v", 3).saw(&[
         "Your record is on its way to the leader. | With acks=all the producer waits for every copy in sync.",
-        "Only broker 1 has record G. | With acks=all the producer waits until the followers have fetched it.",
-        "Brokers 1 and 2 have record G. | A follower tells the leader that it has a record by fetching the next one.",
-        "Brokers 1, 2 and 3 have record G. | A follower tells the leader that it has a record by fetching the next one.",
-        "Record G is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
+        "Only broker 1 has record D. | With acks=all the producer waits until the followers have fetched it.",
+        "Brokers 1 and 2 have record D. | A follower tells the leader that it has a record by fetching the next one.",
+        "Brokers 1, 2 and 3 have record D. | A follower tells the leader that it has a record by fetching the next one.",
+        "Record D is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
     ]);
     user.follows("crash the leader", 12).saw(&[
         CRASHED_LEADER,
@@ -99,15 +99,15 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
         "Broker 1 is in sync again. | Broker 2 keeps leading.",
     ]);
     user.follows("risk a record with acks=1", 5).ends_with(
-        "Only broker 2 has record H. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
+        "Only broker 2 has record E. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
     );
     user.follows("crash the leader now", 12).ends_with(
-        "Broker 1 leads now. Record H is lost. | Only broker 2 had it. The producer reported success (acks=1), and never finds out.",
+        "Broker 1 leads now. Record E is lost. | Only broker 2 had it. The producer reported success (acks=1), and never finds out.",
     );
     user.follows("start broker 2 again", 5)
         .ends_with("Broker 2 is in sync again. | What only it had is gone for good.");
     assert!(user.captions.iter().any(|caption| caption.starts_with("Broker 2 cuts off what only it had.")));
-    assert!(user.changes().contains(&"Broker 2 cut offset 7 off orders-0, to match the leader's log.".into()));
+    assert!(user.changes().contains(&"Broker 2 cut offset 4 off orders-0, to match the leader's log.".into()));
     user.follows("crash the followers", 12)
         .ends_with("Brokers 2 and 3 are not in sync any more. | Fewer than 2 copies");
     user.follows("send with acks=all", 3).ends_with("Refused: too few copies are in sync. | acks=all needs 2");
@@ -154,7 +154,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
     {
         let mut user = User::new();
         user.does(fault, 0).does("produce orders value=v", 50).ends_with(
-            "Record G is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
+            "Record D is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
         );
         let wait = format!("The leader waits for broker 3, {obstacle}. A follower that has not caught up for 30 s");
         assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
@@ -167,7 +167,7 @@ fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     assert!(!User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
     assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
     user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
-    user.ends_with("Record H is safe.");
+    user.ends_with("Record E is safe.");
 }
 
 #[test]
@@ -194,10 +194,10 @@ fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
     for words in ["will be lost on its way", "sends the record again"] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
-    user.ends_with("Record G is in the log twice.");
+    user.ends_with("Record D is in the log twice.");
     User::new()
         .does("lose b1>producer\nproduce orders value=v", 5)
-        .ends_with("Record G was sent again, and written once.");
+        .ends_with("Record D was sent again, and written once.");
 }
 
 #[test]
@@ -256,4 +256,49 @@ fn a_request_without_an_answer_is_told_as_such_once_its_time_is_up() {
     let mut user = User::new();
     user.does("pause c1", 0).does("create-partitions orders 2", 61).ends_with("The request got no answer.");
     assert!(!user.captions[0].contains("no answer"), "{:#?}", user.captions);
+}
+
+#[test]
+fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
+    let mut user = User::new();
+    user.does("capacity b3 4MB", 0).ends_with("You set the disk space of broker 3 to 4 MB.");
+    user.does("produce orders value=v size=500KB count=20", 15).ends_with("Broker 3 has halted: its disk is full.");
+    assert_eq!(user.changes()[0], "Broker 3 halted: its disk was full.");
+    assert_ne!(ENGLISH.format(&user.suggestion().words), "start broker 3 again");
+    user.does("capacity b3 100MB\nbandwidth b3 1MB/s only=disk", 0)
+        .ends_with("You limited the disk of broker 3 to 1 MB/s.");
+    user.follows("start broker 3 again", 20).ends_with("Broker 3 is in sync again.");
+    for words in [
+        "Broker 3 is recovering its logs. | It did not stop cleanly, so it scans 3.5 MB at 1 MB/s.",
+        "Broker 3 is still copying orders-0, limited by the disk of broker 3 (1 MB/s).",
+    ] {
+        assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
+    }
+}
+
+#[test]
+fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
+    let story = "cluster brokers=4 racks=a,a,b,b\ntopic orders assignment=1,3/1,2\nbegin";
+    let user = || {
+        let view = SessionView::open(story).unwrap();
+        User { position: view.session().begin().position, view, captions: Vec::new() }
+    };
+    let crashed = user().does("crash rack=a", 1).captions.pop().unwrap();
+    assert!(crashed.starts_with("orders-0: You crashed rack a. No new leader"), "{crashed}");
+    assert!(crashed.contains("1 partition has no replica outside brokers 1 and 2."), "{crashed}");
+    user().does("power-loss rack=b", 0).ends_with("Rack b lost power.");
+    user().does("isolate rack=b", 0).ends_with("You isolated rack b.");
+    user().does("cut rack=a-b3", 0).ends_with("You cut the network between rack a and broker 3.");
+    user().does("split rack=a rack=b,c1", 0).ends_with(
+        "You split the network: rack a on one side, rack b and controller 1 on the other. | Nothing passes between the two \
+         sides. A process that is on neither side reaches both. Brokers 1 and 2 cannot reach controller 1",
+    );
+}
+
+/// KAFKA-13392.
+#[test]
+fn a_throttled_move_away_from_a_dead_broker_is_narrated_as_not_started() {
+    let mut user = User::new();
+    user.does("crash b3", 12).does("reassign orders-0 replicas=1,2 throttle=1MB/s as=move", 0);
+    user.ends_with("The move did not start. | The tool first sets the throttle on every broker of the move, and got no answer from broker 3.");
 }

@@ -50,7 +50,8 @@ const FREQUENT: [&str; 12] = [
 ];
 
 /// Commands that are possible only after a line with these words.
-const FOLLOW_UPS: [(&str, &str); 3] = [("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
+const FOLLOW_UPS: [(&str, &str); 5] =
+    [("capacity ", "produce"), ("bandwidth ", "reassign"), ("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
 
 /// A command's name and a line. The engine may still refuse the line.
 pub fn random_act(
@@ -66,9 +67,12 @@ pub fn random_act(
         (0 | 1, _) => dice.pick(offered)?,
         _ => named(dice.pick(&FREQUENT)?)?,
     };
-    let mut form = Form { dice, board, command: &command.name };
+    let mut form =
+        Form { dice, board, command: &command.name, takes_rack: command.menus.iter().any(|menu| menu.of == "rack") };
     let mut words = vec![command.name.clone()];
-    for arg in command.words.iter().filter(|arg| arg.must || arg.kind == ArgKind::Partition) {
+    for arg in
+        command.words.iter().filter(|arg| arg.must || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
+    {
         words.push(form.value(arg)?);
         if arg.many && arg.kind == ArgKind::Server && form.dice.below(4) == 0 {
             words.push(form.value(arg)?);
@@ -85,6 +89,8 @@ struct Form<'a> {
     dice: &'a mut Dice,
     board: &'a Board,
     command: &'a str,
+    /// A rack's menu offers the command too.
+    takes_rack: bool,
 }
 
 impl Form<'_> {
@@ -98,6 +104,9 @@ impl Form<'_> {
         let processes = [&brokers[..], &brokers, &brokers, &brokers, &controllers, &producers, &consumers].concat();
         let words = |all: &[&str]| Vec::from_iter(all.iter().map(ToString::to_string));
         let choices = match (arg.kind, &*arg.name) {
+            _ if self.takes_rack && arg.kind != ArgKind::Text && board.racks.is_some() && self.dice.below(3) == 0 => {
+                board.racks.iter().flatten().map(|rack| rack.target.clone()).collect()
+            }
             (ArgKind::Server, _) if matches!(self.command, "start" | "resume") => self.stopped(),
             (ArgKind::Server, _) if self.command.contains("voter") => controllers,
             (ArgKind::Server, _) => processes,
@@ -124,6 +133,12 @@ impl Form<'_> {
             (ArgKind::Duration, _) => words(&["20ms", "2s", "40s"]),
             (ArgKind::Count, _) => words(&["2", "3"]),
             (ArgKind::Choice, _) => arg.choices.clone(),
+            (_, "rate") if self.command == "bandwidth" => words(&["100KB/s", "1MB/s", "off"]),
+            (_, "size") => words(&["1KB", "3MB", "off"]),
+            (_, "side") if board.racks.is_some() => words(&["rack=a", "b1,c1"]),
+            (_, "side") => words(&["b1", "b1,c1"]),
+            (_, "other") => words(&["b2,b3", "b3,careful"]),
+            (_, "partition" | "plan") => own.map(|it| it.name.clone()).collect(),
             (_, "replicas") => words(&["2,3", "3,1,2", "2,3,4", "1"]),
             (_, "group") => words(&["billing"]),
             (_, "name") if self.command == "topic" => words(&["payments"]),
@@ -151,12 +166,15 @@ impl Form<'_> {
                 let from = dice.pick(&self.board.producers)?.node;
                 let rest =
                     dice.word(&["partition=0", "partition=0", "partition=1", "key=k", "count=3", "count=6 rate=1"]);
-                format!("value=v from={from} {rest}")
+                let size = if self.board.racks.is_some() { "size=300KB" } else { "" };
+                format!("value=v from={from} {rest} {size}")
             }
             "topic" => dice.word(&["replication-factor=2", "replication-factor=3"]),
             "config topic" | "config cluster" => {
                 dice.word(&["min.insync.replicas=1", "min.insync.replicas=3", "unclean.leader.election.enable=true"])
             }
+            "reassign" if self.board.racks.is_some() => dice.word(&["", "throttle=50KB/s"]),
+            "config broker" => "leader.replication.throttled.rate=50000".into(),
             "config process" => "replica.lag.time.max.ms=4000".into(),
             "config producer" => "linger.ms=100".into(),
             "config consumer" => "client.rack=a".into(),

@@ -1,5 +1,6 @@
 //! Tests of the narration that a user gets in free play.
 
+mod capacity_claims;
 mod claims;
 mod free_play;
 mod menus;

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
-use replication::base::why::Why;
+use replication::base::why::{DeletionCause, Why};
 use replication::log::metadata_record::PartitionRegistration;
+
 use replication::message::Api;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
 use simulation::act::{Act, Direction, Operation};
@@ -41,6 +42,8 @@ pub struct Oracle {
     pub open_request: Option<u32>,
     /// The position at which that request ended without a response.
     pub unanswered_at: Option<u64>,
+    /// The APIs of the act's requests.
+    pub requests: Vec<Api>,
     /// When a heartbeat of each broker last arrived.
     heartbeats: BTreeMap<BrokerId, u64>,
     /// The brokers that were told to stop since their last registration.
@@ -55,6 +58,7 @@ impl Oracle {
     /// Replaces the facts with those of the steps after `from`, up to `to`.
     pub fn watch(&mut self, history: &History, from: u64, to: u64) {
         self.facts.clear();
+        self.requests.clear();
         (self.open_request, self.unanswered_at) = (None, None);
         let mut history = history.clone();
         let mut before = history.world_at(from).cluster;
@@ -85,7 +89,8 @@ impl Oracle {
                 self.expired.insert(*broker);
             }
         }
-        if let Act::Operate(Operation::Command { command: Command::Request { tag, .. }, .. }) = act {
+        if let Act::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = act {
+            self.requests.push(request.api());
             (self.open_request, self.unanswered_at) = (Some(*tag), None);
         }
         for change in changes {
@@ -143,6 +148,13 @@ impl Oracle {
                 } if response.first_error().is_error() => {
                     ("request-refused", None, None, None, response.first_error().name())
                 }
+                Change::FollowerRestarted { broker, partition, .. } => {
+                    ("follower-restarted", Some(NodeId::Broker(*broker)), Some(*partition), None, "")
+                }
+                Change::RetentionDeleted { broker, partition, cause, .. } if *cause != DeletionCause::LogStart => {
+                    let limit = if *cause == DeletionCause::Size { "size" } else { "time" };
+                    ("retention", Some(NodeId::Broker(*broker)), Some(*partition), None, limit)
+                }
                 Change::ControllerActivated { controller, .. } => ("controller", Some(*controller), None, None, ""),
                 Change::MetadataTruncated { node, .. } => ("metadata-truncated", Some(*node), None, None, ""),
                 _ => continue,
@@ -163,6 +175,17 @@ impl Oracle {
             }
         }
         for (broker, slot) in before.brokers() {
+            let node = NodeId::Broker(broker);
+            let is_up = after.node(node).is_some();
+            let is_full = |why: &Why| matches!(why, Why::DiskFull { .. });
+            if before.node(node).is_some() && !is_up && observed.step.explained.iter().any(is_full) {
+                self.add(after, "halted", Some(node), None);
+            }
+            match [before, after].map(|cluster| cluster.log_recovery(broker).is_some()) {
+                [false, true] => _ = self.add(after, "recovery-began", Some(node), None),
+                [true, false] if is_up => _ = self.add(after, "recovery-ended", Some(node), None),
+                _ => {}
+            }
             for (id, log) in slot.disk.logs.keys().map(|id| (*id, before.log(broker, *id).unwrap())) {
                 let is_disk_lost =
                     matches!(observed.act, Act::Operate(Operation::LoseDisk(_) | Operation::ControllerDisk { .. }));

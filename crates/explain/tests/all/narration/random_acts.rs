@@ -37,18 +37,26 @@ fn seeds() -> Range<u64> {
     first.parse().expect("a seed")..end.parse().expect("a number of seeds")
 }
 
-/// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum.
+/// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum. Every
+/// fifth seed also has racks, large records, limited bandwidth and disks, and retention.
 fn story(dice: &mut Dice) -> String {
     let (partitions, has_group, has_quorum) =
         (dice.seed as usize % 3 + 1, dice.seed / 3 % 2 == 1, dice.seed / 6 % 2 == 1);
     let quorum = if has_quorum { "controllers=3 kraft.version=1" } else { "" };
+    let has_limits = dice.seed % 5 == 4;
+    let racks = if has_limits { "racks=a,b,c,a log.retention.check.interval.ms=5000" } else { "" };
     let internal = "offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
     let mut lines = vec![
-        format!("cluster brokers={} seed={} {quorum} {internal}", 3 + dice.below(2), dice.seed + 1),
+        format!("cluster brokers={} seed={} {quorum} {internal} {racks}", 3 + dice.below(2).max(has_limits.into()), dice.seed + 1),
         format!("topic orders assignment={} min.insync.replicas={}", ["1,2,3", "2,3,1", "3,1,2"][..partitions].join("/"), 1 + dice.below(3).min(1)),
         "producer careful\nproducer eager acks=1\nproducer careless acks=0\nconsumer reader\nconsume orders-0 by=reader".into(),
         "produce orders value=v partition=0 from=careful\nproduce orders value=v partition=0 from=eager".into(),
     ];
+    if has_limits {
+        lines.push("config topic orders segment.bytes=1048576 retention.bytes=2000000\nrun 1s".into());
+        lines.push("produce orders value=v size=300KB count=12 partition=0 from=careful\nrun 1s".into());
+        lines.push("bandwidth b1 b2 b3 b4 500KB/s\ncapacity b2 4MB".into());
+    }
     if has_group {
         let protocol = dice.word(&["classic", "consumer"]);
         for name in ["first", "second"] {
@@ -89,9 +97,22 @@ fn every_sentence_is_true_and_no_change_is_untold() {
         failures[..failures.len().min(12)].join("\n\n")
     );
     if seeds().count() >= 60 {
-        for id in
-            ["elected", "leaderless", "safe", "lagged", "change-lost", "change-truncated", "change-produce-refused"]
-        {
+        for id in [
+            "elected",
+            "leaderless",
+            "safe",
+            "lagged",
+            "change-lost",
+            "change-truncated",
+            "change-produce-refused",
+            "halted",
+            "recovering",
+            "copying",
+            "transfer",
+            "rack-replicas",
+            "split",
+            "change-retention",
+        ] {
             assert!(sentences.contains(id), "the seeds never led to {id}");
         }
     }
@@ -167,6 +188,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
         for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > position) {
             let mut narration = narration_at(view, at);
             fault(&mut narration);
+            let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
             let ledger = view.ledger(usize::MAX);
             let world = view.session().history().world();
             let lost_now = lost(view);
@@ -176,12 +198,14 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             };
             let checker = Checker {
                 world,
+                board: &board,
                 time: (world.cluster.now.0 - view.session().begin().time) as i64,
                 narration: &narration,
                 command: &command,
                 line: &line,
                 facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
                 is_unanswered: oracle.unanswered_at.is_some_and(|ended| ended <= at),
+                requests: &oracle.requests,
                 ledger: &ledger,
                 lost: ledger.rows.iter().filter(is_new).collect(),
             };

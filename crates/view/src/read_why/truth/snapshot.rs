@@ -123,7 +123,7 @@ impl<'a> Snapshot<'a> {
         })
     }
 
-    /// Parcels on the lanes between two processes, one way: what they carry and when they arrive.
+    /// The messages in flight from one process to another: the API and the arrival time of each.
     pub fn in_flight(self, from: &str, to: &str) -> Vec<(&'static str, SimTime)> {
         let (from, to) = (self.node(from), self.node(to));
         let mut all = Vec::new();

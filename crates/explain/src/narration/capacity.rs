@@ -1,0 +1,76 @@
+//! What the narration says about full disks, log recovery, followers that need time to catch up, and retention.
+
+use replication::base::id::{BrokerId, NodeId};
+use scenario::language::command::Command;
+use view::backlog::transfer_bottleneck;
+use view::board::Outlook;
+use view::consequence::{Kind, Reason};
+
+use super::caption::{Caption, Rank};
+use super::situation::{Situation, broker_of};
+use crate::{Message, amount, bottleneck};
+
+/// A broker that has halted since the act, or else one that the act has started and that is still recovering.
+#[inline(never)]
+pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
+    let since_act = |kind, id| situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(id));
+    let halted = situation.board.brokers.iter().filter(|it| it.halted.is_some() && since_act(Kind::Halted, it.id));
+    let brokers = Vec::from_iter(halted.map(|broker| broker.id));
+    if !brokers.is_empty() {
+        return Some(Caption::new(
+            Rank::Halted,
+            message!("narration-halted", brokers),
+            message!("narration-halted-text"),
+            &[],
+        ));
+    }
+    let mut started = situation.board.brokers.iter().filter(|it| since_act(Kind::RecoveryBegan, it.id));
+    let (broker, recovery) =
+        started.find_map(|it| Some((it.id, situation.cluster().log_recovery(BrokerId(it.id))?)))?;
+    let text =
+        message!("narration-recovering-why", size = amount::bytes(recovery.bytes), rate = amount::rate(recovery.rate));
+    Some(Caption::new(Rank::Recovering, message!("narration-recovering", broker), text, &[]).waiting())
+}
+
+/// Adds what limits the follower with the largest backlog, and what retention has done since the act. Only a caption about
+/// an act that can cause these gets them. The sentences have no figures that change with every fetch.
+#[inline(never)]
+pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
+    use Command::*;
+    let can_cause = match situation.command() {
+        Produce(produce) => produce.every.is_some() || produce.records.count > 1,
+        Admin(_) | Start(_) | Resume(_) | Heal(_) | HoldReplica { .. } | Rate { .. } => true,
+        Bandwidth { .. } | Capacity { .. } | VerifyReassignment { .. } | KafkaTool => true,
+        _ => false,
+    };
+    if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering | Rank::Lost) {
+        return;
+    }
+    let replicas = situation.user_partitions().flat_map(|it| it.replicas.iter().map(move |replica| (it, replica)));
+    let backlogs = replicas.filter_map(|(partition, replica)| {
+        let backlog = replica.backlog.as_ref().filter(|_| !situation.is_down(replica.broker))?;
+        Some((&partition.name, replica.broker, backlog, backlog.bottleneck?))
+    });
+    if let Some((partition, broker, backlog, limit)) = backlogs.max_by_key(|(_, _, backlog, _)| backlog.bytes) {
+        let limit = bottleneck::phrase(limit);
+        caption.text.push(match backlog.outlook {
+            Outlook::NotCatchingUp => message!("narration-not-catching-up", broker, partition, limit),
+            _ => message!("narration-copying", broker, partition, limit),
+        });
+    }
+    let latest = |kind| situation.consequences.iter().rfind(|one| one.kind == kind);
+    let Some(change) = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)) else { return };
+    let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));
+    caption.text.push(match change.reason {
+        Reason::Retention { by_size } => message!("narration-retention-deleted", partition, by_size),
+        _ => message!("narration-follower-restarted", broker, partition),
+    });
+}
+
+/// What limits the records that are now being transferred from one process to another, if anything does.
+pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<Message> {
+    let cluster = situation.cluster();
+    let transfer = cluster.transfers().into_iter().find(|it| (it.from, it.to) == (from, to))?;
+    let [from, to] = [from, to].map(|node| view::name::node(cluster, node));
+    Some(message!("narration-transfer", from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, &transfer)?)))
+}

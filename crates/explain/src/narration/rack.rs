@@ -1,0 +1,74 @@
+//! What the narration says about an act on a whole rack, and about a split of the network.
+
+use replication::base::id::BrokerId;
+use scenario::language::command::Command;
+use scenario::language::sign::Sign::{Controller, Racks};
+use scenario::language::value::NodeName;
+use view::board::RackView;
+
+use super::caption::{Caption, Rank};
+use super::situation::{Situation, is_internal};
+use crate::{Arg, ToArg};
+
+fn named_racks<'a>(situation: &'a Situation<'_>) -> impl Iterator<Item = &'a RackView> + Clone {
+    situation.board.racks.iter().flatten().filter(|rack| situation.act.line.racks.contains(&rack.name))
+}
+
+/// The act's processes for `NODE`, with "rack a" in place of the brokers of a rack that the line names.
+pub fn targets(situation: &Situation<'_>, starts_sentence: bool) -> Vec<Arg> {
+    with_racks(situation, &situation.processes, starts_sentence)
+}
+
+/// The same for any list of processes.
+pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_sentence: bool) -> Vec<Arg> {
+    let (mut all, mut others) = (Vec::new(), processes.to_vec());
+    for rack in named_racks(situation) {
+        let members = Vec::from_iter(rack.brokers.iter().map(|id| BrokerId(*id).to_string()));
+        if members.iter().all(|member| others.contains(member)) {
+            others.retain(|process| !members.contains(process));
+            all.push(
+                message!("narration-rack", rack = rack.name, capital = starts_sentence && all.is_empty()).to_arg(),
+            );
+        }
+    }
+    all.extend(others.iter().map(ToArg::to_arg));
+    all
+}
+
+/// The caption of `split`, and of `isolate` for a rack. The controller's side is the one that can go on.
+pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
+    let sides = sides.each_ref().map(|side| view::act::resolve(side, situation.act, situation.session.history()));
+    let [side, other] = sides.each_ref().map(|side| with_racks(situation, side, false));
+    let headline = match view::act::command_name(&situation.act.line) {
+        "isolate" => message!("narration-isolate", nodes = side),
+        _ => message!("narration-split", side, other),
+    };
+    let mut caption = Caption::new(Rank::Act, headline, message!("narration-split-text"), &[Controller]);
+    if let Some(controller) = situation.board.controllers.iter().find(|controller| controller.active) {
+        let is_cut_off = |node: &&String| sides[usize::from(sides[0].contains(&controller.node))].contains(node);
+        let has_side = sides.iter().any(|side| side.contains(&controller.node));
+        let brokers = situation.board.brokers.iter().filter(|broker| has_side && is_cut_off(&&broker.node));
+        let brokers = Vec::from_iter(brokers.map(|broker| broker.id));
+        caption.text.push(message!("narration-split-controller", node = controller.node, brokers));
+    }
+    caption
+}
+
+/// After a fault of whole racks, shows them and says how many partitions have no replica elsewhere.
+pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
+    use Command::*;
+    let racks = named_racks(situation);
+    let Some(image) = situation.cluster().metadata().filter(|_| racks.clone().next().is_some()) else { return };
+    caption.subjects.signs.push(Racks.name());
+    let is_isolated = view::act::command_name(&situation.act.line) == "isolate";
+    if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
+        return;
+    }
+    let brokers = Vec::from_iter(racks.clone().flat_map(|rack| rack.brokers.iter().copied()));
+    let partitions = image.partitions.iter().filter(|(id, registration)| {
+        let is_own = image.topic_name(id.topic).is_some_and(|topic| !is_internal(topic));
+        is_own && registration.replicas.iter().all(|replica| brokers.contains(&replica.0))
+    });
+    let partitions = partitions.count();
+    caption.text.push(message!("narration-rack-replicas", brokers, partitions));
+}

@@ -1,0 +1,71 @@
+//! Adds rates, disk space, recovery and backlogs to a board. A cluster that has none of these gets no new field.
+
+use replication::base::id::{BrokerId, NodeId};
+use simulation::bandwidth::{Resource, TransferKind, TransferStatus};
+use simulation::cluster::{Cluster, End};
+use simulation::ground_truth::GroundTruth;
+use simulation::world::World;
+
+use crate::backlog::{self, Follower, Forecast};
+use crate::board::{BandwidthView, Board, DiskView, RecoveryView, ResourceView};
+use crate::time::Clock;
+
+#[inline(never)]
+pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast>, clock: Clock) {
+    let cluster = &world.cluster;
+    let transfers = cluster.transfers();
+    for view in &mut board.brokers {
+        let broker = BrokerId(view.id);
+        view.bandwidth = bandwidth(cluster, broker, &transfers);
+        view.disk = disk(cluster, broker);
+        view.halted = has_halted(cluster, &world.truth, broker).then_some(true);
+        view.throttle = backlog::throttle(cluster, broker);
+        view.recovery = cluster.log_recovery(broker).map(|recovery| RecoveryView {
+            bytes: recovery.bytes,
+            bytes_left: recovery.bytes_left,
+            ends_at: clock.time(cluster.now + recovery.time_left),
+        });
+    }
+    let has_limits =
+        board.brokers.iter().any(|it| it.bandwidth.is_some() || it.disk.is_some() || it.throttle.is_some());
+    let Some(image) = cluster.metadata() else { return };
+    for partition in &mut board.partitions {
+        let Some(id) = cluster.partition_named(&partition.topic, partition.partition) else { continue };
+        let config = image.topic_config(id.topic);
+        if !has_limits && !config.has_retention_limit() && !config.has_segment_limit() {
+            continue;
+        }
+        for replica in &mut partition.replicas {
+            let broker = BrokerId(replica.broker);
+            replica.log_bytes = Some(cluster.log(broker, id).map_or(0, |log| log.size_in_bytes()));
+            replica.backlog = forecast.and_then(|_| Follower::of(cluster, id, broker)?.backlog(forecast, clock));
+        }
+    }
+}
+
+/// Whether a broker is down because its disk was full.
+pub fn has_halted(cluster: &Cluster, truth: &GroundTruth, broker: BrokerId) -> bool {
+    let node = NodeId::Broker(broker);
+    cluster.node(node).is_none() && truth.last_end(node) == Some(End::Halted)
+}
+
+/// `None` if the disk has no capacity.
+pub fn disk(cluster: &Cluster, broker: BrokerId) -> Option<DiskView> {
+    let disk = &cluster.slot(NodeId::Broker(broker))?.disk;
+    let capacity = disk.capacity?;
+    Some(DiskView { used: disk.used_bytes(), capacity, awaiting_deletion: disk.bytes_awaiting_deletion() })
+}
+
+fn bandwidth(cluster: &Cluster, broker: BrokerId, transfers: &[TransferStatus]) -> Option<BandwidthView> {
+    let limits = cluster.limits(broker);
+    let view = |resource| {
+        let rate =
+            |kind| transfers.iter().filter(|it| it.kind == kind && it.uses(broker, resource)).map(|it| it.rate).sum();
+        let [produce, replication, consume] =
+            [TransferKind::Produce, TransferKind::Replication, TransferKind::Consume].map(rate);
+        Some(ResourceView { limit: limits.of(resource)?, produce, replication, consume })
+    };
+    limits.network.or(limits.disk)?;
+    let [network_in, network_out, disk] = [Resource::NetworkIn, Resource::NetworkOut, Resource::Disk].map(view);
+    Some(BandwidthView { network_in, network_out, disk })
+}
