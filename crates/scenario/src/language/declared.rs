@@ -44,6 +44,8 @@ pub struct Declarations {
     pub quorum: Option<Box<DeclaredQuorum>>,
     /// The rack of each broker that has one.
     pub racks: Map<i32, String>,
+    /// How many brokers and connections the racks in the lines so far stand for.
+    pub rack_targets: usize,
     /// Some line has set a replication throttle, so verifying a reassignment may change the cluster.
     pub has_throttles: bool,
     /// Topics with their number of partitions.

@@ -20,6 +20,8 @@ pub const TOPICS: usize = 300;
 pub const PARTITIONS: i64 = 2_000;
 /// Partitions of all topics together.
 pub const PARTITIONS_TOGETHER: i64 = 2_000;
+/// Brokers and connections that the racks in all lines stand for. One `cut` between two racks can mean thousands.
+pub const RACK_TARGETS: usize = 20_000;
 /// Clients of a story.
 pub const CLIENTS: usize = 64;
 /// Records of one `produce`.

@@ -7,6 +7,7 @@ use replication::base::set::Set;
 use super::command::Group;
 use super::declared::Declarations;
 use super::error::{Code, StoryError, choices};
+use super::limits;
 use super::spec::{Presence, Spec};
 use super::token::Token;
 use super::value::{At, Kind, PURPOSES, node, quoted};
@@ -42,7 +43,7 @@ pub(super) fn expand(
     spec: &Spec,
     words: &[Token],
     line: u32,
-    declared: &Declarations,
+    declared: &mut Declarations,
 ) -> Result<Expansion, StoryError> {
     let mut expansion = Expansion { argument_lists: vec![Vec::new()], racks: Vec::new() };
     for word in words {
@@ -72,7 +73,7 @@ pub(super) fn expand(
 }
 
 struct Resolver<'a> {
-    declared: &'a Declarations,
+    declared: &'a mut Declarations,
     at: At,
     racks: &'a mut Vec<String>,
 }
@@ -92,7 +93,18 @@ impl Resolver<'_> {
         if !self.racks.contains(rack) {
             self.racks.push(rack.clone());
         }
-        Ok(racks.iter().filter(|(_, own)| *own == rack).map(|(id, _)| format!("b{id}")).collect())
+        let brokers = racks.iter().filter(|(_, own)| *own == rack).map(|(id, _)| format!("b{id}")).collect();
+        self.count_towards_limit(brokers)
+    }
+
+    fn count_towards_limit(&mut self, targets: Vec<String>) -> Result<Vec<String>, StoryError> {
+        self.declared.rack_targets += targets.len();
+        if self.declared.rack_targets <= limits::RACK_TARGETS {
+            return Ok(targets);
+        }
+        let expected =
+            format!("the racks of a story stand for at most {} brokers and connections", limits::RACK_TARGETS);
+        Err(StoryError::new(Code::OutOfBounds, self.at, "another rack", expected))
     }
 
     /// A list such as `rack=a,c1`. After a rack, a name that is no process is another rack: `rack=a,b`.
@@ -101,6 +113,9 @@ impl Resolver<'_> {
         for item in list.split(',') {
             let rack = strip_prefix(item).or((is_after_rack && node(item, self.declared).is_none()).then_some(item));
             is_after_rack = rack.is_some();
+            if !is_after_rack {
+                Kind::Side.read(item, self.at, self.declared)?;
+            }
             for name in rack.map_or_else(|| Ok(vec![item.into()]), |rack| self.brokers(rack))? {
                 if !names.contains(&name) {
                     names.push(name);
@@ -134,6 +149,6 @@ impl Resolver<'_> {
                 "both ends are the same broker",
             ));
         }
-        Ok(connections)
+        self.count_towards_limit(connections)
     }
 }

@@ -84,7 +84,8 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
     let mut words = Vec::new();
     while let Some(mut word) = rest.next().cloned() {
         // `acks = all` and `acks =all`.
-        let is_bare_key = word.key.is_none() && !word.quoted && known_key(&word.text).is_some();
+        let may_be_key = known_key(&word.text).is_some() || matches!(spec.extra, Extra::Plan);
+        let is_bare_key = word.key.is_none() && !word.quoted && may_be_key;
         let equals =
             rest.next_if(|next| is_bare_key && next.key.is_none() && !next.quoted && next.text.starts_with('='));
         if let Some(equals) = equals {
@@ -94,7 +95,11 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
         let expected = match &mut word.key {
             Some(key) => {
                 let known = known_key(key);
-                *key = known.map_or_else(|| with_hyphens(key), |(name, _)| name.into());
+                *key = match (known, spec.extra) {
+                    (Some((name, _)), _) => name.into(),
+                    (None, Extra::Plan) => value(with_hyphens(key), Expected::Argument(Kind::Partition), declared),
+                    (None, _) => with_hyphens(key),
+                };
                 known.map_or(Expected::Setting, |(_, expected)| expected)
             }
             None => {

@@ -30,6 +30,7 @@ fn a_line_means_the_same_as_its_plain_form() {
         ("slow b4>rack=eu-1a:fetch by=5ms", "slow b4>b1:fetch by=5ms\nslow b4>b2:fetch by=5ms"),
         ("heal rack=eu-1a", "heal b1\nheal b2"),
         ("heal", "heal all"),
+        ("reassign plan t-0 = 2, 4 throttle = 1 MB/s", "reassign plan t-0=2,4 throttle=1MB/s"),
         ("hold-replica rack=eu-1a t-0", "hold-replica b1 t-0\nhold-replica b2 t-0"),
         ("split c1,rack=eu-1a rack=c,shop", "split c1,b1,b2 b4,shop"),
         ("split B1, b2 b3", "split b1,b2 b3"),
@@ -64,6 +65,14 @@ fn an_error_names_the_word_and_what_was_expected() {
         let error = Story::parse(&format!("{SET_UP}{line}")).expect_err(line);
         assert_eq!((error.code, error.column), (code, column), "{error}");
         assert!(error.message().contains(message), "{error}");
+    }
+}
+
+#[test]
+fn racks_cannot_multiply_a_story_without_bound() {
+    let cluster = format!("cluster brokers=64 racks={}\n", ["a"; 64].join(","));
+    for lines in ["cut rack=a-rack=a\n".repeat(9_000), format!("crash {}", "rack=a ".repeat(20_000))] {
+        assert_eq!(Story::parse(&(cluster.clone() + &lines)).unwrap_err().code, Code::OutOfBounds);
     }
 }
 
