@@ -1,6 +1,6 @@
 //! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
 
-use replication::base::config::broker_setting_name;
+use replication::base::config::{DynamicBrokerConfig, broker_setting_name, has_cluster_default};
 use replication::base::id::NodeId;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
@@ -138,7 +138,10 @@ fn add_tool_arguments(
 fn add_flag_values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
-    for setting in flag.settings {
+    let rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
+    for setting in
+        flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)).chain(rates)
+    {
         let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };
         let text = [name, if flag.value.contains('=') { "=" } else { "" }].concat();
         match typed.contains('=') {

@@ -8,12 +8,12 @@ use crate::options::{MAX_ITEMS, Options};
 use crate::text::quoted;
 
 /// Kafka's other topic settings. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
-const UNMODELLED_TOPIC_SETTINGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level compression.type \
-    compression.zstd.level delete.retention.ms file.delete.delay.ms flush.ms follower.replication.throttled.replicas \
-    index.interval.bytes leader.replication.throttled.replicas local.retention.bytes local.retention.ms max.compaction.lag.ms \
-    message.timestamp.after.max.ms message.timestamp.before.max.ms message.timestamp.type min.cleanable.dirty.ratio \
-    min.compaction.lag.ms preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable \
-    retention.bytes retention.ms segment.bytes segment.index.bytes segment.jitter.ms segment.ms";
+const UNMODELLED_TOPIC_SETTINGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level \
+    compression.type compression.zstd.level delete.retention.ms file.delete.delay.ms flush.ms index.interval.bytes \
+    local.retention.bytes local.retention.ms max.compaction.lag.ms message.timestamp.after.max.ms \
+    message.timestamp.before.max.ms message.timestamp.type min.cleanable.dirty.ratio min.compaction.lag.ms \
+    preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable segment.index.bytes \
+    segment.jitter.ms";
 
 pub fn is_unmodelled_topic_setting(name: &str) -> bool {
     is_listed(UNMODELLED_TOPIC_SETTINGS, name)
@@ -37,7 +37,7 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
         Kind::GroupProtocol => &["classic", "consumer"],
         Kind::MigrationPolicy => &MigrationPolicy::NAMES,
         Kind::OffsetReset => &["earliest", "latest", "none"],
-        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text => &[],
+        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text | Kind::Replicas => &[],
     }
 }
 

@@ -51,6 +51,11 @@ impl From<Failure> for CommandError {
 }
 
 impl CommandLine {
+    /// `program` is a tool's name without a path, such as `kafka-topics`.
+    pub fn new(program: &str, args: Vec<String>) -> CommandLine {
+        CommandLine { program: program.into(), args }
+    }
+
     /// Reads a line with the shell's quoting. A prompt, a path and a wrapper such as `docker exec` may precede the tool. Returns
     /// `None` if the line does not call one of Kafka's tools, and otherwise also its text without prompt and comment.
     pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
@@ -86,6 +91,10 @@ impl CommandLine {
     /// Such as `kafka-topics`.
     pub fn program(&self) -> &str {
         &self.program
+    }
+
+    pub fn args(&self) -> &[String] {
+        &self.args
     }
 
     /// Checks the arguments without a cluster.

@@ -7,4 +7,5 @@ mod recorded;
 mod shell;
 mod story_lines;
 mod terminal;
+mod throttles;
 mod unrecorded;

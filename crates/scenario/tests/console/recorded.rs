@@ -1,4 +1,4 @@
-//! Whole sessions typed into the console: two recorded with Kafka's real tools, and the examples of the manual.
+//! Whole sessions typed into the console: three recorded with Kafka's real tools, and the examples of the manual.
 
 use crate::terminal::{Terminal, assert_contains};
 
@@ -62,6 +62,11 @@ fn the_tools_for_topics_print_what_the_real_ones_printed_and_fail_where_they_fai
 #[test]
 fn the_tools_for_groups_print_what_the_real_ones_printed_and_fail_where_they_failed() {
     replay(include_str!("kafka_groups_session.txt"), 40);
+}
+
+#[test]
+fn throttles_and_retention_print_what_the_real_tools_printed() {
+    replay(include_str!("kafka_throttles_session.txt"), 40);
 }
 
 #[test]

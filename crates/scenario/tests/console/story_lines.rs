@@ -43,7 +43,7 @@ fn a_line_prints_what_the_console_prints() {
 #[test]
 fn later_lines_can_name_what_a_tool_has_made_and_the_brokers_know_of_it() {
     let mut runner = run(&story(
-        "kafka-topics.sh --create --topic t --replica-assignment 1:2 --config retention.ms=1
+        "kafka-topics.sh --create --topic t --replica-assignment 1:2 --config flush.ms=1
         expect b1.t-0 role=leader
         produce t hello
         kafka-console-consumer.sh --topic t --from-beginning --max-messages 1
@@ -56,10 +56,7 @@ fn later_lines_can_name_what_a_tool_has_made_and_the_brokers_know_of_it() {
     .unwrap();
     let recorded = recording(&mut runner, false);
     assert_eq!(recorded.matches("> kafka-topics.sh --create").count(), 1);
-    assert_contains(
-        &recorded,
-        "retention.ms=1\n# Not modelled, so without effect here: retention.ms.\nCreated topic t.\n",
-    );
+    assert_contains(&recorded, "flush.ms=1\n# Not modelled, so without effect here: flush.ms.\nCreated topic t.\n");
 }
 
 /// Kafka's default is auto.create.topics.enable=true, with num.partitions=1.

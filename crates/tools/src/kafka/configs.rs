@@ -1,6 +1,9 @@
 //! kafka-configs, for topics and brokers. Source: ConfigCommand.
 
-use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig, broker_setting_name};
+use replication::base::config::{
+    BrokerConfig, ControllerConfig, DynamicBrokerConfig, TopicConfig, broker_setting_name, has_cluster_default,
+    topic_setting_name,
+};
 use replication::base::error_code::ErrorCode;
 
 use crate::context::{Context, Effect};
@@ -133,15 +136,24 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
                 "An entity-name or default entity must be specified with --alter of users, clients, brokers or ips",
             );
         }
-        _ => ("cluster".into(), cluster_settings(&changes(options, context)?, options, context)?),
+        Entities::Brokers(Some(id)) => {
+            let settings = cluster_settings(&changes(options, context)?, options, context)?;
+            if settings.0.iter().any(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)) {
+                return Err(Failure::not_modelled(
+                    "dynamic settings of a single broker other than its throttle rates (--entity-default sets them for all)",
+                ));
+            }
+            (format!("broker b{id}"), settings)
+        }
+        Entities::BrokerDefaults => {
+            ("cluster".into(), cluster_settings(&changes(options, context)?, options, context)?)
+        }
     };
     if settings.0.is_empty() {
         // A note has named the settings.
         return Err(Failure::refusal("No setting that the model has is left to change.").marked_not_modelled());
     }
-    if let Entities::Brokers(_) = entities {
-        return Err(Failure::not_modelled("dynamic settings of a single broker (--entity-default sets them for all)"));
-    }
+
     let text = context.request(&format!("config {target}{}", settings.story_words()))?;
     // The first line of a failure repeats the arguments, and a story line does not tell how they were typed.
     let with_arguments = |failure: String| heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
@@ -207,7 +219,11 @@ fn cluster_settings(given: &Properties, options: &Options<'_>, context: &mut Con
         let output = heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
         return Err(Failure::from(output).with_note(note.into()));
     }
-    let of_topic = |name: &str| TopicConfig::SETTINGS.iter().find(|setting| broker_setting_name(setting.name) == name);
-    let modelled = given.modelled(&|name| of_topic(name).is_some(), context).0.into_iter();
-    Ok(Properties(modelled.filter_map(|(name, value)| Some((of_topic(&name)?.name.into(), value))).collect()))
+    let is_modelled = |name: &str| {
+        let topic_name = topic_setting_name(name);
+        let is_topic_default = is_among(TopicConfig::SETTINGS, topic_name) && has_cluster_default(topic_name);
+        (is_topic_default && broker_setting_name(topic_name) == name) || is_among(DynamicBrokerConfig::SETTINGS, name)
+    };
+    let modelled = given.modelled(&is_modelled, context).0.into_iter();
+    Ok(Properties(modelled.map(|(name, value)| (topic_setting_name(&name).into(), value)).collect()))
 }

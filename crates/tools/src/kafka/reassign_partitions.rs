@@ -1,25 +1,32 @@
 //! kafka-reassign-partitions. Source: ReassignPartitionsCommand.
 
+use replication::base::config::ConfigResource;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::BrokerId;
+use replication::message::admin::AlterConfigsRequest;
 use simulation::cluster::Cluster;
 
 use super::json_file::{self, Format};
 use super::metadata;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
+use crate::host::SECOND;
 use crate::json::Json;
 use crate::options::{
-    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled,
+    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, cannot_parse, flag,
+    switch, unmodelled,
 };
 use crate::printed::reassignment::{self, Plan};
-use crate::printed::{PartitionName, Tool, forwarding, topics};
+use crate::printed::{PartitionName, Tool, admin, forwarding, throttle, topics};
 use crate::properties::is_listed;
-use crate::text::{duplicates, is_name_char, to_strings};
+use crate::text::{duplicates, is_name_char, quoted, to_strings};
 use crate::{Effect, printed};
 
 const PLAN_FILE: &str = "reassignment-json-file";
 const TOPICS_FILE: &str = "topics-to-move-json-file";
+
+/// How long the Admin client looks for a broker: `default.api.timeout.ms`.
+const API_TIMEOUT: u64 = 60 * SECOND;
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-reassign-partitions",
@@ -35,9 +42,13 @@ pub static TOOL: KafkaTool = KafkaTool {
         flag("broker-list", "1,2,3", "The brokers that a proposed plan uses"),
         switch("additional", "Start although other moves are in progress"),
         switch("disallow-replication-factor-change", "Refuse a move that changes the number of copies"),
-        switch("preserve-throttles", "Skip the clearing of throttles"),
+        flag(
+            "throttle",
+            "BYTES",
+            "With --execute: bytes per second that each broker may copy; --additional changes it",
+        ),
+        switch("preserve-throttles", "With --verify and --cancel: keep the throttles"),
         unmodelled("disable-rack-aware", ""),
-        unmodelled("throttle", "BYTES"),
         unmodelled("replica-alter-log-dirs-throttle", "BYTES"),
         unmodelled("timeout", "MS"),
         BOOTSTRAP_SERVER,
@@ -184,7 +195,19 @@ fn check_plan(plan: &Plan) -> Outcome {
     }
 }
 
+/// The value of `--throttle`. A negative one means none.
+fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
+    let Some(text) = options.get("throttle") else { return Ok(None) };
+    let rate = text.parse::<i64>().map_err(|_| {
+        let note = "--throttle takes a whole number of bytes per second, such as 10000000 for 10 MB/s.";
+        let cause = Failure::number_format(text).wrapped_in("joptsimple.internal.ReflectionException");
+        cannot_parse("throttle", text, &cause).with_note(note.into())
+    })?;
+    Ok(u64::try_from(rate).ok())
+}
+
 fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let rate = throttle_rate(options)?;
     check_plan(plan)?;
     let moves =
         String::from_iter(plan.iter().map(|(name, brokers)| format!(" {name}={}", to_strings(brokers).join(","))));
@@ -193,7 +216,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     if options.has("disallow-replication-factor-change") {
         line += " allow-replication-factor-change=false";
     }
-    context.announce_request(&line)?;
+    context.announce_request(&rate.map_or(line.clone(), |rate| format!("{line} throttle={rate}B/s")))?;
 
     let cluster = context.cluster();
     plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
@@ -207,24 +230,82 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     }
     // A request that the tool never sends takes no step, so it could not be undone. It stays out of the story.
     let targets = plan.iter().flat_map(|(_, brokers)| brokers).copied().map(BrokerId);
-    match reassignment::refused(cluster, targets, additional) {
-        Some(refusal) => Err(refusal.into()),
-        None => context.finish_with_request(&line),
+    if let Some(refusal) = reassignment::refused(cluster, targets, additional) {
+        return Err(refusal.into());
     }
+    // Without a controller the tool times out before it gets to the throttle.
+    let Some(rate) = rate.filter(|_| forwarding::reaches_controller(cluster, None)) else {
+        return context.finish_with_request(&line);
+    };
+    let heading = admin::current_assignment(plan.iter().map(|(name, _)| name.named()), cluster);
+    context.stdout(&(heading + throttle::VERIFY_WARNING));
+    set_throttle(plan, rate, context)?;
+    // The request's output begins with the current assignment, which is printed already.
+    let rest = |text: String| text.split_once("rollback\n").map_or(&*text, |(_, rest)| rest).to_string();
+    let text = context.request(&line)?;
+    context.finish(text.map(rest).map_err(rest))
+}
+
+/// Fails after a minute if a source broker is down. The other changes stay in effect then, as in Kafka (KAFKA-13392).
+fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
+    let requests = throttle::set_requests(context.cluster(), plan, rate);
+    if alter_reachable(requests, context)? {
+        context.stdout(&throttle::confirmation(rate));
+        return Ok(());
+    }
+    context.sleep(API_TIMEOUT)?;
+    let note = "The move has not started: the tool cannot set the throttle on a broker that is down (KAFKA-13392). It has \
+                set it on the other brokers, so the same command without --throttle starts a throttled move.";
+    Err(Failure::from(reassignment::UNREACHABLE.to_string()).with_note(note.into()))
+}
+
+/// Sends the config changes that can be delivered, and returns whether that was all of them.
+fn alter_reachable(requests: Vec<AlterConfigsRequest>, context: &mut Context<'_>) -> Outcome<bool> {
+    let mut is_complete = true;
+    for request in requests {
+        let mut line = match &request.resource {
+            ConfigResource::Topic(topic) => format!("config topic {}", quoted(topic)),
+            ConfigResource::Broker(id) => format!("config broker {id}"),
+            ConfigResource::Cluster => "config cluster".into(),
+        };
+        for (name, value) in &request.configs {
+            line += &format!(" {name}={}", quoted(value.as_deref().unwrap_or_default()));
+        }
+        is_complete &= throttle::is_reachable(context.cluster(), &request) && context.request(&line)?.is_ok();
+    }
+    Ok(is_complete)
+}
+
+fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
+    let output = reassignment::clearing_output(context.cluster(), plan);
+    let mut requests = throttle::clear_requests(context.cluster(), plan);
+    // The tool does not get to the topics if a broker times out.
+    requests.retain(|request| output.is_ok() || matches!(request.resource, ConfigResource::Broker(_)));
+    let is_complete = alter_reachable(requests, context)?;
+    context.finish(match output {
+        Ok(text) if !is_complete => {
+            Err(text.split_inclusive('\n').take(1).chain([reassignment::UNREACHABLE]).collect())
+        }
+        output => output,
+    })
 }
 
 fn verify(plan: Vec<(PartitionName, Vec<i32>)>, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
-    if !clears_throttles {
-        context.announce(Effect::Query(None))?;
-        if forwarding::reaches_controller(context.cluster(), None) {
-            return context.finish(Ok(reassignment::status(context.cluster(), &plan)));
-        }
+    let tool = Tool::ReassignmentVerify(plan.clone());
+    context.announce(Effect::Query(clears_throttles.then(|| tool.clone())))?;
+    if !forwarding::reaches_controller(context.cluster(), None) {
+        return context.print(&tool);
     }
-    context.query(Tool::ReassignmentVerify(plan))
+    context.stdout(&reassignment::status(context.cluster(), &plan));
+    if clears_throttles && !reassignment::any_in_progress(context.cluster()) {
+        clear_throttles(&plan, context)?;
+    }
+    Ok(())
 }
 
+/// Unlike `--verify`, this clears the brokers' throttles even while other reassignments are in progress.
 fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let names = String::from_iter(plan.iter().map(|(name, _)| format!(" {name}")));
     context.finish_with_request(&format!("reassign cancel{names}"))?;
-    if clears_throttles { context.finish(reassignment::clear_throttles(context.cluster(), plan)) } else { Ok(()) }
+    if clears_throttles { clear_throttles(plan, context) } else { Ok(()) }
 }

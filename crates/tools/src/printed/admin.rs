@@ -16,7 +16,7 @@ use replication::message::admin::{
     ElectionType, NamedPartition, Placement,
 };
 use replication::message::application::{Answer, Command};
-use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
+use replication::message::reassignment::AlterPartitionReassignmentsRequest;
 use replication::message::{Request, Response};
 use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
@@ -93,10 +93,16 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => Vec::new(),
     };
     let command = command(request, &assigned, any_in_progress(before))?;
+    let is_for_fenced_broker =
+        matches!(request, Request::AlterConfigs(change) if !super::throttle::is_reachable(before, change));
     let failure = match answer {
         Some(Answer::Response(response)) => {
             let first = response.errors().into_iter().find(|(error, _)| error.is_error());
             first.map(|(error, message)| (error, message.unwrap_or(error.message()).to_string()))
+        }
+        Some(_) if is_for_fenced_broker => {
+            let text = "Timed out waiting for a node assignment. Call: incrementalAlterConfigs";
+            Some((ErrorCode::RequestTimedOut, text.into()))
         }
         Some(_) => Some((ErrorCode::RequestTimedOut, timed_out(request))),
         None => None,
@@ -106,7 +112,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => None,
     };
     let cause = match (answer, response) {
-        (Some(_), None) => cancelled(request),
+        (Some(_), None) if !is_for_fenced_broker => cancelled(request),
         _ => String::new(),
     };
     let mut failed = failure.is_some();
@@ -144,7 +150,8 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         },
         Request::AlterPartitionReassignments(request) => {
             let is_execute = is_execute(request);
-            let mut output = if is_execute { current_assignment(request, before) } else { String::new() };
+            let partitions = request.partitions.iter().map(|entry| entry.partition.clone());
+            let mut output = if is_execute { current_assignment(partitions, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
                     let result = reassigned(is_execute, &response.partitions);
@@ -179,6 +186,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
                 super::configs::error_heading(arguments) + &trace
             }
             (None, ConfigResource::Topic(topic)) => format!("Completed updating config for topic {topic}.\n"),
+            (None, ConfigResource::Broker(id)) => format!("Completed updating config for broker {}.\n", id.0),
             (None, ConfigResource::Cluster) => "Completed updating default config for brokers in the cluster.\n".into(),
         },
         Request::UnregisterBroker(request) => match failure {
@@ -349,14 +357,21 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
         ConfigResource::Topic(topic) => {
             let _ = write!(command, " --entity-type topics --entity-name {topic}");
         }
+        ConfigResource::Broker(id) => {
+            let _ = write!(command, " --entity-type brokers --entity-name {}", id.0);
+        }
         ConfigResource::Cluster => command += " --entity-type brokers --entity-default",
     }
     let joined = |items: &mut dyn Iterator<Item = String>| items.collect::<Vec<_>>().join(",");
     let named = |name: &str| match request.resource {
-        ConfigResource::Topic(_) => name.to_string(),
+        ConfigResource::Topic(_) | ConfigResource::Broker(_) => name.to_string(),
         ConfigResource::Cluster => broker_setting_name(name).to_string(),
     };
-    let set = request.configs.iter().filter_map(|(name, value)| Some(format!("{}={}", named(name), value.as_ref()?)));
+    let bracketed = |value: &str| if value.contains(',') { format!("[{value}]") } else { value.into() };
+    let set = request
+        .configs
+        .iter()
+        .filter_map(|(name, value)| Some(format!("{}={}", named(name), bracketed(value.as_ref()?))));
     let set = joined(&mut { set });
     let deleted = request.configs.iter().filter(|(_, value)| value.is_none());
     let deleted = joined(&mut deleted.map(|(name, _)| named(name)));
@@ -451,13 +466,13 @@ fn reassign_command(request: &AlterPartitionReassignmentsRequest, is_in_progress
     command
 }
 
-fn current_assignment(request: &AlterPartitionReassignmentsRequest, before: &Cluster) -> String {
-    let current = |entry: &ReassignablePartition| {
-        let NamedPartition { topic, partition } = &entry.partition;
-        let id = before.partition_named(topic, *partition)?;
-        Some((topic.clone(), *partition, before.registration(id)?.replicas.clone()))
+/// What `--execute` prints before it changes anything.
+pub fn current_assignment(partitions: impl Iterator<Item = NamedPartition>, before: &Cluster) -> String {
+    let current = |NamedPartition { topic, partition }| {
+        let id = before.partition_named(&topic, partition)?;
+        Some((topic, partition, before.registration(id)?.replicas.clone()))
     };
-    let mut current: Vec<_> = request.partitions.iter().filter_map(current).collect();
+    let mut current: Vec<_> = partitions.filter_map(current).collect();
     sort(&mut current);
     let current = current.iter().map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
     format!(

@@ -1,10 +1,14 @@
 //! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
 //!
-//! Differs: `--all` lists only the settings that the model has, and a single broker has no dynamic ones.
+//! Differs: `--all` lists only the settings that the model has, and the only dynamic ones of a single broker are its
+//! throttle rates.
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
-use replication::base::config::{BrokerConfig, ConfigResource, ProcessConfig, TopicConfig, broker_setting_name};
+use replication::base::config::{
+    BrokerConfig, ConfigResource, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig, broker_setting_name,
+    has_cluster_default,
+};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::map::Map;
@@ -15,6 +19,7 @@ use super::admin::execution_failure;
 use super::{Text, hash_order};
 
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
+const BROKER: &str = "DYNAMIC_BROKER_CONFIG";
 const CLUSTER: &str = "DYNAMIC_DEFAULT_BROKER_CONFIG";
 const STATIC: &str = "STATIC_BROKER_CONFIG";
 const DEFAULT: &str = "DEFAULT_CONFIG";
@@ -22,11 +27,8 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 const INTERNAL: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
 /// Set on internal topics only, each with its name at the broker and its default.
-const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 3] = [
-    ("cleanup.policy", "log.cleanup.policy", "delete"),
-    ("compression.type", "compression.type", "producer"),
-    ("segment.bytes", "log.segment.bytes", "1073741824"),
-];
+const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 2] =
+    [("cleanup.policy", "log.cleanup.policy", "delete"), ("compression.type", "compression.type", "producer")];
 
 /// The entities to describe. `None` stands for all of that type.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -89,8 +91,8 @@ fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
     for setting in TopicConfig::SETTINGS {
         let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
         if all || own.is_some() {
-            let default = (DEFAULT, broker_setting_name(setting.name), Some(setting.default));
-            section.add(&[(TOPIC, setting.name, own), cluster_wide(image, setting.name), default]);
+            let inherited = broker_levels(image, setting);
+            section.add_or(&[&[(TOPIC, setting.name, own)], &inherited[..]].concat(), setting.default);
         }
     }
     for (setting, synonym, default) in INTERNAL_TOPIC_SETTINGS {
@@ -102,14 +104,19 @@ fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
 }
 
 fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> String {
+    let mut section = Section::default();
+    for Setting { name, .. } in DynamicBrokerConfig::SETTINGS {
+        let (own, default) = (stored(image, ConfigResource::Broker(id), name), cluster_wide(image, name));
+        if own.is_some() || (all && default.2.is_some()) {
+            section.add(&[(BROKER, name, own), default]);
+        }
+    }
     let process = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.config.process);
     let (true, Some(ProcessConfig::Broker(config))) = (all, process) else {
-        return format!("Dynamic configs for broker {} are:\n", id.0);
+        return section.under(format!("Dynamic configs for broker {} are:\n", id.0));
     };
-    let mut section = Section::default();
-    for setting in TopicConfig::SETTINGS {
-        let default = (DEFAULT, broker_setting_name(setting.name), Some(setting.default));
-        section.add(&[cluster_wide(image, setting.name), default]);
+    for setting in TopicConfig::SETTINGS.iter().filter(|setting| has_cluster_default(setting.name)) {
+        section.add(&broker_levels(image, setting));
     }
     for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !INTERNAL.contains(&setting.name)) {
         let own = config.get(setting.name).filter(|value| value != setting.default);
@@ -121,9 +128,25 @@ fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> 
 
 fn defaults(image: &MetadataImage) -> String {
     let mut section = Section::default();
-    let synonyms = TopicConfig::SETTINGS.iter().map(|setting| cluster_wide(image, setting.name));
+    let synonyms = TopicConfig::SETTINGS
+        .iter()
+        .chain(DynamicBrokerConfig::SETTINGS)
+        .map(|setting| cluster_wide(image, setting.name));
     synonyms.filter(|(.., value)| value.is_some()).for_each(|synonym| section.add(&[synonym]));
     section.under("Default configs for brokers in the cluster are:\n".into())
+}
+
+/// The cluster-wide and the built-in default of a topic setting.
+fn broker_levels<'a>(image: &'a MetadataImage, setting: &'a Setting) -> [Synonym<'a>; 2] {
+    let cluster_default = cluster_wide(image, setting.name);
+    // The two times have their built-in default under another name, which Kafka lists only after a value in milliseconds.
+    let in_hours = |name| (DEFAULT, name, cluster_default.2.map(|_| "168"));
+    let built_in = match setting.name {
+        "retention.ms" => in_hours("log.retention.hours"),
+        "segment.ms" => in_hours("log.roll.hours"),
+        name => (DEFAULT, broker_setting_name(name), has_cluster_default(name).then_some(setting.default)),
+    };
+    [cluster_default, built_in]
 }
 
 fn cluster_wide<'a>(image: &'a MetadataImage, name: &'a str) -> Synonym<'a> {
@@ -139,10 +162,14 @@ fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) ->
 struct Section(Map<String, String>);
 
 impl Section {
-    /// The first level gives the name, the first that has a value gives the value.
     fn add(&mut self, levels: &[Synonym<'_>]) {
+        self.add_or(levels, "null");
+    }
+
+    /// The first level gives the name. The first that has a value gives the value, which is otherwise `fallback`.
+    fn add_or(&mut self, levels: &[Synonym<'_>], fallback: &str) {
         let (_, name, _) = levels[0];
-        let value = levels.iter().find_map(|(.., value)| *value).unwrap_or("null");
+        let value = levels.iter().find_map(|(.., value)| *value).unwrap_or(fallback);
         let set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
         let synonyms = set.collect::<Vec<_>>().join(", ");
         self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));

@@ -17,6 +17,12 @@ pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     names
 }
 
+/// A sort key for the settings of a topic, which Kafka keeps in one map of between 25 and 48 entries. Source: Config.entries.
+pub fn topic_setting_rank(name: &str) -> (usize, bool) {
+    // Only segment.bytes and retention.ms share a bucket, in this order.
+    (bucket(string_hash(name), 64), name == "retention.ms")
+}
+
 /// The iteration order of a `HashSet<String>`.
 pub fn string_set<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
     set(names, string_hash)

@@ -33,7 +33,7 @@ fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
     let is_listed =
         |partition: &TopicPartition| topics.is_empty() || topics.contains(&&*partition.topic.label(cluster));
     let replicas = cluster.partitions().into_iter().filter(is_listed).filter_map(|partition| {
-        let size: i64 = cluster.log(id, partition)?.batches().map(|batch| batch.size_in_bytes()).sum();
+        let size = cluster.log(id, partition)?.size_in_bytes();
         let name = partition_name(cluster, partition);
         Some(format!(r#"{{"partition":"{name}","size":{size},"offsetLag":0,"isFuture":false}}"#))
     });

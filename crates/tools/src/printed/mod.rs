@@ -28,6 +28,7 @@ mod log_line;
 pub mod offsets;
 pub mod raft;
 pub mod reassignment;
+pub mod throttle;
 pub mod topics;
 pub mod txn;
 

@@ -1,6 +1,6 @@
 //! `kafka-reassign-partitions`: what it prints when it starts, cancels, verifies and lists reassignments.
 //!
-//! A plan is what the tool reads from its JSON file. Not modelled: throttles, moves between the directories of one broker.
+//! A plan is what the tool reads from its JSON file. Not modelled: moves between the directories of one broker.
 //!
 //! Source: ReassignPartitionsCommand.
 
@@ -21,9 +21,9 @@ const EXISTING: &str = "Cannot execute because there is an existing partition as
                             and create a new partition assignment in addition to the existing one. The --additional flag can \
                             also be used to change the throttle by resubmitting the current reassignment.";
 
-/// Printed by `--verify` after a minute if it cannot reach a broker to clear its throttles.
+/// Printed after a minute if the tool cannot reach a broker to set or clear its throttle.
 /// Source: observed on 4.3.1.
-const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
+pub const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                            incrementalAlterConfigs\n\
                            java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Timed out waiting \
                            for a node assignment. Call: incrementalAlterConfigs\n\
@@ -89,7 +89,7 @@ pub fn any_in_progress(cluster: &Cluster) -> bool {
     image.is_some_and(|image| image.partitions.values().any(|partition| is_reassigning(partition)))
 }
 
-fn is_reassigning(partition: &PartitionRegistration) -> bool {
+pub(super) fn is_reassigning(partition: &PartitionRegistration) -> bool {
     !(partition.adding_replicas.is_empty() && partition.removing_replicas.is_empty())
 }
 
@@ -119,17 +119,20 @@ pub fn list(cluster: &Cluster) -> String {
 /// Partitions with their target replicas.
 pub type Plan = [(PartitionName, Vec<i32>)];
 
-/// `--verify`
+/// The output of `--verify`. Throttles are cleared only when no reassignment is in progress, of this plan or any other.
 pub fn verify(cluster: &Cluster, plan: &Plan) -> Text {
     let status = status(cluster, plan);
-    match clear_throttles(cluster, plan) {
+    if any_in_progress(cluster) {
+        return Ok(status);
+    }
+    match clearing_output(cluster, plan) {
         Ok(cleared) => Ok(status + &cleared),
         Err(failure) => Err(status + &failure),
     }
 }
 
 /// The first part of `--verify`.
-pub(crate) fn status(cluster: &Cluster, plan: &Plan) -> String {
+pub fn status(cluster: &Cluster, plan: &Plan) -> String {
     let mut plan: Vec<&(PartitionName, Vec<i32>)> = plan.iter().collect();
     sort(&mut plan);
     let mut out = String::from("Status of partition reassignment:\n");
@@ -154,17 +157,19 @@ pub(crate) fn status(cluster: &Cluster, plan: &Plan) -> String {
     out + "\n"
 }
 
-/// The end of `--verify` and `--cancel`. Throttles are cleared when no reassignment is under way, of this plan or any other.
-///
-/// Differs: a broker that is not there keeps the tool waiting for a minute (`default.api.timeout.ms`); here it says so at once.
-pub(crate) fn clear_throttles(cluster: &Cluster, plan: &Plan) -> Text {
-    if any_in_progress(cluster) {
-        return Ok(String::new());
-    }
+/// The tool does not know which brokers were sources, so it clears all live brokers and those of the plan.
+pub(super) fn brokers_to_clear(cluster: &Cluster, plan: &Plan) -> Vec<BrokerId> {
     let mut brokers = Set::from_iter(plan.iter().flat_map(|(_, target)| target).copied().map(BrokerId));
     let registered = cluster.metadata().into_iter().flat_map(|image| &image.brokers);
     brokers.extend(registered.filter(|(_, registered)| !registered.fenced).map(|(id, _)| *id));
-    let brokers = hash_order::broker_set(brokers);
+    hash_order::broker_set(brokers)
+}
+
+/// What `--verify` and `--cancel` print while they clear throttles.
+///
+/// Differs: a broker that is not there keeps the tool waiting for a minute (`default.api.timeout.ms`); here it says so at once.
+pub fn clearing_output(cluster: &Cluster, plan: &Plan) -> Text {
+    let brokers = brokers_to_clear(cluster, plan);
     let out = format!("Clearing broker-level throttles on broker{} {}\n", plural(brokers.len()), ids(&brokers));
     if brokers.iter().any(|id| !is_alive(cluster, *id)) {
         return Err(out + UNREACHABLE);

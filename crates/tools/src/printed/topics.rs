@@ -8,7 +8,7 @@
 
 use std::fmt::Write;
 
-use replication::base::config::ConfigResource;
+use replication::base::config::{ConfigResource, DynamicBrokerConfig};
 use replication::base::id::{BrokerId, NodeId, TopicId};
 use replication::base::map::Map;
 use replication::base::sort::sort_by_key;
@@ -19,6 +19,7 @@ use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::{Text, admin, forwarding, hash_order};
+use crate::properties::is_among;
 
 /// The arguments of `--describe`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -224,26 +225,16 @@ fn describe_partition(
     let _ = writeln!(out, "\tElr: {}\tLastKnownElr: {}", ids(&registration.elr), ids(&registration.last_known_elr));
 }
 
-/// In the order of Kafka's hash map of a topic's settings. Source: Config.entries, String.hashCode; observed on 4.3.1.
-static ORDER: [&str; 7] = [
-    "compression.type",
-    "min.insync.replicas",
-    "cleanup.policy",
-    "segment.bytes",
-    "flush.messages",
-    "max.message.bytes",
-    "unclean.leader.election.enable",
-];
-
 /// What is not Kafka's built-in default: the topic's own settings, and what the whole cluster has.
 fn configs(image: &MetadataImage, name: &str) -> String {
     let settings_of = |resource: ConfigResource| {
         image.configs.iter().filter(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (name, value))
     };
-    let mut configs: Map<_, _> = settings_of(ConfigResource::Cluster).collect();
+    let defaults = settings_of(ConfigResource::Cluster);
+    let mut configs: Map<_, _> = defaults.filter(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)).collect();
     configs.extend(settings_of(ConfigResource::Topic(name.into())));
     let mut configs: Vec<_> = configs.into_iter().collect();
-    sort_by_key(&mut configs, |(name, _)| ORDER.iter().position(|known| **known == ***name));
+    sort_by_key(&mut configs, |(name, _)| hash_order::topic_setting_rank(name));
     let printed: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
     printed.join(",")
 }
