@@ -11,6 +11,7 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
       Reads the output of Kafka's tools, from standard input if no file is named, and prints all answers or one.
       QUESTION is --health, --restart TARGET, --crash TARGET, --gone TARGET, --reassignment, --rolling-restart,
       --weak-spots, --controllers or --lag GROUP. TARGET is a broker's id, a rack's name, or rack:NAME.
+      --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, 3 for unknown, 2 for unusable input.`;
 
 /** The planner's own limit. It keeps a wrong file, or an endless pipe, from filling the memory. */
@@ -18,6 +19,7 @@ const MAX_MEBIBYTES = 64;
 
 const flag = { type: 'boolean' } as const;
 const list = { type: 'string', multiple: true } as const;
+const rate = { type: 'string' } as const;
 const options = {
   health: flag,
   'weak-spots': flag,
@@ -29,6 +31,9 @@ const options = {
   gone: list,
   lag: list,
   'ignore-topic': list,
+  bandwidth: rate,
+  'write-rate': rate,
+  throttle: rate,
   json: flag,
   full: flag,
 } satisfies Record<keyof PlanRequest, unknown>;

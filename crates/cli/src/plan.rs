@@ -19,6 +19,15 @@ pub struct Args {
     /// Leave out topics that match; * stands for any characters
     #[arg(long, value_name = "PATTERN")]
     ignore_topic: Vec<String>,
+    /// The network bandwidth of each broker, such as 125MB/s or 1Gbit/s
+    #[arg(long, value_name = "RATE")]
+    bandwidth: Option<String>,
+    /// What producers write to all topics together, such as 20MB/s, or to some: orders=15MB/s,payments=1MB/s
+    #[arg(long, value_name = "RATE")]
+    write_rate: Option<String>,
+    /// The replication throttle to try, in place of the pasted or suggested one
+    #[arg(long, value_name = "RATE")]
+    throttle: Option<String>,
     /// Print JSON, with all lists and commands in full
     #[arg(long)]
     json: bool,
@@ -70,6 +79,9 @@ pub fn run(args: Args) -> ExitCode {
     let Args {
         files,
         ignore_topic,
+        bandwidth,
+        write_rate,
+        throttle,
         json,
         full,
         health,
@@ -93,6 +105,9 @@ pub fn run(args: Args) -> ExitCode {
         gone,
         lag,
         ignore_topic,
+        bandwidth: bandwidth.unwrap_or_default(),
+        write_rate: write_rate.unwrap_or_default(),
+        throttle: throttle.unwrap_or_default(),
         json,
         full,
     };

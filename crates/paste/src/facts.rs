@@ -37,8 +37,12 @@ pub struct Facts {
     pub refused: BTreeSet<String>,
     /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
-    /// A plan has an entry in `log_dirs` other than "any".
-    pub plan_names_log_dirs: bool,
+    /// The lowest replication throttle among the brokers' settings, in bytes per second.
+    pub configured_throttle: Option<u64>,
+    /// The last throttle that a `kafka-reassign-partitions` command sets.
+    pub command_throttle: Option<u64>,
+    /// The sums of the BytesInPerSec metrics by topic. The key `None` has those for all topics.
+    pub write_rates: BTreeMap<Option<String>, u64>,
     /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
     /// The file that it gives to `--command-config`.
@@ -96,6 +100,7 @@ pub enum Form {
     Metrics,
     ConsumerGroups,
     HangingTransactions,
+    WriteRates,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -148,6 +153,8 @@ pub struct Row {
     pub removing: Option<Vec<i32>>,
     /// Where a reassignment plan puts the partition.
     pub target: Option<Vec<i32>>,
+    /// The plan's `log_dirs`, if one of them is not "any".
+    pub log_dirs: Vec<String>,
     /// Replicas that log lines name, which need not be all.
     pub mentioned: Vec<i32>,
     pub high_watermark: Option<i64>,
@@ -196,6 +203,11 @@ impl Facts {
     }
 
     pub(crate) fn set_default(&mut self, source: Source, name: String, value: String) {
+        if name.ends_with(".replication.throttled.rate") {
+            // Kafka's default, the largest long, is above what `rate::parse` accepts.
+            self.configured_throttle = self.configured_throttle.into_iter().chain(crate::rate::parse(&value)).min();
+            return;
+        }
         if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
             self.default_min_isr.entry(source).or_default().insert(min_isr.into());
         }
@@ -238,6 +250,7 @@ impl Facts {
             last_known_elr: winner.last_known_elr.or(loser.last_known_elr),
             adding: winner.adding.or(loser.adding),
             removing: winner.removing.or(loser.removing),
+            log_dirs: if winner.target.is_some() { winner.log_dirs } else { loser.log_dirs },
             target: winner.target.or(loser.target),
             mentioned: distinct(loser.mentioned.into_iter().chain(winner.mentioned)),
             high_watermark: winner.high_watermark.or(loser.high_watermark),

@@ -34,10 +34,7 @@ pub struct Layout {
     pub refused: BTreeSet<String>,
     /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
-    /// A plan has an entry in `log_dirs` other than "any".
-    pub plan_names_log_dirs: bool,
-    /// The replication throttle in bytes per second.
-    pub throttle: Option<i64>,
+    pub rates: Rates,
     pub quorum: Quorum,
     /// Their partitions need not be among those of `topics`.
     pub groups: BTreeMap<String, Group>,
@@ -46,6 +43,18 @@ pub struct Layout {
     pub bootstrap_server: Option<String>,
     pub command_config: Option<String>,
     pub notes: Vec<Note>,
+}
+
+/// The rates that decide how long copying takes, in bytes per second.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Rates {
+    /// The network bandwidth of each broker, as the user gives it.
+    pub bandwidth: Option<u64>,
+    /// The replication throttle that the user gives, and the one that the text shows.
+    pub chosen_throttle: Option<u64>,
+    pub pasted_throttle: Option<u64>,
+    /// Otherwise every partition's `write_rate` is 0.
+    pub knows_writes: bool,
 }
 
 /// What a verdict covers.
@@ -113,6 +122,8 @@ pub struct Topic {
     /// The topic is an invented example, because the text has none of its rows.
     pub made_up: bool,
     pub marked_for_deletion: bool,
+    /// Whether a replication throttle applies to some of its replicas. `None` if the text does not list its settings.
+    pub has_throttled_replicas: Option<bool>,
     pub settings: Settings,
     /// Sorted by number. Partitions that the text leaves out are absent.
     pub partitions: Vec<Partition>,
@@ -137,12 +148,18 @@ pub struct Partition {
     pub isr_unknown: bool,
     /// Where a pasted plan puts it.
     pub target: Option<Vec<i32>>,
+    /// The plan's log directory for each broker of `target`. Empty if it names none.
+    pub log_dirs: Vec<String>,
     /// The text has only the plan, so `replicas` is a copy of `target`.
     pub only_planned: bool,
     /// Late replicas that have caught up since the paste.
     pub caught_up: Vec<i32>,
     /// How much each broker's replica still has to copy, where the text shows it.
     pub backlog: BTreeMap<i32, Backlog>,
+    /// The size of the leader's log in bytes, or else of the largest one that the text shows.
+    pub size: Option<u64>,
+    /// The bytes per second that producers write to it.
+    pub write_rate: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

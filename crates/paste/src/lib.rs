@@ -9,6 +9,7 @@ pub mod facts;
 pub mod group;
 pub mod layout;
 pub mod limits;
+pub mod rate;
 mod read;
 mod resolve;
 pub mod words;

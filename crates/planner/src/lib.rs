@@ -2,12 +2,14 @@
 //!
 //! `model` runs the cluster, once for each plausible interpretation of the paste. `answers` drafts an answer on one
 //! interpretation, with
-//! `advice` that it has executed, and `verdict` combines the drafts. The command line ([`report`]) and the page
+//! `advice` that it has executed, and `verdict` combines the drafts. `copying` adds durations and throttles. The command
+//! line ([`report`]) and the page
 //! ([`overview`], [`view`]) both use [`Planner`], sentences included. [`loss`] searches for the faults that lose a record.
 
 pub mod advice;
 pub mod answer;
 mod answers;
+mod copying;
 pub mod loss;
 mod model;
 pub mod overview;
@@ -42,6 +44,7 @@ pub struct Planner {
     interpretations: Vec<(Interpretation, Cluster)>,
     /// The cluster with a quorum among its brokers, if the text names no controllers. See `verdict`.
     combined: OnceCell<Result<Cluster, String>>,
+    copying: copying::CopyCache,
 }
 
 /// The story of a pasted text, with what was read and guessed as comments.
@@ -74,7 +77,7 @@ impl Planner {
         let topics = (0..).zip(&layout.topics);
         let positions =
             topics.flat_map(|(at, topic)| (0..topic.partitions.len() as u32).map(move |n| (at, n))).collect();
-        Ok(Planner { layout, positions, interpretations, combined: OnceCell::new() })
+        Ok(Planner { layout, positions, interpretations, combined: OnceCell::new(), copying: Default::default() })
     }
 
     pub fn layout(&self) -> &Layout {

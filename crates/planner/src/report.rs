@@ -26,6 +26,10 @@ pub struct Request {
     pub gone: Vec<String>,
     pub lag: Vec<String>,
     pub ignore_topic: Vec<String>,
+    /// As in [`Choices`].
+    pub bandwidth: String,
+    pub write_rate: String,
+    pub throttle: String,
     pub json: bool,
     pub full: bool,
 }
@@ -81,7 +85,14 @@ impl Request {
         if asked.len() > 1 {
             return Err("Ask one question at a time, or none for all answers.".into());
         }
-        let planner = Planner::new(text, &Choices { ignored_topics: self.ignore_topic.clone(), ..Choices::default() })?;
+        let choices = Choices {
+            ignored_topics: self.ignore_topic.clone(),
+            bandwidth: self.bandwidth.clone(),
+            write_rate: self.write_rate.clone(),
+            throttle: self.throttle.clone(),
+            ..Choices::default()
+        };
+        let planner = Planner::new(text, &choices)?;
         let layout = planner.layout();
         let questions = if asked.is_empty() { planner.questions() } else { asked.clone() };
         let (mut answers, mut stdout) = (Vec::new(), String::new());

@@ -41,7 +41,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
             if is_valid { &mut topic.settings } else { &mut invalid }.insert(name.to_string(), value);
         }
         topic.settings.insert(MIN_ISR.into(), topic.min_isr.to_string());
-        unused.extend(own);
+        unused.extend(own.into_iter().filter(|(name, _)| !name.ends_with(".throttled.replicas")));
     }
     for name in CLUSTER_SETTINGS {
         let Some(value) = defaults.remove(name).map(|value| value.to_lowercase()) else { continue };

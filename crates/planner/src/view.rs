@@ -6,6 +6,7 @@ use paste::words::commas;
 use serde::Serialize;
 
 use crate::Planner;
+use crate::advice::Action;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
 
@@ -21,6 +22,8 @@ pub struct AnswerView {
     /// The story up to `begin`, and the lines that play the answer.
     pub setup: String,
     pub play: String,
+    /// Some step waits for data to be copied, so the page asks for the rates.
+    pub copies: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -67,6 +70,10 @@ impl AnswerView {
             text: format!("{answer:#}"),
             setup: answer.setup.clone(),
             play: answer.play.clone(),
+            copies: answer
+                .steps
+                .iter()
+                .any(|step| matches!(step.action, Some(Action::AwaitIsr { .. } | Action::AwaitMoves(_)))),
             answer: answer.clone(),
         }
     }

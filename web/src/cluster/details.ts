@@ -2,7 +2,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Finding, Note } from '../engine/plan';
+import type { Choices, Finding, Note } from '../engine/plan';
 import { download } from '../panel/download';
 import { clusterWords as words } from '../text/cluster';
 import { button, command } from './controls';
@@ -13,7 +13,7 @@ const COLLAPSED_PARTITIONS = 6;
 /** How many it lists when expanded. The saved text has all. */
 const EXPANDED_PARTITIONS = 200;
 
-export function details(model: ClusterModel, { overview, answer, text }: Result): TemplateResult {
+export function details(model: ClusterModel, { overview, answer, text, copies, input }: Result): TemplateResult {
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
   return html`<div class="details">
@@ -21,11 +21,20 @@ export function details(model: ClusterModel, { overview, answer, text }: Result)
       <h3>${answer.steps.length > 0 ? words.whatToDo : answer.outcome === 'ok' ? words.nothingToDo : words.noSteps}</h3>
       ${button(words.save, () => download(words.fileName, text, 'text/plain'), { variant: 'link' })}
     </div>
+    ${copies ? rates(model, input.choices) : nothing}
     <ol class="steps">
       ${answer.steps.map((step) => html`<li class=${step.loses.length > 0 ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : command(step.command)}</li>`)}
     </ol>
     ${findings(harmful)} ${notes(model, overview.notes)} ${findings(harmless)}
   </div>`;
+}
+
+/** Fields for the rates that decide how long copying takes. The planner parses what is typed. */
+function rates(model: ClusterModel, choices: Choices): TemplateResult {
+  const field = (name: keyof typeof words.rates) => html`<label><span class="quiet">${words.rates[name].label}</span>
+    <input spellcheck="false" autocapitalize="off" placeholder=${words.rates[name].example} .value=${choices[name]}
+      @change=${({ target }: Event) => model.choose(() => ({ [name]: (target as HTMLInputElement).value }))} /></label>`;
+  return html`<div class="rates">${field('bandwidth')} ${field('writeRate')} ${field('throttle')}</div>`;
 }
 
 function findings(all: Finding[]): TemplateResult | typeof nothing {

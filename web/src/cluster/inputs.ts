@@ -18,6 +18,9 @@ export const noChoices: Choices = {
   removedTopics: [],
   ignoredTopics: [],
   controllers: null,
+  bandwidth: '',
+  writeRate: '',
+  throttle: '',
 };
 
 export const starter: PlannerInput = {

@@ -23,13 +23,15 @@ export class ClusterPage {
     () => this.#draw(),
     (story) => this.#openOnStage(story, false),
   );
-  #store: Store | null = null;
+  readonly #store: Store;
+  #wasOpened = false;
   #saved: PlannerInput | null = null;
   /** Open the Share dialog once the story has opened, which closes this page. */
   #shareAfterOpening = false;
   #drawn: Result | null = null;
 
-  constructor(page: ShadowRoot) {
+  constructor(page: ShadowRoot, store: Store) {
+    this.#store = store;
     const host = page.querySelector('.cluster-page') as HTMLElement;
     this.#root = host.attachShadow({ mode: 'open' });
     this.#root.adoptedStyleSheets = [sheet(style)];
@@ -38,9 +40,9 @@ export class ClusterPage {
     void loadPlanner();
   }
 
-  open(store: Store, pasted: PastedContent | true): void {
-    const isFirst = this.#store === null;
-    this.#store = store;
+  open(pasted: PastedContent | true): void {
+    const isFirst = !this.#wasOpened;
+    this.#wasOpened = true;
     if (isFirst && this.#canUseStorage) this.#saved = saved();
     this.#draw();
     if (isFirst && pasted !== true && this.#saved !== null) this.#model.set({ undoStack: [this.#saved] });
@@ -51,7 +53,7 @@ export class ClusterPage {
 
   close(): void {
     this.#model.set({ builderOpen: false });
-    if (this.#shareAfterOpening) queueMicrotask(() => this.#store?.send({ want: 'share', open: true }));
+    if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ want: 'share', open: true }));
     this.#shareAfterOpening = false;
   }
 
@@ -61,12 +63,12 @@ export class ClusterPage {
 
   readonly #openOnStage = (text: string, share: boolean): void => {
     this.#shareAfterOpening = share;
-    this.#store?.send({ want: 'own-story', text, title: words.name });
+    this.#store.send({ want: 'own-story', text, title: words.name });
   };
 
   /** An embed leaves nothing in its host's storage. */
   get #canUseStorage(): boolean {
-    return this.#store !== null && this.#store.storage !== noStorage;
+    return this.#store.storage !== noStorage;
   }
 
   #working(): string {
@@ -82,11 +84,11 @@ export class ClusterPage {
   #draw(): void {
     const model = this.#model;
     const { result, draft, isBusy, builderOpen } = model.state;
-    const stageStory = this.#store?.read(({ story }) => (this.#store?.engine.isImported(story) ? story : null)) ?? null;
+    const stageStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
     const shown = draft === null ? result : null;
     // A cluster that was built by clicking has no text.
     const findLoss = () =>
-      this.#store?.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
+      this.#store.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>

@@ -16,7 +16,19 @@ racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Ar
 /**
  * Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
  */
-ignoredTopics: Array<string>, controllers: Controllers | null, };
+ignoredTopics: Array<string>, controllers: Controllers | null, 
+/**
+ * The network bandwidth of each broker as typed, such as `100MB/s`. This and the next two are empty if not given.
+ */
+bandwidth: string, 
+/**
+ * The rate of writes to all topics together, or a list such as `orders=20MB/s,payments=1MB/s`.
+ */
+writeRate: string, 
+/**
+ * The replication throttle for moves.
+ */
+throttle: string, };
 
 export type CaughtUp = { broker: number, 
 /**
@@ -28,7 +40,7 @@ export type NewTopic = { name: string, partitions: number, copies: number, };
 
 export type Controllers = { count: number, 
 /**
- * They run inside the first brokers.
+ * The controllers run inside the first brokers.
  */
 combined: boolean, };
 
@@ -78,7 +90,11 @@ text: string,
 /**
  * The story up to `begin`, and the lines that play the answer.
  */
-setup: string, play: string, };
+setup: string, play: string, 
+/**
+ * Some step waits for data to be copied, so the page asks for the rates.
+ */
+copies: boolean, };
 
 export type Columns = { shown: Array<Column>, 
 /**
@@ -92,11 +108,11 @@ export type Column = { name: string, topic: string, number: number,
  */
 description: string, 
 /**
- * By broker.
+ * The role of each broker's replica.
  */
 roles: { [key in number]: Role }, 
 /**
- * The position of the gravest finding about it.
+ * The position of the most severe finding about it.
  */
 finding: number | null, };
 
@@ -114,7 +130,7 @@ export type Answer = { question: string,
  */
 verdict: string, outcome: Outcome, tone: Tone, reason: string, 
 /**
- * The gravest first.
+ * The most severe first.
  */
 findings: Array<Finding>, 
 /**
@@ -146,7 +162,11 @@ export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-res
 /**
  * A broker's id, a rack's name, or `rack:` and a name.
  */
-restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, json: boolean, full: boolean, };
+restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, 
+/**
+ * As in [`Choices`].
+ */
+bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
 
 export type LossRequest = { source: LossSource, 
 /**

@@ -74,6 +74,11 @@ export const clusterWords = {
     'Not understood': 'not understood',
   } satisfies Partial<Record<NoteKind, string>>,
   whatToDo: 'What to do',
+  rates: {
+    bandwidth: { label: 'Bandwidth of a broker', example: 'e.g. 1 Gbit/s' },
+    writeRate: { label: 'Writes to all topics', example: 'e.g. 20 MB/s' },
+    throttle: { label: 'Throttle', example: 'e.g. 50 MB/s' },
+  },
   nothingToDo: 'Nothing to do',
   noSteps: 'No steps to offer',
   restInText: '… The saved text names all.',

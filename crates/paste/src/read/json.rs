@@ -141,10 +141,12 @@ impl Reader {
             } else {
                 self.facts.invalid_targets.remove(&name);
             }
-            let log_dirs = object.get("log_dirs").and_then(Value::as_array);
-            self.facts.plan_names_log_dirs |=
-                log_dirs.is_some_and(|all| all.iter().any(|directory| directory != "any"));
-            let row = Row { line: self.line, target: replicas, ..Row::default() };
+            let directories = object.get("log_dirs").and_then(Value::as_array).into_iter().flatten();
+            let mut log_dirs = Vec::from_iter(directories.map(|path| path.as_str().unwrap_or_default().to_string()));
+            if log_dirs.iter().all(|path| path == "any") {
+                log_dirs.clear();
+            }
+            let row = Row { line: self.line, target: replicas, log_dirs, ..Row::default() };
             self.facts.add_row(topic, partition, row);
             return Some(());
         }

@@ -1,13 +1,36 @@
-//! The partition metrics of kafka_exporter. Apart from the leader, their values are counts and not broker ids.
+//! Metrics: the partition metrics of kafka_exporter, and the brokers' rate of writes.
 
 use super::{Reader, values};
 use crate::facts::{Form, Row};
 
 impl Reader {
     pub(super) fn metric_line(&mut self, text: &str) -> bool {
-        text.strip_prefix("kafka_topic_partition").and_then(|rest| self.partition_metric(rest)).is_some()
+        let partition_metric = text.strip_prefix("kafka_topic_partition").and_then(|rest| self.partition_metric(rest));
+        partition_metric.or_else(|| self.write_rate(text)).is_some()
     }
 
+    /// The OneMinuteRate of BytesInPerSec, as kafka-jmx prints it with `--report-format properties` or as Prometheus has it.
+    /// Source: BrokerTopicMetrics.
+    fn write_rate(&mut self, text: &str) -> Option<()> {
+        let lower = text.to_ascii_lowercase();
+        let (before, _) = lower.split_once("bytesinpersec")?;
+        // ReplicationBytesInPerSec and ReassignmentBytesInPerSec are other metrics.
+        if before.ends_with(char::is_alphabetic) || !lower.contains("oneminuterate") {
+            return None;
+        }
+        let value = match text.rsplit_once('}') {
+            Some((_, rest)) => rest.split_whitespace().next(),
+            None => text.rsplit(['=', ' ', '\t']).next(),
+        };
+        let rate = crate::rate::parse(value?)?;
+        let topic = text.split_once("topic=").and_then(|(_, rest)| values::name(rest));
+        let sum = self.facts.write_rates.entry(topic.map(String::from)).or_default();
+        *sum = crate::rate::MAX_RATE.min(*sum + rate);
+        self.facts.forms.insert(Form::WriteRates);
+        Some(())
+    }
+
+    /// Apart from the leader, the values are counts and not broker ids.
     fn partition_metric(&mut self, text: &str) -> Option<()> {
         let (metric, rest) = text.split_once('{')?;
         let (labels, value) = rest.rsplit_once('}')?;

@@ -168,6 +168,9 @@ impl Reader {
         if let Some(found) = regex!(r#"--command-config[ =]+["']?([\w./~-]+)["']?(?: |$)"#).captures(text) {
             self.facts.command_config = Some(found[1].into());
         }
+        if let Some(found) = regex!(r"--throttle[ =]+(\d+)").captures(text) {
+            self.facts.command_throttle = crate::rate::parse(&found[1]);
+        }
         let topic = regex!(r"(?:--topic| -t|topic describe|describe topic|get partitions)[ =]+(\w[\w.-]*)");
         self.topic = topic.captures(text).map(|found| found[1].into());
         self.listing_options(text);
@@ -201,7 +204,13 @@ impl Reader {
             self.current_assignment_follows = true;
             return true;
         }
-        const WITHOUT_FACTS: [&str; 8] = [
+        if let Some(rate) = text.strip_prefix("The inter-broker throttle limit was set to ") {
+            self.facts.command_throttle = crate::rate::parse(rate);
+            return true;
+        }
+        const WITHOUT_FACTS: [&str; 10] = [
+            "Warning: You must run --verify",
+            "Successfully started partition reassignment",
             "Status of partition reassignment",
             "Proposed partition reassignment",
             "Current partition reassignments",
@@ -223,7 +232,8 @@ fn looks_like_row(text: &str) -> bool {
 }
 
 fn is_command(text: &str) -> bool {
-    const SIGNS: [&str; 10] = [
+    const SIGNS: [&str; 11] = [
+        "--throttle",
         "--describe",
         "--bootstrap-",
         "--zookeeper",

@@ -153,11 +153,13 @@ fn is_setting_name(word: &str) -> bool {
         && word.chars().all(values::is_name_character)
 }
 
-/// The settings in `a.b=1,c.d=2`. Of a value that is a list only the first item is kept; the model reads none of those.
+/// The settings in `a.b=1,c.d=2`. Of a value that is a list only the first item is kept.
 pub(super) fn pairs(text: &str) -> Vec<(String, String)> {
     let pairs = text.split([',', ' ', '\t']).filter_map(|pair| pair.split_once('='));
+    let first_item =
+        |value: &str| if value == "*" { "*".into() } else { values::name(value).unwrap_or_default().into() };
     pairs
         .filter(|(name, _)| is_setting_name(name))
-        .map(|(name, value)| (name.to_lowercase(), values::name(value).unwrap_or_default().into()))
+        .map(|(name, value)| (name.to_lowercase(), first_item(value)))
         .collect()
 }

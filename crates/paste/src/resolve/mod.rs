@@ -6,6 +6,7 @@ mod min_isr;
 mod partition;
 mod placement;
 mod quorum;
+mod rates;
 mod scope;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,21 +42,14 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let mut settings = facts.settings.clone();
     // These only shape the example topic.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
-    let rates = ["leader", "follower"].map(|side| settings.remove(&format!("{side}.replication.throttled.rate")));
     let layout = Layout {
         settings,
-        throttle: rates
-            .iter()
-            .flatten()
-            .filter_map(|rate| rate.parse().ok())
-            .filter(|rate| (1..i64::MAX).contains(rate))
-            .min(),
         version: facts.version,
         uses_zookeeper: facts.uses_zookeeper,
         producer: facts.producer.clone(),
         refused: facts.refused.clone(),
         invalid_targets: facts.invalid_targets.clone(),
-        plan_names_log_dirs: facts.plan_names_log_dirs,
+
         bootstrap_server: facts.bootstrap_server.clone(),
         command_config: facts.command_config.clone(),
         quorum: quorum::latest(facts),
@@ -81,6 +75,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     resolver.decide_quorum();
     resolver.decide_scope();
     resolver.size_internal_topics();
+    resolver.decide_rates()?;
     resolver.drop_ignored_topics();
     Ok(resolver.finish())
 }
@@ -214,8 +209,14 @@ impl Resolver<'_> {
         let is_added = self.choices.added_topics.iter().any(|added| added.name == name);
         let made_up = !is_added && self.facts.topics.get(name).is_none_or(|topic| topic.rows.is_empty());
         let marked_for_deletion = self.facts.topics.get(name).is_some_and(|topic| topic.marked_for_deletion);
+        let is_list = |(name, value): (&String, &String)| name.ends_with(".throttled.replicas") && !value.is_empty();
+        // A pasted command may have set a throttle after the settings were listed.
+        let shows_settings = self.facts.topics.get(name).is_some_and(|topic| topic.has_configs_column);
+        let is_unthrottled = shows_settings && self.facts.command_throttle.is_none();
+        let has_throttled_replicas = settings.iter().any(is_list).then_some(true).or(is_unthrottled.then_some(false));
         self.layout.topics.push(Topic {
             name: name.into(),
+            has_throttled_replicas,
             marked_for_deletion,
             min_isr: *possible_min_isr.start(),
             possible_min_isr,
@@ -290,6 +291,7 @@ impl Resolver<'_> {
             Form::Metrics => "kafka_exporter metrics",
             Form::ConsumerGroups => "kafka-consumer-groups output",
             Form::HangingTransactions => "hanging transactions",
+            Form::WriteRates => "rates of writes",
         });
         if !self.facts.forms.is_empty() {
             self.layout.note(Read, format!("The text has {}.", list(forms)));

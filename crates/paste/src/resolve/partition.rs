@@ -104,8 +104,12 @@ impl Resolver<'_> {
         if !observers.is_empty() {
             self.remark(Read, &name, "with observers, which stay outside the ISR by design.");
         }
+        let size = leader.and_then(|id| row.sizes.get(&id)).or(row.sizes.values().max());
         Some(Partition {
             number,
+            size: size.map(|size| size.unsigned_abs()),
+            write_rate: 0,
+            log_dirs: row.log_dirs.clone(),
             observers,
             offline: given(&row.offline),
             isr_unknown: row.isr.is_none() && row.isr_size.is_none(),

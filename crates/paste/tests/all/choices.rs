@@ -1,3 +1,5 @@
+//! Clusters that are built from the user's choices, and the size limits. A partition is written `name leader replicas isr elr`.
+
 use paste::choices::{Choices, NewTopic};
 use paste::{read, resolve};
 

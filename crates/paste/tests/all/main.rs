@@ -1,3 +1,5 @@
+//! The reader's integration tests, and the helpers that they share.
+
 mod choices;
 mod forms;
 mod groups;

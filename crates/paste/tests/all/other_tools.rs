@@ -1,4 +1,5 @@
 //! The layouts of other tools, client libraries and log lines, with invented values.
+//! An expected partition is written `name leader replicas isr elr`, with `-` for an empty list.
 
 use paste::layout::Backlog;
 

@@ -50,8 +50,8 @@ impl Planner {
         self.tool("broker-api-versions", "| grep 'id:'")
     }
 
-    /// The shell commands for an action, or `None` if it is manual work on a machine.
-    pub(super) fn command(&self, action: &Action) -> Option<String> {
+    /// The shell commands for an action, or `None` if it is manual work on a machine. `throttle` is for a reassignment.
+    pub(super) fn command(&self, action: &Action, throttle: Option<u64>) -> Option<String> {
         Some(match action {
             Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
             Action::Start(_) => START.into(),
@@ -74,13 +74,13 @@ impl Planner {
             Action::ElectPreferred(None) => {
                 self.tool("leader-election", "--election-type preferred --all-topic-partitions")
             }
-            Action::Reassign { moves, additional } => self.reassign(moves, &|first| match first && !additional {
-                true => "--execute",
-                false => "--execute --additional",
+            Action::Reassign { moves, additional } => self.reassign(moves, &|is_first| {
+                let throttle = throttle.map_or(String::new(), |rate| format!(" --throttle {rate}"));
+                format!("--execute{throttle}{}", if is_first && !additional { "" } else { " --additional" })
             }),
-            Action::AwaitMoves(moves) => self.reassign(moves, &|_| "--verify"),
+            Action::AwaitMoves(moves) => self.reassign(moves, &|_| "--verify".into()),
             // Without this option the tool goes on to ask every broker of the move, and times out if one is down.
-            Action::CancelMoves(moves) => self.reassign(moves, &|_| "--cancel --preserve-throttles"),
+            Action::CancelMoves(moves) => self.reassign(moves, &|_| "--cancel --preserve-throttles".into()),
             Action::Unregister(id) => self.tool("cluster unregister", &format!("--id {id}")),
             Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),
             Action::DisableUncleanElection(topics) => self.configure(topics, &format!("{UNCLEAN_ELECTION}=false")),
@@ -94,11 +94,25 @@ impl Planner {
         })
     }
 
+    pub(crate) fn alter_config(&self, entity_type: &str, name: &str, settings: &str) -> String {
+        self.tool(
+            "configs",
+            &format!("--alter --entity-type {entity_type} --entity-name {name} --add-config {settings}"),
+        )
+    }
+
     fn configure(&self, topics: &[usize], setting: &str) -> String {
-        lines(topics.iter().map(|topic| {
-            let name = &self.layout.topics[*topic].name;
-            self.tool("configs", &format!("--alter --entity-type topics --entity-name {name} --add-config {setting}"))
-        }))
+        lines(topics.iter().map(|topic| self.alter_config("topics", &self.layout.topics[*topic].name, setting)))
+    }
+
+    /// The log directories that the pasted plan gives to this move. `None` if it names none, or if they cannot be passed on: a path
+    /// has to be plain, because it is written into a shell command.
+    pub(crate) fn log_dirs(&self, planned: &Move) -> Option<&[String]> {
+        let pasted = self.pasted(planned.partition);
+        let is_plain =
+            |path: &String| !path.is_empty() && path.chars().all(|c| paste::is_name_character(c) || c == '/');
+        let fits = pasted.target.as_ref() == Some(&planned.target) && pasted.log_dirs.len() == planned.target.len();
+        (fits && pasted.log_dirs.iter().all(is_plain)).then_some(&pasted.log_dirs)
     }
 
     fn json_fields(&self, partition: usize) -> String {
@@ -118,10 +132,13 @@ impl Planner {
     }
 
     /// Writes the moves to a file and runs the tool on it. `options` is told whether this is the first such file.
-    fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> &'static str) -> String {
+    fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> String) -> String {
         lines(moves.chunks(PARTITIONS_PER_REQUEST).enumerate().map(|(number, chunk)| {
             let entry = |planned: &Move| {
-                format!(r#"{{{},"replicas":[{}]}}"#, self.json_fields(planned.partition), commas(&planned.target))
+                let log_dirs =
+                    self.log_dirs(planned).map(|paths| format!(r#","log_dirs":["{}"]"#, paths.join(r#"",""#)));
+                let (partition, replicas) = (self.json_fields(planned.partition), commas(&planned.target));
+                format!(r#"{{{partition},"replicas":[{replicas}]{}}}"#, log_dirs.unwrap_or_default())
             };
             let options = format!("--reassignment-json-file highwater-plan.json {}", options(number == 0));
             let (entries, run) = (commas(chunk.iter().map(entry)), self.tool("reassign-partitions", &options));

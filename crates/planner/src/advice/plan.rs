@@ -17,6 +17,8 @@ pub(crate) struct ExecutedStep {
     pub joined: Option<i32>,
     /// The action starts a broker while no controller is active.
     pub cannot_register: bool,
+    /// The cluster before the action, if that is a reassignment. Its throttle depends on it.
+    pub before: Option<Cluster>,
 }
 
 /// A step can only be added by executing it, so every plan is known to work on the model.
@@ -68,8 +70,9 @@ impl<'a> Plan<'a> {
         let started = action.started().filter(|id| self.layout.broker(*id).is_some());
         let joined = started.filter(|_| after.has_controller());
         let cannot_register = started.is_some() && joined.is_none();
-        self.cluster = after;
-        self.steps.push(Rc::new(ExecutedStep { action, impact, joined, cannot_register }));
+        let before = std::mem::replace(&mut self.cluster, after);
+        let before = matches!(action, Action::Reassign { .. }).then_some(before);
+        self.steps.push(Rc::new(ExecutedStep { action, impact, joined, cannot_register, before }));
         Ok(&self.steps[self.steps.len() - 1].impact)
     }
 

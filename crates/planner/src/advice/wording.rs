@@ -1,32 +1,57 @@
 //! The sentence of each executed action, with the harm that it does and how long it takes.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
-use paste::layout::Backlog;
-use paste::words::{self, agree, count, list};
+use paste::words::{self, agree, list};
 
 use super::{Action, Check, ExecutedStep, Move, Plan};
 use crate::Planner;
 use crate::answer::Step;
-
-/// For estimates, which state them. A paste tells neither the size of a record nor, without a throttle, the speed of copying.
-const RECORD_BYTES: i64 = 1_000;
-const BYTES_PER_SECOND: i64 = 10_000_000;
+use crate::copying::CopyAdvice;
 
 impl Planner {
-    pub(crate) fn steps_of(&self, plan: &Plan<'_>) -> Vec<Step> {
-        let mut steps = Vec::from_iter(plan.steps().iter().map(|executed| self.step(executed)));
-        let backlogs = plan.steps().iter().flat_map(|executed| self.backlogs(&executed.action));
-        if backlogs.into_iter().any(|(broker, partitions)| self.estimate(broker, &partitions).is_none()) {
+    /// The steps of a plan, followed by requests for what is missing to tell how long they take.
+    pub(crate) fn steps_of(&self, plan: &Plan<'_>) -> Result<Vec<Step>, String> {
+        let (mut steps, mut lacks_sizes, mut lacks_throttle) = (Vec::new(), false, false);
+        // The partitions whose move has a duration already, and the brokers that were started with an empty disk.
+        let (mut moved, mut replaced) = (BTreeSet::new(), BTreeSet::new());
+        for executed in plan.steps() {
+            let mut advice = CopyAdvice::default();
+            match (&executed.action, &executed.before) {
+                (Action::Reassign { moves, .. }, Some(before)) => {
+                    advice = self.advise_moves(before, moves)?;
+                    moved.extend(advice.partitions.iter().copied());
+                }
+                (Action::AwaitIsr { broker, partitions }, _) => {
+                    let mut partitions = partitions.clone();
+                    partitions.retain(|index| !(moved.contains(index) && self.pasted(*index).adding.contains(broker)));
+                    advice = self.advise_catch_up(*broker, &partitions, replaced.contains(broker))?;
+                }
+                (Action::Replace(broker), _) => drop(replaced.insert(*broker)),
+                _ => {}
+            }
+            (lacks_sizes, lacks_throttle) =
+                (lacks_sizes || advice.lacks_sizes, lacks_throttle || advice.lacks_throttle);
+            steps.push(self.step(executed, advice));
+        }
+        if lacks_sizes {
             let text = "How long the copying takes is unknown: the text has no offsets or sizes. Watch the follower's MaxLag \
                         metric, or add the output of this command to the paste.";
             steps.push(Step::lookup(text, self.tool("log-dirs", "--describe")));
         }
-        steps
+        if lacks_throttle {
+            let text = "The throttle is unknown. Add the output of this command to the paste.";
+            steps.push(Step::lookup(text, self.tool("configs", "--describe --entity-type brokers")));
+        }
+        Ok(steps)
     }
 
-    pub(crate) fn step(&self, ExecutedStep { action, impact, joined, cannot_register }: &ExecutedStep) -> Step {
-        let (mut text, mut command) = (self.instruction(action), self.command(action));
+    pub(crate) fn step(&self, executed: &ExecutedStep, advice: CopyAdvice) -> Step {
+        let ExecutedStep { action, impact, joined, cannot_register, .. } = executed;
+        let mut text = self.instruction(action) + &advice.forecast + &advice.instructions;
+        let own_command = self.command(action, advice.throttle_flag);
+        let mut command =
+            own_command.map(|own| String::from_iter(advice.commands.into_iter().map(|line| line + "\n")) + &own);
         // The next step was executed on a broker that had finished starting.
         if let Some((id, command)) = joined.zip(command.as_mut()) {
             text += " Repeat the last command until it lists the broker.";
@@ -35,9 +60,6 @@ impl Planner {
         // Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
         if *cannot_register {
             text += " Go on at once: while no controller is active, it exits after initial.broker.registration.timeout.ms, by default 60 s.";
-        }
-        for (broker, partitions) in self.backlogs(action).into_iter().take(3) {
-            text.extend(self.estimate(broker, &partitions));
         }
         if matches!(action, Action::ElectUnclean(_)) && !impact.lost.is_empty() {
             text += &format!(
@@ -91,9 +113,12 @@ impl Planner {
             Action::ElectPreferred(_) => "Move leadership back to the preferred replicas.".into(),
             Action::Reassign { moves, .. } => format!("Reassign {}.", moved(moves)),
             Action::AwaitMoves(moves) => format!(
-                "Repeat this until the {} completed; it then removes any throttle. Copying never ends if a throttle is below \
-                 the rate at which producers write.",
-                agree(moves.len(), "move is", "moves are")
+                "Repeat this until the {} completed; it then removes any throttle.{}",
+                agree(moves.len(), "move is", "moves are"),
+                match self.layout.rates.knows_writes {
+                    true => "",
+                    false => " Copying never ends if a throttle is below the rate at which producers write.",
+                }
             ),
             Action::CancelMoves(moves) => format!("Or, instead of waiting, cancel the move of {}.", moved(moves)),
             Action::Unregister(id) => format!("Remove broker {id} from the cluster."),
@@ -115,64 +140,5 @@ impl Planner {
                     .into()
             }
         }
-    }
-
-    /// By broker, the partitions that this action waits for and that the broker lacks already in the paste.
-    fn backlogs(&self, action: &Action) -> BTreeMap<i32, Vec<usize>> {
-        let mut backlogs: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
-        match action {
-            Action::AwaitIsr { broker, partitions } => {
-                for &index in partitions.iter().filter(|index| !self.pasted(**index).isr.contains(broker)) {
-                    backlogs.entry(*broker).or_default().push(index);
-                }
-            }
-            Action::AwaitMoves(moves) => {
-                for Move { partition, target } in moves {
-                    for id in target.iter().filter(|id| !self.pasted(*partition).replicas.contains(id)) {
-                        backlogs.entry(*id).or_default().push(*partition);
-                    }
-                }
-            }
-            _ => {}
-        }
-        backlogs
-    }
-
-    /// A sentence with a leading blank. `None` unless the backlog is known for all these partitions.
-    pub(crate) fn estimate(&self, broker: i32, partitions: &[usize]) -> Option<String> {
-        let (mut records, mut bytes) = (0i64, 0i64);
-        for index in partitions {
-            match self.pasted(*index).backlog.get(&broker)? {
-                Backlog::Records(more) => records = records.saturating_add(*more),
-                Backlog::Bytes(more) => bytes = bytes.saturating_add(*more),
-            }
-        }
-        let total = bytes.saturating_add(records.saturating_mul(RECORD_BYTES));
-        let lacks = match (records, bytes) {
-            (0, _) => size(bytes),
-            (_, 0) => format!("{} (taken as {} each)", count(records, "record"), size(RECORD_BYTES)),
-            _ => format!("about {}", size(total)),
-        };
-        let (rate, source) =
-            self.layout.throttle.map_or((BYTES_PER_SECOND, "an assumed"), |rate| (rate, "the throttle of"));
-        let time = match total / rate {
-            0 => "under a second".into(),
-            seconds @ ..120 => format!("about {seconds} s"),
-            seconds @ ..7_200 => format!("about {} min", seconds / 60),
-            seconds => format!("about {} h", seconds / 3_600),
-        };
-        Some(format!(
-            " Broker {broker} lacks {lacks}: {time} of fetching at {source} {}/s, longer while producers write.",
-            size(rate)
-        ))
-    }
-}
-
-fn size(bytes: i64) -> String {
-    let units = [(1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "kB")];
-    let (unit, name) = units.into_iter().find(|(unit, _)| bytes >= *unit).unwrap_or((1, "B"));
-    match bytes % unit * 10 / unit {
-        0 => format!("{} {name}", bytes / unit),
-        tenths => format!("{}.{tenths} {name}", bytes / unit),
     }
 }

@@ -13,7 +13,7 @@ use crate::story::Scene;
 use crate::verdict::Draft;
 
 impl Planner {
-    pub(crate) fn health(&self, cluster: &Cluster) -> Draft<'_> {
+    pub(crate) fn health(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Does everything work?");
         let problems = [
             (
@@ -45,7 +45,7 @@ impl Planner {
                 let reason = format!("{} {meaning}: {}.", self.list(partitions), self.cause(cluster, partitions));
                 answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
                 self.add_other_explanations(&mut answer, cluster, partitions);
-                self.add_catch_up_time(&mut answer, cluster, partitions);
+                self.add_catch_up_time(&mut answer, cluster, partitions)?;
             }
             None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
@@ -83,7 +83,7 @@ impl Planner {
                 "Every partition has a leader and all its copies.",
             ));
         }
-        Draft { scenes, ..Draft::with_plan(answer, plan) }
+        Ok(Draft { scenes, ..Draft::with_plan(answer, plan) })
     }
 
     /// The partitions whose state passes the test, except those of topics that are being deleted.
@@ -108,12 +108,16 @@ impl Planner {
     }
 
     /// Adds the catch-up time of the first lagging broker whose backlog is known. The steps give it for every broker.
-    fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
-        let mut late =
-            LaggingReplicas::of(cluster, partitions).0.into_iter().filter(|(broker, _)| cluster.runs(*broker));
-        if let Some(estimate) = late.find_map(|(broker, partitions)| self.estimate(broker, &partitions)) {
-            answer.add_sentence(estimate.trim_start());
+    fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) -> Result<(), String> {
+        let lagging = LaggingReplicas::of(cluster, partitions).0;
+        for (broker, partitions) in lagging.into_iter().filter(|(broker, _)| cluster.runs(*broker)) {
+            let advice = self.advise_catch_up(broker, &partitions, false)?;
+            if !advice.forecast.is_empty() {
+                answer.reason += &advice.forecast;
+                break;
+            }
         }
+        Ok(())
     }
 
     fn add_other_explanations(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {

@@ -55,6 +55,8 @@ impl Planner {
             return Ok(Draft::new(answer));
         }
 
+        let copying =
+            if new.is_empty() { self.advise_running_moves(cluster) } else { self.advise_moves(cluster, &new) }?;
         let mut plan = Plan::new(&self.layout, cluster);
         // The tool needs a controller, and refuses a plan that names a broker that is down.
         let mut causes = LaggingReplicas::default();
@@ -111,18 +113,23 @@ impl Planner {
         if finished.is_err() {
             return Ok(Draft::new(answer));
         }
-        if self.layout.plan_names_log_dirs {
-            answer.add_sentence(
-                "The plan names log directories. They are not checked, and the commands here leave them out: to keep them, \
-                 give the tool your own file.",
-            );
+        let stalls = copying.replaces_throttle || copying.never_ends;
+        if stalls && answer.tone != Tone::Bad {
+            let verdict = if copying.never_ends { "Not at this rate of writes." } else { "Not with this throttle." };
+            answer.conclude(Tone::Bad, verdict, copying.forecast.trim_start());
+        } else {
+            answer.reason += &copying.forecast;
         }
+        self.explain_log_dirs(&mut answer, &moves);
         let moved = Vec::from_iter(moves.iter().map(|planned| planned.partition));
         self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved);
         answer.add_finding(
             Tone::Good,
             "Finishes",
-            moved.iter().filter(|index| waiting.binary_search(index).is_err()).map(|index| self.name(*index)),
+            moved
+                .iter()
+                .filter(|index| !stalls && waiting.binary_search(index).is_err())
+                .map(|index| self.name(*index)),
         );
         if let Some(started) = started {
             self.add_cancellation(&mut answer, started, &moves);
@@ -137,8 +144,25 @@ impl Planner {
                 "A move ends when its new replicas are in the ISR.",
             ));
         }
+        if stalls {
+            // The story has neither sizes nor writes, so its move would finish.
+            scenes.clear();
+        }
         let rack_doubt = self.rack_doubt_after_moves(cluster, plan.cluster(), &moved);
         Ok(Draft { answer, plan: Some(plan), scenes, rack_doubt })
+    }
+
+    fn explain_log_dirs(&self, answer: &mut Answer, moves: &[Move]) {
+        let with_log_dirs =
+            Vec::from_iter(moves.iter().filter(|planned| !self.pasted(planned.partition).log_dirs.is_empty()));
+        if with_log_dirs.iter().any(|planned| self.log_dirs(planned).is_none()) {
+            answer.add_sentence(
+                "The plan names log directories. The commands here leave out those that are not one plain path for each \
+                 replica: to keep them, give the tool your own file.",
+            );
+        } else if !with_log_dirs.is_empty() {
+            answer.add_sentence("The plan names log directories. The commands keep them, but they are not checked.");
+        }
     }
 
     /// Heals only the replicas that the moves wait for, and adds them to `causes`: first the replicas that are being added, and
@@ -179,7 +203,7 @@ impl Planner {
         {
             return;
         }
-        let mut step = self.step(&started.steps()[started.steps().len() - 1]);
+        let mut step = self.step(&started.steps()[started.steps().len() - 1], Default::default());
         let place = |planned: &Move| {
             format!(
                 "{} on {}",
@@ -187,8 +211,10 @@ impl Planner {
                 commas(started.cluster().partition(planned.partition).replicas())
             )
         };
-        step.text +=
-            &format!(" That leaves {}. Moves that have finished are not undone.", list(running.iter().map(place)));
+        step.text += &format!(
+            " That leaves {}. Moves that have finished are not undone, and a throttle stays until --verify is run.",
+            list(running.iter().map(place))
+        );
         answer.steps.push(step);
     }
 }

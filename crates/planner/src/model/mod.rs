@@ -5,6 +5,7 @@
 //! [`quorum`], and a [`cluster::Cluster`] maps real brokers onto them.
 
 pub(crate) mod cluster;
+pub(crate) mod copy_run;
 mod engine_run;
 pub(crate) mod impact;
 pub(crate) mod interpretation;

@@ -76,7 +76,7 @@ impl Planner {
 
     fn draft(&self, question: &Question, cluster: &Cluster) -> Result<Draft<'_>, String> {
         match question {
-            Question::Health => Ok(self.health(cluster)),
+            Question::Health => self.health(cluster),
             Question::WeakSpots => Ok(self.weak_spots(cluster)),
             Question::WhatIf { target, fault } => self.what_if(cluster, target, *fault),
             Question::RollingRestart => self.rolling_restart(cluster),
@@ -132,7 +132,7 @@ impl Planner {
 
         answer.steps = self.lookup_step(lookups).into_iter().collect();
         let plan = chosen.and_then(|at| drafts[at].plan.as_ref());
-        answer.steps.extend(plan.into_iter().flat_map(|plan| self.steps_of(plan)));
+        answer.steps.extend(plan.map_or(Ok(Vec::new()), |plan| self.steps_of(plan))?);
         let further = drafts[chosen.unwrap_or(0)].answer.steps.iter();
         answer.steps.extend(further.filter(|step| step.action.is_none() || chosen.is_some()).cloned());
         Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })

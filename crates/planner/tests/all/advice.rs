@@ -6,7 +6,7 @@ use planner::answer::Outcome::{Harmful, Ok as Yes, Unknown};
 use planner::answer::{Answer, Fault, Outcome, Question};
 
 use crate::follow::Operator;
-use crate::{assert_mentions, found, planner, setup, what_if};
+use crate::{assert_mentions, partitions_labelled, planner, setup, what_if};
 
 pub fn input(name: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/advice/{name}.txt", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -74,7 +74,10 @@ fn the_minimum_comes_from_the_filter_the_owner_and_the_precedence() {
         for broker in [1, 2] {
             let answer = restart(name, broker);
             assert_verdict(&answer, Harmful, "Not yet.");
-            assert!(found(&answer, "Refuse acks=all").iter().all(|name| name.starts_with("invoices")), "{answer}");
+            assert!(
+                partitions_labelled(&answer, "Refuse acks=all").iter().all(|name| name.starts_with("invoices")),
+                "{answer}"
+            );
         }
     }
     let topics = pasted("05-setting-of-the-wrong-owner").overview().unwrap().topics;
@@ -115,7 +118,7 @@ fn the_topic_that_matters_may_be_the_301st() {
     for broker in [1, 2] {
         let answer = what_if(&cluster, broker, Fault::Stop);
         assert_verdict(&answer, Harmful, "Not yet.");
-        assert_eq!(found(&answer, "Refuse acks=all"), ["t300-0"]);
+        assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["t300-0"]);
     }
 }
 
@@ -166,7 +169,7 @@ fn any_member_of_a_leaderless_isr_may_lead() {
     for broker in [5, 7, 9] {
         let cluster = planner(&(input("13-start-any-isr-member") + "min.insync.replicas=1"));
         assert_mentions(&what_if(&cluster, broker, Fault::Stop), "Writable again: invoices-4");
-        assert!(found(&restart("13-start-any-isr-member", broker), "Still no leader").is_empty());
+        assert!(partitions_labelled(&restart("13-start-any-isr-member", broker), "Still no leader").is_empty());
     }
     assert_mentions(&ask("13-start-any-isr-member", Question::Health), "the controller is stuck");
 }
@@ -221,21 +224,27 @@ fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Elr:",
     );
     assert_verdict(&new.answer(&Question::Health).unwrap(), Yes, "Yes.");
-    assert_eq!(found(&new.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"), ["t-0"]);
+    assert_eq!(
+        partitions_labelled(&new.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"),
+        ["t-0"]
+    );
 }
 
 #[test]
 fn a_plan_that_leaves_weak_spots_is_warned_of() {
     let answer = ask("19-plan-makes-it-worse", Question::Reassignment);
     assert_verdict(&answer, Harmful, "It finishes, but leaves weak spots.");
-    assert_eq!(found(&answer, "All copies in one rack afterwards"), ["invoices-0"]);
-    assert_eq!(found(&answer, "min.insync.replicas needs every copy afterwards"), ["invoices-0"]);
-    assert_eq!(found(&answer, "A single copy afterwards"), ["invoices-1"]);
+    assert_eq!(partitions_labelled(&answer, "All copies in one rack afterwards"), ["invoices-0"]);
+    assert_eq!(partitions_labelled(&answer, "min.insync.replicas needs every copy afterwards"), ["invoices-0"]);
+    assert_eq!(partitions_labelled(&answer, "A single copy afterwards"), ["invoices-1"]);
 }
 
 #[test]
 fn weak_spots_include_the_present_isr_and_the_producer() {
-    assert_eq!(found(&ask("20-none-to-spare", Question::WeakSpots), "No copy to spare at present").len(), 2);
+    assert_eq!(
+        partitions_labelled(&ask("20-none-to-spare", Question::WeakSpots), "No copy to spare at present").len(),
+        2
+    );
     assert_mentions(
         &ask("28-producer-settings", Question::WeakSpots),
         "acks=1: one failure can lose an acknowledged record",
@@ -253,7 +262,7 @@ fn a_failed_log_directory_is_repaired_and_not_waited_for() {
 #[test]
 fn log_lines_metrics_and_controller_maps_are_read() {
     for (name, partition) in [("22-refused-roller-counts", "invoices-3"), ("23-refused-log-then-prose", "invoices-0")] {
-        assert_eq!(found(&ask(name, Question::Health), "Refuse acks=all"), [partition]);
+        assert_eq!(partitions_labelled(&ask(name, Question::Health), "Refuse acks=all"), [partition]);
     }
     assert!(rows("22-refused-roller-counts")[0].contains("Replicas: 4,"));
     assert!(rows("23-refused-log-then-prose")[0].ends_with("Isr: 6"));
@@ -282,7 +291,7 @@ fn groups_keep_their_idle_members_and_their_names() {
 fn advice_respects_a_running_move() {
     let cluster = pasted("27-a-move-is-running");
     let weak_spots = cluster.answer(&Question::WeakSpots).unwrap();
-    assert_mentions(&weak_spots, "--execute --additional\n");
+    assert_mentions(&weak_spots, " --additional\n");
     Operator::new(&setup(&cluster)).follow(&cluster, &weak_spots).unwrap();
     let mut operator = Operator::new(&(setup(&cluster) + "lose-disk b3\nsettle"));
     operator.follow(&cluster, &what_if(&cluster, 3, Fault::Gone)).unwrap();

@@ -3,7 +3,7 @@
 use planner::advice::Action;
 use planner::answer::{Answer, Fault, Question, Target};
 
-use crate::{assert_mentions, form, found, planner, what_if};
+use crate::{assert_mentions, form, partitions_labelled, planner, what_if};
 
 /// Broker 3 is late in orders-1 only.
 const CLUSTER: &str = "\
@@ -18,6 +18,7 @@ fn ask(text: &str, question: Question) -> Answer {
     planner(text).answer(&question).unwrap()
 }
 
+/// `CLUSTER` with a plan that moves one partition of orders to these replicas.
 fn plan(partition: i32, replicas: &str) -> String {
     format!(r#"{CLUSTER}{{"partitions":[{{"topic":"orders","partition":{partition},"replicas":[{replicas}]}}]}}"#)
 }
@@ -27,7 +28,7 @@ fn plan(partition: i32, replicas: &str) -> String {
 fn a_safe_restart_names_the_new_leader() {
     let answer = what_if(&planner(CLUSTER), 4, Fault::Stop);
     assert_eq!(answer.verdict, "Yes.");
-    assert_eq!(found(&answer, "Led by broker 3 instead"), ["orders-0"]);
+    assert_eq!(partitions_labelled(&answer, "Led by broker 3 instead"), ["orders-0"]);
 }
 
 /// Partition.appendRecordsToLeader refuses below min.insync.replicas.
@@ -35,7 +36,7 @@ fn a_safe_restart_names_the_new_leader() {
 fn a_restart_waits_for_the_late_replica() {
     let answer = what_if(&planner(CLUSTER), 2, Fault::Stop);
     assert_eq!(answer.verdict, "Not yet.");
-    assert_eq!(found(&answer, "Refuse acks=all"), ["orders-1"]);
+    assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["orders-1"]);
     assert_mentions(&answer, "Wait until broker 3 is in the ISR of orders-1.");
     assert_mentions(&answer, "How long the copying takes is unknown");
 }
@@ -55,26 +56,26 @@ fn a_crash_of_the_last_in_sync_replica_loses_records_only_without_an_eligible_on
         let row = format!("Topic: t Partition: 7 Leader: 1 Replicas: 1,2,3 Isr: 1 Elr: {elr}");
         what_if(&planner(&format!("min.insync.replicas=2\nk3:9092 (id: 3 rack: null)\n{row}")), 1, Fault::Crash)
     };
-    assert_eq!(found(&crash("3"), "Led by broker 3 instead"), ["t-7"]);
-    assert!(found(&crash("3"), "May lose acknowledged records").is_empty());
-    assert_eq!(found(&crash("N/A"), "No leader"), ["t-7"]);
-    assert_eq!(found(&crash("N/A"), "May lose acknowledged records"), ["t-7"]);
+    assert_eq!(partitions_labelled(&crash("3"), "Led by broker 3 instead"), ["t-7"]);
+    assert!(partitions_labelled(&crash("3"), "May lose acknowledged records").is_empty());
+    assert_eq!(partitions_labelled(&crash("N/A"), "No leader"), ["t-7"]);
+    assert_eq!(partitions_labelled(&crash("N/A"), "May lose acknowledged records"), ["t-7"]);
 }
 
 /// ReplicationControlManager.generateLeaderAndIsrUpdates elects uncleanly where the topic allows it.
 #[test]
 fn with_unclean_election_even_a_clean_stop_loses_records() {
     let text = form("18-shrink-log-line.txt") + "min.insync.replicas=1\n";
-    assert!(found(&what_if(&planner(&text), 0, Fault::Stop), "May lose acknowledged records").is_empty());
+    assert!(partitions_labelled(&what_if(&planner(&text), 0, Fault::Stop), "May lose acknowledged records").is_empty());
     let answer = what_if(&planner(&format!("{text}unclean.leader.election.enable=true")), 0, Fault::Stop);
-    assert_eq!(found(&answer, "May lose acknowledged records"), ["orders-0"]);
-    assert_eq!(found(&answer, "Led by broker 1 instead"), ["orders-0"]);
+    assert_eq!(partitions_labelled(&answer, "May lose acknowledged records"), ["orders-0"]);
+    assert_eq!(partitions_labelled(&answer, "Led by broker 1 instead"), ["orders-0"]);
 }
 
 #[test]
 fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place() {
     let answer = what_if(&planner(&form("11-3x-padded-missing-broker.txt")), 100, Fault::Gone);
-    assert_eq!(found(&answer, "No copy left"), ["walls-1"]);
+    assert_eq!(partitions_labelled(&answer, "No copy left"), ["walls-1"]);
     assert_mentions(
         &what_if(&planner(CLUSTER), 4, Fault::Gone),
         r#"{"topic":"orders","partition":0,"replicas":[3,1,2]}"#,
@@ -84,8 +85,8 @@ fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place()
 #[test]
 fn a_rack_fails_as_a_whole() {
     let fails = |rack: &str| ask(CLUSTER, Question::WhatIf { target: Target::Rack(rack.into()), fault: Fault::Crash });
-    assert_eq!(found(&fails("a"), "No leader"), ["orders-1"]);
-    assert_eq!(found(&fails("b"), "Refuse acks=all"), ["orders-0", "orders-2"]);
+    assert_eq!(partitions_labelled(&fails("a"), "No leader"), ["orders-1"]);
+    assert_eq!(partitions_labelled(&fails("b"), "Refuse acks=all"), ["orders-0", "orders-2"]);
 }
 
 /// ReplicationControlManager.handleBrokerUnfenced elects from the ISR only.
@@ -93,8 +94,8 @@ fn a_rack_fails_as_a_whole() {
 fn only_the_last_in_sync_replica_brings_an_offline_partition_back() {
     let cluster = planner("min.insync.replicas=1\nTopic: t Partition: 2 Leader: -1 Replicas: 1,3 Isr: 1");
     assert_eq!(cluster.answer(&Question::Health).unwrap().verdict, "No: 1 partition is offline.");
-    assert_eq!(found(&what_if(&cluster, 3, Fault::Stop), "Still no leader"), ["t-2"]);
-    assert_eq!(found(&what_if(&cluster, 1, Fault::Stop), "Writable again"), ["t-2"]);
+    assert_eq!(partitions_labelled(&what_if(&cluster, 3, Fault::Stop), "Still no leader"), ["t-2"]);
+    assert_eq!(partitions_labelled(&what_if(&cluster, 1, Fault::Stop), "Writable again"), ["t-2"]);
 }
 
 #[test]
@@ -115,7 +116,10 @@ fn a_rolling_restart_waits_where_it_must() {
 #[test]
 fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
     assert_eq!(ask(&plan(1, "1,3,4"), Question::Reassignment).verdict, "Yes.");
-    assert_eq!(found(&ask(&plan(1, "1,3"), Question::Reassignment), "Waiting for broker 3"), ["orders-1"]);
+    assert_eq!(
+        partitions_labelled(&ask(&plan(1, "1,3"), Question::Reassignment), "Waiting for broker 3"),
+        ["orders-1"]
+    );
     assert_eq!(ask(&form("20-reassignment-with-log-dirs.json"), Question::Reassignment).verdict, "Unknown.");
 }
 
@@ -135,14 +139,16 @@ fn a_known_backlog_gives_a_duration() {
         format!(r#"{{"broker":{id},"logDirs":[{{"partitions":[{{"partition":"orders-1","size":{size}}}]}}]}}"#)
     };
     let text = format!(
-        "{CLUSTER}follower.replication.throttled.rate=1000000\n{}\n{}",
+        "{}follower.replication.throttled.rate=1000000\n{}\n{}",
+        CLUSTER.replace("Configs: ", "Configs: follower.replication.throttled.replicas=*,"),
         dir(1, 900_000_000),
         dir(3, 300_000_000)
     );
-    assert_mentions(
-        &what_if(&planner(&text), 2, Fault::Stop),
-        "Broker 3 lacks 600 MB: about 10 min of fetching at the throttle of 1 MB/s",
-    );
+    // At exactly 1 MB/s it would be 10 min. A throttled fetcher also backs off for a second at a time.
+    let answer = what_if(&planner(&text), 2, Fault::Stop).to_string();
+    let sentence =
+        |minutes| format!("Broker 3 lacks 600 MB: about {minutes} min of fetching at the throttle of 1 MB/s");
+    assert!((10..=11).any(|minutes| answer.contains(&sentence(minutes))), "{answer}");
 }
 
 /// KIP-595: two of three voters are a majority, one is not.
@@ -216,17 +222,17 @@ fn weak_spots_need_no_failure() {
     };
     let text = [CLUSTER.into(), topic("single", 1, "1"), topic("near", 1, "1,2"), topic("tight", 2, "1,3")].concat();
     let answer = ask(&text, Question::WeakSpots);
-    assert_eq!(found(&answer, "A single copy"), ["single-0"]);
-    assert_eq!(found(&answer, "All copies in one rack"), ["near-0"]);
-    assert_eq!(found(&answer, "min.insync.replicas is 1"), ["near-0"]);
-    assert_eq!(found(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
+    assert_eq!(partitions_labelled(&answer, "A single copy"), ["single-0"]);
+    assert_eq!(partitions_labelled(&answer, "All copies in one rack"), ["near-0"]);
+    assert_eq!(partitions_labelled(&answer, "min.insync.replicas is 1"), ["near-0"]);
+    assert_eq!(partitions_labelled(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
     assert_eq!(ask(&CLUSTER.replace("Isr: 1,2 ", "Isr: 1,2,3 "), Question::WeakSpots).verdict, "None found.");
 }
 
 #[test]
 fn a_topic_that_is_being_deleted_needs_no_repair() {
     let deleted = "Topic:old Configs: MarkedForDeletion:true\nTopic: old Partition: 0 Leader: -1 Replicas: 1 Isr: 1";
-    assert!(found(&ask(&format!("{CLUSTER}{deleted}"), Question::Health), "No leader").is_empty());
+    assert!(partitions_labelled(&ask(&format!("{CLUSTER}{deleted}"), Question::Health), "No leader").is_empty());
 }
 
 #[test]
@@ -247,11 +253,15 @@ fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
 
 /// `--generate` writes "any" for each replica, which is the same as no `log_dirs` (ReassignPartitionsCommand.ANY_LOG_DIR).
 #[test]
-fn log_directories_of_a_plan_are_not_dropped_silently() {
-    for (third, is_told) in [("any", false), ("/data/b", true)] {
+fn log_directories_of_a_plan_are_kept_or_else_mentioned() {
+    for (third, is_told) in [("any", false), ("/data/b", true), ("/data/$(b)", true)] {
         let entry = format!(r#"1,2,4],"log_dirs":["any","any","{third}""#);
         let answer = ask(&plan(0, &entry), Question::Reassignment);
         assert_eq!(answer.reason.contains("The plan names log directories."), is_told, "{}", answer.reason);
+        assert_eq!(
+            format!("{answer:#}").contains(&format!(r#""log_dirs":["any","any","{third}"]"#)),
+            third == "/data/b"
+        );
     }
 }
 

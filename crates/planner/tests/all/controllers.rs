@@ -2,16 +2,18 @@
 
 use planner::answer::{Fault, Question, Target};
 
-use crate::{found, planner, run, what_if};
+use crate::{partitions_labelled, planner, run, what_if};
 
 const ROW: &str = "min.insync.replicas=1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
 
 const ALL_FETCH: &str = "MaxFollowerLag: 0\nMaxFollowerLagTimeMs: 120\n";
 
+/// A listing in which brokers 1 to `brokers` are alive.
 fn live(brokers: i32) -> String {
     (1..=brokers).map(|id| format!("k:9092 (id: {id} rack: null) -> (\n")).collect()
 }
 
+/// A paste with partition t-0 with this ISR, and the status of a quorum that the first voter leads.
 fn status(voters: &str, isr: &str) -> String {
     format!("{ROW}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n", voters.split(',').next().unwrap())
 }
@@ -52,6 +54,6 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
 #[test]
 fn nobody_replaces_a_leader_that_takes_the_majority_with_it() {
     let crash = |voters| what_if(&planner(&(status(voters, "1,2") + &live(2))), 1, Fault::Crash);
-    assert_eq!(found(&crash("1,2,3"), "No leader"), ["t-0"]);
-    assert_eq!(found(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);
+    assert_eq!(partitions_labelled(&crash("1,2,3"), "No leader"), ["t-0"]);
+    assert_eq!(partitions_labelled(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);
 }

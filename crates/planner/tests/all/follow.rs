@@ -45,6 +45,23 @@ impl Operator {
         })
     }
 
+    /// The standard output of one of Kafka's tools, which has to succeed.
+    pub fn output_of(&mut self, command: &str) -> String {
+        let output = self.runner.run_tool(command, &[]).unwrap();
+        assert_eq!(output.status, 0, "{command}: {}", output.printed());
+        output.stdout()
+    }
+
+    /// The model time.
+    pub fn seconds(&self) -> u64 {
+        self.cluster().now.0 / 1_000_000
+    }
+
+    /// The bytes that a broker lacks, in all partitions.
+    pub fn backlog(&self, broker: i32) -> u64 {
+        self.cluster().partitions().into_iter().map(|id| self.cluster().backlog(BrokerId(broker), id)).sum()
+    }
+
     fn cluster(&self) -> &Cluster {
         &self.runner.history.world().cluster
     }
@@ -163,7 +180,7 @@ impl Operator {
     }
 
     /// Runs the step's commands as they are printed, through the checks of Kafka's tools.
-    fn run_commands(&mut self, step: &Step) -> Result<(), String> {
+    pub fn run_commands(&mut self, step: &Step) -> Result<(), String> {
         let mut files = Vec::new();
         for line in step.command.iter().flat_map(|command| command.lines()) {
             if let Some((json, name)) = line.strip_prefix("echo '").and_then(|rest| rest.split_once("' > ")) {

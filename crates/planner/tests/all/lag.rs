@@ -6,6 +6,7 @@ use crate::{planner, run};
 
 const TITLES: &str = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
 
+/// The output of kafka-consumer-groups for t-0. `numbers` are its committed offset, log end offset and lag.
 fn described(numbers: &str) -> String {
     format!("{TITLES}\nfoo t 0 {numbers} app-1 /10.0.0.1 app\n")
 }

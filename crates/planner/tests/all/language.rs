@@ -32,7 +32,7 @@ fn mistakes_say_what_is_expected() {
         ("given partition t-0 replicas=1 isr=2", "expected replicas of this partition"),
         ("given partition t-0 replicas=1,2 isr=1 leader=2", "expected a member of the ISR, or none"),
         ("given partition t-0 replicas=1,2 elr=2", "expected replicas outside the ISR"),
-        ("given partition t-0 replicas=1\ngiven partition t-0 replicas=2", "every partition is given once"),
+        ("given partition t-0 replicas=1\ngiven partition t-0 replicas=2", "this partition has a given line already"),
         ("given partition t-0 replicas=1\nbegin", "expected restore after the given lines"),
         ("given topic t\nrestore", "a given topic needs at least one given partition"),
         ("topic t\nrestore", "it is allowed once, before begin and before any topic is created"),

@@ -38,6 +38,7 @@ fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     Some(faults.len())
 }
 
+/// The fewest faults that lose a record after this set-up, trying at most `faults` of the allowed kinds.
 #[track_caller]
 fn fewest(set_up: &str, faults: usize, allow: &[FaultKind]) -> Option<usize> {
     fewest_for(set_up, request(LossSource::SetUp, faults, allow))

@@ -1,7 +1,10 @@
+//! The planner's integration tests, and the helpers that they share.
+
 mod advice;
 mod answers;
 mod commands;
 mod controllers;
+mod copying;
 mod follow;
 
 mod lag;
@@ -21,6 +24,7 @@ use scenario::story::Story;
 
 const FORMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../paste/tests/forms");
 
+/// One of the sample texts of the `paste` crate.
 fn form(file: &str) -> String {
     std::fs::read_to_string(format!("{FORMS}/{file}")).unwrap()
 }
@@ -33,7 +37,8 @@ fn what_if(planner: &Planner, broker: i32, fault: Fault) -> Answer {
     planner.answer(&Question::WhatIf { target: Target::Broker(broker), fault }).unwrap()
 }
 
-fn found<'a>(answer: &'a Answer, label: &str) -> &'a [String] {
+/// The partitions of the finding with this label.
+fn partitions_labelled<'a>(answer: &'a Answer, label: &str) -> &'a [String] {
     answer.findings.iter().find(|finding| finding.label == label).map_or(&[], |finding| &finding.partitions)
 }
 
@@ -47,6 +52,7 @@ fn assert_mentions(answer: &Answer, words: &str) {
     assert!(format!("{answer:#}").contains(words), "expected: {words}\n{answer:#}");
 }
 
+/// Runs a story, which must succeed and violate no invariant.
 fn run(story: &str) -> Runner {
     let runner = Story::parse(story)
         .and_then(|story| scenario::runner::run(&story))

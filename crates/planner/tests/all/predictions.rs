@@ -8,34 +8,36 @@ use paste::words::commas;
 use planner::answer::{Answer, Fault, Question, Target};
 use simulation::digest::Digest;
 
-use crate::{found, planner, run};
+use crate::{partitions_labelled, planner, run};
 
 const SEEDS: u64 = 20;
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
+/// A paste with five brokers in three racks, one of which may be down, and two topics of up to three partitions.
 fn random_cluster(seed: u64) -> String {
     let mut draws = 0u64;
-    let mut below = |n: usize| {
+    let mut random_below = |n: usize| {
         draws += 1;
         (Digest::of(&(seed, draws)) >> 24) as usize % n
     };
-    let (down, has_elr) = (IDS.get(below(12)), below(2) == 0);
+    let (down, has_elr) = (IDS.get(random_below(12)), random_below(2) == 0);
     let node = |id: &i32| format!("k:9092 (id: {id} rack: r{} isFenced: {})\n", id % 3, Some(id) == down);
     let mut text: String = IDS.iter().map(node).collect();
     text += "LeaderId: 7\nMaxFollowerLag: 0\nCurrentVoters: [7]\n";
     for topic in ["a", "b"] {
-        let (copies, min_isr, unclean) = ([1usize, 2, 3, 3, 3, 4][below(6)], [1, 2, 2, 3][below(4)], below(4) == 0);
+        let (copies, min_isr, unclean) =
+            ([1usize, 2, 3, 3, 3, 4][random_below(6)], [1, 2, 2, 3][random_below(4)], random_below(4) == 0);
         text += &format!(
             "Topic: {topic} Configs: min.insync.replicas={min_isr},unclean.leader.election.enable={unclean}\n"
         );
         for number in 0..3 {
             let mut free = IDS.to_vec();
-            let replicas: Vec<i32> = (0..copies).map(|_| free.remove(below(free.len()))).collect();
+            let replicas: Vec<i32> = (0..copies).map(|_| free.remove(random_below(free.len()))).collect();
             let (isr, mut elr): (Vec<i32>, Vec<i32>) =
-                replicas.iter().partition(|id| Some(*id) != down && below(5) > 0);
+                replicas.iter().partition(|id| Some(*id) != down && random_below(5) > 0);
             if !isr.is_empty() {
                 elr.truncate(copies.min(min_isr).saturating_sub(isr.len()));
-                let (leader, elr) = (isr[below(isr.len())], if has_elr { commas(elr) } else { "N/A".into() });
+                let (leader, elr) = (isr[random_below(isr.len())], if has_elr { commas(elr) } else { "N/A".into() });
                 let (replicas, isr) = (commas(replicas), commas(isr));
                 text += &format!(
                     "Topic: {topic} Partition: {number} Leader: {leader} Replicas: {replicas} Isr: {isr} Elr: {elr}\n"
@@ -47,15 +49,16 @@ fn random_cluster(seed: u64) -> String {
 }
 
 /// Story lines that fail unless the partition is as the answer says.
-fn probe(answer: &Answer, topic: &Topic, before: &Partition) -> String {
+fn expectations_for(answer: &Answer, topic: &Topic, before: &Partition) -> String {
     let name = format!("{}-{}", topic.name, before.number);
-    let is = |label: &str| found(answer, label).contains(&name);
-    if is("No leader") {
+    let has_finding = |label: &str| partitions_labelled(answer, label).contains(&name);
+    if has_finding("No leader") {
         return format!("expect {name} leader=none\n");
     }
-    let leader = IDS.into_iter().find(|id| is(&format!("Led by broker {id} instead"))).or(before.leader).unwrap();
-    let records = if is("May lose acknowledged records") { 2 } else { 3 };
-    let error = if is("Refuse acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
+    let leader =
+        IDS.into_iter().find(|id| has_finding(&format!("Led by broker {id} instead"))).or(before.leader).unwrap();
+    let records = if has_finding("May lose acknowledged records") { 2 } else { 3 };
+    let error = if has_finding("Refuse acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
         "NOT_ENOUGH_REPLICAS"
     } else {
         "NONE"
@@ -81,8 +84,9 @@ fn outages_turn_out_as_predicted() {
                 .topics
                 .iter()
                 .flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
-            let probes: String = partitions.map(|(topic, before)| probe(&answer, topic, before)).collect();
-            run(&format!("{}{}run 1min\n{probes}", answer.setup, answer.play));
+            let expectations: String =
+                partitions.map(|(topic, before)| expectations_for(&answer, topic, before)).collect();
+            run(&format!("{}{}run 1min\n{expectations}", answer.setup, answer.play));
             labels.extend(answer.findings.into_iter().map(|finding| finding.label));
         }
     }
@@ -101,5 +105,5 @@ fn on_a_real_cluster_the_same_partitions_refuse_writes() {
     let refused = acts.iter().filter(|act| act["result"]["error"] == "NOT_ENOUGH_REPLICAS");
     let refused = Vec::from_iter(refused.filter_map(|act| act["partition"].as_str()));
     assert_eq!(refused.len(), 2);
-    assert_eq!(found(&crate::what_if(&planner(pasted), 2, Fault::Stop), "Refuse acks=all"), refused);
+    assert_eq!(partitions_labelled(&crate::what_if(&planner(pasted), 2, Fault::Stop), "Refuse acks=all"), refused);
 }

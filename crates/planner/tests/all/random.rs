@@ -5,6 +5,7 @@ use simulation::digest::Digest;
 
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
+/// A deterministic source of random numbers.
 pub struct Random {
     seed: u64,
     draws: u64,
@@ -15,22 +16,23 @@ impl Random {
         Random { seed, draws: 0 }
     }
 
-    pub fn below(&mut self, n: usize) -> usize {
+    pub fn next_below(&mut self, n: usize) -> usize {
         self.draws += 1;
         (Digest::of(&(self.seed, self.draws)) >> 24) as usize % n
     }
 
     pub fn one_in(&mut self, n: usize) -> bool {
-        self.below(n) == 0
+        self.next_below(n) == 0
     }
 
     pub fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
-        choices[self.below(choices.len())]
+        choices[self.next_below(choices.len())]
     }
 
+    /// `count` different elements in random order.
     pub fn distinct(&mut self, choices: &[i32], count: usize) -> Vec<i32> {
         let mut free = choices.to_vec();
-        (0..count.min(choices.len())).map(|_| free.remove(self.below(free.len()))).collect()
+        (0..count.min(choices.len())).map(|_| free.remove(self.next_below(free.len()))).collect()
     }
 }
 
@@ -62,6 +64,7 @@ pub struct RandomCluster {
     plan: Option<Vec<i32>>,
 }
 
+/// The parts that are left out of a paste.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Omissions {
     headers: bool,
@@ -87,7 +90,7 @@ impl RandomCluster {
         let count = random.pick(&[0, 0, 1, 1, 1, 2]);
         let mut down = random.distinct(&brokers, count);
         let running = Vec::from_iter(brokers.iter().copied().filter(|id| !down.contains(id)));
-        let voters = match random.below(3) {
+        let voters = match random.next_below(3) {
             0 => vec![7],
             _ if running.len() >= 2 && random.one_in(2) => {
                 let mut voters = random.distinct(&running, if down.is_empty() { 3 } else { 2 });

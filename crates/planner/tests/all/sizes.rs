@@ -5,7 +5,7 @@ use planner::Planner;
 use planner::answer::{Fault, Outcome, Question};
 
 use crate::random::Random;
-use crate::{found, planner, run, what_if};
+use crate::{partitions_labelled, planner, run, what_if};
 
 /// Ten partitions to a topic, with three copies.
 pub fn randomly_placed(partitions: usize, brokers: i32) -> String {
@@ -30,7 +30,7 @@ fn the_stage_gets_an_excerpt_with_the_affected_partitions() {
     let cluster = planner(&(randomly_placed(3_000, 256) + late));
     assert_eq!(what_if(&cluster, 252, Fault::Stop).outcome, Outcome::Ok);
     let answer = what_if(&cluster, 251, Fault::Stop);
-    assert_eq!(found(&answer, "Refuse acks=all"), ["zz-0"]);
+    assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["zz-0"]);
     assert!(answer.play.contains("This is an excerpt of your cluster"));
     run(&format!("{}{}expect zz-0 isr=250", answer.setup, answer.play));
     assert!(what_if(&planner(&answer.setup), 252, Fault::Stop).verdict.ends_with("shown only."));

@@ -1,0 +1,70 @@
+//! Reads rates as people and metrics write them, and prints amounts of bytes. KB, MB and GB are powers of ten.
+
+/// The highest rate that is read: 1 TB/s.
+pub(crate) const MAX_RATE: u64 = 1_000_000_000_000;
+
+/// Bytes per second, from `10MB/s`, `1.5 GiB/s`, `10 Gbit/s`, `1Gbps`, `1.2E7` or a plain number. Fractions of a byte are dropped.
+pub fn parse(text: &str) -> Option<u64> {
+    let text = String::from_iter(text.chars().filter(|c| !c.is_whitespace() && *c != '_'));
+    let (number, unit) = text.split_at(text.rfind(|c: char| c.is_ascii_digit())? + 1);
+    let (digits, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let fraction = fraction.get(..9).unwrap_or(fraction);
+    let bits = [whole, fraction].concat().parse::<u128>().ok()?.checked_mul(bits_per_unit(unit)?)?;
+    let rate = match exponent.parse::<i32>().ok()?.checked_sub(fraction.len() as i32)? {
+        exponent @ 0.. => bits.checked_mul(10u128.checked_pow(exponent.unsigned_abs())?)? / 8,
+        exponent => 10u128.checked_pow(exponent.unsigned_abs()).map_or(0, |divisor| bits / 8 / divisor),
+    };
+    u64::try_from(rate).ok().filter(|rate| *rate <= MAX_RATE)
+}
+
+fn bits_per_unit(unit: &str) -> Option<u128> {
+    let unit = ["/sec", "/s", "/S"].iter().find_map(|suffix| unit.strip_suffix(suffix)).unwrap_or(unit);
+    let lower = unit.to_ascii_lowercase();
+    let power = "kmgt".find(|prefix| lower.starts_with(prefix)).map_or(0, |index| index + 1);
+    let rest = &lower[power.min(1)..];
+    let (base, rest) = rest.strip_prefix('i').map_or((1_000u128, rest), |rest| (1_024, rest));
+    let bits = match rest {
+        "bit" | "bits" => 1,
+        "bps" if !unit.ends_with("Bps") => 1,
+        // `Gb` is a gigabit. `gb` is taken as a lazily typed GB.
+        "b" if unit.starts_with(['M', 'G']) && unit.ends_with('b') => 1,
+        "" | "b" | "bps" | "bytes" => 8,
+        _ => return None,
+    };
+    Some(base.pow(power as u32) * bits)
+}
+
+/// "1.5 MB", rounded down to one decimal.
+pub fn size(bytes: u64) -> String {
+    let units = [(1_000_000_000_000, "TB"), (1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "KB")];
+    let (unit, name) = units.into_iter().find(|(unit, _)| bytes >= *unit).unwrap_or((1, "B"));
+    match bytes % unit * 10 / unit {
+        0 => format!("{} {name}", bytes / unit),
+        tenths => format!("{}.{tenths} {name}", bytes / unit),
+    }
+}
+
+/// "1.5 MB/s".
+pub fn per_second(bytes: u64) -> String {
+    size(bytes) + "/s"
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn rates_are_read_in_common_notations() {
+        for (expected, texts) in [
+            (
+                Some(10_000_000),
+                &["10MB/s", " 10 mb/s ", "10M", "10000000", "10_000_000", "1.0E7", "0.01GB", "10MBps"][..],
+            ),
+            (Some(125_000_000), &["1Gbit/s", "1 Gbps", "1000 mbps", "1Gb/s"]),
+            (Some(1_572_864), &["1.5MiB/s"]),
+            (Some(0), &["0", "2.964393875E-314"]),
+            (None, &["", "fast", "-1MB/s", "1,5MB", "10 MB/min", "2TB/s", "1e99", "9é9", "1.é2345678901"]),
+        ] {
+            texts.iter().for_each(|text| assert_eq!(super::parse(text), expected, "{text}"));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! The bandwidth, the replication throttle and each partition's rate of writes, from the user's choices or else from the text.
+
+use std::collections::BTreeMap;
+
+use super::Resolver;
+use crate::layout::NoteKind::{Assumed, Read};
+use crate::layout::{Partition, Rates};
+use crate::rate::{self, per_second};
+use crate::words::count;
+
+/// Bytes per second by topic. The key `None` has the total of all topics.
+type WriteRates = BTreeMap<Option<String>, u64>;
+
+fn parse(what: &str, text: &str, min: u64) -> Result<u64, String> {
+    rate::parse(text).filter(|rate| *rate >= min).ok_or_else(|| {
+        format!(
+            "The {what} \"{:.40}\" is not valid; expected a rate from {min} B/s to 1 TB/s, such as 50MB/s.",
+            text.trim()
+        )
+    })
+}
+
+fn optional(what: &str, text: &str) -> Result<Option<u64>, String> {
+    (!text.trim().is_empty()).then(|| parse(what, text, 1)).transpose()
+}
+
+impl Resolver<'_> {
+    /// Fails if the user has typed something that is not a rate.
+    pub(super) fn decide_rates(&mut self) -> Result<(), String> {
+        let pasted_throttle = self.facts.configured_throttle.or(self.facts.command_throttle);
+        if let Some(rate) = pasted_throttle {
+            self.layout.note(Read, format!("The lowest replication throttle in the text is {}.", per_second(rate)));
+        }
+        let writes = self.write_rates()?;
+        self.layout.rates = Rates {
+            bandwidth: optional("bandwidth", &self.choices.bandwidth)?,
+            chosen_throttle: optional("throttle", &self.choices.throttle)?,
+            pasted_throttle,
+            knows_writes: !writes.is_empty(),
+        };
+        if !writes.is_empty() {
+            self.spread_writes(&writes);
+        }
+        Ok(())
+    }
+
+    fn write_rates(&mut self) -> Result<WriteRates, String> {
+        let mut rates = WriteRates::new();
+        for item in self.choices.write_rate.split(',').filter(|item| !item.trim().is_empty()) {
+            let (topic, text) = item.split_once('=').map_or((None, item), |(topic, text)| (Some(topic.trim()), text));
+            if let Some(topic) = topic.filter(|topic| !self.layout.has_topic(topic)) {
+                return Err(format!(
+                    "The rate of writes names the topic \"{topic:.60}\", which this cluster does not have."
+                ));
+            }
+            if rates.insert(topic.map(String::from), parse("rate of writes", text, 0)?).is_some() {
+                return Err(
+                    "The rate of writes has two values for the same topics. Write decimals with a point: 1.5MB/s."
+                        .into(),
+                );
+            }
+        }
+        if rates.is_empty() && !self.facts.write_rates.is_empty() {
+            self.layout
+                .note(Read, "The rate of writes is the sum of the BytesInPerSec lines, taken as one for each broker.");
+            rates.clone_from(&self.facts.write_rates);
+        }
+        if rates.values().sum::<u64>() > rate::MAX_RATE {
+            return Err(
+                "The rates of writes add up to more than 1 TB/s, which is the most that Highwater takes.".into()
+            );
+        }
+        Ok(rates)
+    }
+
+    /// A topic without a rate of its own shares what the named topics leave of the total.
+    fn spread_writes(&mut self, rates: &WriteRates) {
+        let (mut named, mut others) = (0u64, Vec::new());
+        for topic in &mut self.layout.topics {
+            match rates.get(&Some(topic.name.clone())) {
+                Some(&rate) => {
+                    named = named.saturating_add(rate);
+                    spread(rate, Vec::from_iter(&mut topic.partitions));
+                }
+                None if topic.name.starts_with("__") => {}
+                None => others.extend(&mut topic.partitions),
+            }
+        }
+        let rest = rates.get(&None).map_or(0, |total| total.saturating_sub(named));
+        let idle = match others.len() {
+            n @ 1.. if rest == 0 => format!(" That leaves {} without writes.", count(n, "partition")),
+            _ => String::new(),
+        };
+        spread(rest, others);
+        let total = per_second(named.saturating_add(rest));
+        let text =
+            format!("Producers write {total}, divided among partitions by their size if known, and else evenly.{idle}");
+        self.layout.note(Assumed, text);
+    }
+}
+
+fn spread(rate: u64, partitions: Vec<&mut Partition>) {
+    let sizes = partitions.iter().map(|partition| partition.size.map(u128::from));
+    let (total_size, count) = (sizes.sum::<Option<u128>>().filter(|total| *total > 0), partitions.len() as u64);
+    for partition in partitions {
+        partition.write_rate = match total_size.zip(partition.size) {
+            Some((total, size)) => (u128::from(rate) * u128::from(size) / total) as u64,
+            None => rate / count,
+        };
+    }
+}

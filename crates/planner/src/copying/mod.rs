@@ -1,0 +1,241 @@
+//! How long replicas take to copy their backlog, and which throttle suits a move.
+//!
+//! A [`Transfer`] adds up what each broker has to send and to receive. The busiest of those loads is run in the engine
+//! (`model/copy_run.rs`). `wording` turns the result into sentences, and `throttle` into advice with commands.
+
+mod throttle;
+mod wording;
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use paste::layout::Backlog;
+
+use crate::Planner;
+use crate::advice::Move;
+use crate::model::cluster::Cluster;
+use crate::model::copy_run::{CopyLoad, CopyRuns};
+use crate::model::sample::State;
+
+pub(crate) use throttle::CopyAdvice;
+
+/// Used where the text gives a backlog as offsets.
+const ASSUMED_RECORD_BYTES: u64 = 1_000;
+/// Used unless the user gives a bandwidth, or the writes show that the brokers have more.
+const ASSUMED_BANDWIDTH: u64 = 100_000_000;
+
+/// A broker's network is full duplex, and it has a throttle for each direction.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Direction {
+    Receiving,
+    Sending,
+}
+
+type Link = (i32, Direction);
+
+/// What all answers about one paste share.
+#[derive(Debug, Default)]
+pub(crate) struct CopyCache {
+    runs: CopyRuns,
+    /// The bytes per second that writes and their replication put on each link in the pasted state.
+    traffic: OnceCell<BTreeMap<Link, u64>>,
+}
+
+/// What a transfer puts on one link. The fields are those of [`CopyLoad`].
+#[derive(Clone, Copy, Debug, Default)]
+struct LinkLoad {
+    backlog: u64,
+    writes: u64,
+    in_sync_traffic: u64,
+}
+
+impl LinkLoad {
+    /// The rate that a throttle has to exceed for the backlog to shrink.
+    fn steady_rate(&self) -> u64 {
+        self.writes.saturating_add(self.in_sync_traffic)
+    }
+}
+
+/// Replicas that catch up at the same time.
+#[derive(Debug, Default)]
+pub(crate) struct Transfer {
+    loads: BTreeMap<Link, LinkLoad>,
+    partitions: Vec<usize>,
+    /// The known part of the backlog, and how many of its records were given as offsets.
+    bytes: u64,
+    records: u64,
+    has_unknown_size: bool,
+}
+
+/// The result of running a transfer's busiest link.
+#[derive(Clone, Copy, Debug)]
+struct Estimate {
+    link: Link,
+    load: CopyLoad,
+    progress: Progress,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Progress {
+    TakesSeconds(u64),
+    /// The backlog shrinks, but its size is not known.
+    UnknownDuration,
+    NeverEnds,
+}
+
+impl Transfer {
+    /// Adds one partition, which `leader` sends to `in_sync_followers` and to the receivers, each with its backlog if known.
+    fn add(
+        &mut self,
+        (partition, write_rate): (usize, u64),
+        leader: i32,
+        in_sync_followers: usize,
+        receivers: &[(i32, Option<Backlog>)],
+    ) {
+        if receivers.is_empty() {
+            return;
+        }
+        self.partitions.push(partition);
+        let sender = self.loads.entry((leader, Direction::Sending)).or_default();
+        sender.in_sync_traffic += write_rate * in_sync_followers as u64;
+        for &(receiver, backlog) in receivers {
+            let bytes = match backlog {
+                Some(Backlog::Bytes(bytes)) => bytes.unsigned_abs(),
+                Some(Backlog::Records(records)) => {
+                    self.records = self.records.saturating_add(records.unsigned_abs());
+                    records.unsigned_abs().saturating_mul(ASSUMED_RECORD_BYTES)
+                }
+                None => 0,
+            };
+            self.has_unknown_size |= backlog.is_none();
+            self.bytes = self.bytes.saturating_add(bytes);
+            for link in [(leader, Direction::Sending), (receiver, Direction::Receiving)] {
+                let load = self.loads.entry(link).or_default();
+                load.backlog = load.backlog.saturating_add(bytes);
+                load.writes += write_rate;
+            }
+        }
+    }
+}
+
+impl Planner {
+    /// What these moves copy, together with the moves that are running in `cluster`.
+    fn transfer_of_moves(&self, cluster: &Cluster, moves: &[Move]) -> Transfer {
+        let mut transfer = Transfer::default();
+        for (index, sources, destinations) in sources_and_destinations(cluster, moves) {
+            let (partition, pasted) = (cluster.partition(index), self.pasted(index));
+            let missing = destinations.into_iter().filter(|id| !partition.has(&partition.state.isr, *id));
+            let backlog = |id: i32| pasted.backlog.get(&id).copied().or(self.whole_log(index));
+            let receivers = Vec::from_iter(missing.map(|id| (id, backlog(id))));
+            let leader = partition.leader().or(sources.first().copied()).unwrap_or_default();
+            transfer.add((index, pasted.write_rate), leader, partition.state.isr.len().saturating_sub(1), &receivers);
+        }
+        transfer
+    }
+
+    /// What a broker has to copy of these partitions. Unless its disk `is_empty`, that is what it lacks in the paste.
+    fn transfer_to(&self, broker: i32, partitions: &[usize], is_empty: bool) -> Transfer {
+        let mut transfer = Transfer::default();
+        for &index in partitions.iter().filter(|index| is_empty || !self.pasted(**index).isr.contains(&broker)) {
+            let pasted = self.pasted(index);
+            let mut others =
+                pasted.leader.iter().chain(&pasted.isr).chain(&pasted.replicas).filter(|id| **id != broker);
+            let Some(&leader) = others.next() else { continue };
+            let in_sync_followers = pasted.isr.iter().filter(|id| ![broker, leader].contains(id)).count();
+            let known = pasted.backlog.get(&broker).copied().filter(|_| !is_empty);
+            let backlog = known.or(self.whole_log(index).filter(|_| is_empty || pasted.adding.contains(&broker)));
+            transfer.add((index, pasted.write_rate), leader, in_sync_followers, &[(broker, backlog)]);
+        }
+        transfer
+    }
+
+    fn whole_log(&self, partition: usize) -> Option<Backlog> {
+        self.pasted(partition).size.map(|size| Backlog::Bytes(size as i64))
+    }
+
+    fn traffic(&self) -> &BTreeMap<Link, u64> {
+        self.copying.traffic.get_or_init(|| {
+            let mut traffic = BTreeMap::new();
+            for partition in self.layout.topics.iter().flat_map(|topic| &topic.partitions) {
+                let Some(leader) = partition.leader.filter(|_| partition.write_rate > 0) else { continue };
+                let sent = partition.isr.iter().filter(|id| **id != leader).map(|_| (leader, Direction::Sending));
+                for link in partition.isr.iter().map(|id| (*id, Direction::Receiving)).chain(sent) {
+                    *traffic.entry(link).or_default() += partition.write_rate;
+                }
+            }
+            traffic
+        })
+    }
+
+    /// Of each broker, in each direction.
+    fn bandwidth(&self) -> u64 {
+        let busiest = self.traffic().values().copied().max().unwrap_or(0);
+        self.layout.rates.bandwidth.unwrap_or(ASSUMED_BANDWIDTH.max(two_digits(4 * busiest)))
+    }
+
+    /// The load of each link of a transfer, with the bandwidth that the broker's other partitions leave.
+    fn copy_loads(&self, transfer: &Transfer, throttle: Option<u64>) -> Vec<(Link, CopyLoad)> {
+        let total = self.bandwidth();
+        let with_limits = |(link, &LinkLoad { backlog, writes, in_sync_traffic }): (&Link, &LinkLoad)| {
+            let other_traffic = self.traffic().get(link).map_or(0, |all| all.saturating_sub(in_sync_traffic));
+            (
+                *link,
+                CopyLoad { backlog, writes, in_sync_traffic, throttle, bandwidth: total.saturating_sub(other_traffic) },
+            )
+        };
+        transfer.loads.iter().map(with_limits).collect()
+    }
+
+    /// Halfway between the rate that the copies need to keep up and the bandwidth that is left for them.
+    fn suggested_throttle(&self, transfer: &Transfer) -> u64 {
+        let needed = transfer.loads.values().map(LinkLoad::steady_rate).max().unwrap_or(0);
+        let available = self.copy_loads(transfer, None).iter().map(|(_, load)| load.bandwidth).min().unwrap_or(0);
+        // Kafka's tool asks for at least 1 KB/s.
+        two_digits(available.midpoint(needed).min(self.bandwidth())).max(1_000)
+    }
+
+    /// `None` if there is nothing to copy.
+    fn estimate(&self, transfer: &Transfer, throttle: Option<u64>) -> Result<Option<Estimate>, String> {
+        // This arithmetic only chooses the link to run: the one that is overloaded most, or else the one that is busy longest.
+        let loads = self.copy_loads(transfer, throttle).into_iter();
+        let busiest = loads.max_by_key(|(_, load)| {
+            let (needed, backlog) =
+                (load.writes + load.in_sync_traffic, if transfer.has_unknown_size { u64::MAX } else { load.backlog });
+            (needed.saturating_sub(load.limit() - 1), backlog / load.limit().saturating_sub(needed).max(1))
+        });
+        let Some((link, load)) = busiest else { return Ok(None) };
+        let progress = match transfer.has_unknown_size {
+            // A run could show the copy gaining here, but only because in-sync followers fall behind instead.
+            _ if load.writes + load.in_sync_traffic >= load.bandwidth => Progress::NeverEnds,
+            false => self.copying.runs.seconds(load)?.map_or(Progress::NeverEnds, Progress::TakesSeconds),
+            true if !self.layout.rates.knows_writes => Progress::UnknownDuration,
+            true => {
+                let seconds = self.copying.runs.seconds(CopyLoad { backlog: u64::MAX, ..load })?;
+                seconds.map_or(Progress::NeverEnds, |_| Progress::UnknownDuration)
+            }
+        };
+        Ok(Some(Estimate { link, load, progress }))
+    }
+}
+
+/// Each partition that these moves or running ones reassign, with the brokers that have it and those that receive it.
+/// Source: ReassignPartitionsCommand.calculateProposedMoveMap.
+fn sources_and_destinations(cluster: &Cluster, moves: &[Move]) -> Vec<(usize, Vec<i32>, Vec<i32>)> {
+    let running = cluster.select(&State::is_moving).into_iter().map(|index| (index, cluster.partition(index).target()));
+    let mut targets = BTreeMap::from_iter(running);
+    targets.extend(moves.iter().map(|planned| (planned.partition, planned.target.clone())));
+    let split = |(index, mut destinations): (usize, Vec<i32>)| {
+        let partition = cluster.partition(index);
+        let mut sources = partition.replicas();
+        sources.retain(|id| !partition.has(&partition.state.adding, *id));
+        destinations.retain(|id| !sources.contains(id));
+        (index, sources, destinations)
+    };
+    targets.into_iter().map(split).collect()
+}
+
+/// Rounds to two significant digits.
+fn two_digits(number: u64) -> u64 {
+    let unit = 10u64.pow(number.max(10).ilog10() - 1);
+    (number + unit / 2) / unit * unit
+}

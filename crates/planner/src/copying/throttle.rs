@@ -1,0 +1,190 @@
+//! The advice for steps that copy data: which throttle to use, the commands that set it, and how long the step takes.
+//!
+//! The throttle that the user or the text gives is kept if a run with it catches up. Otherwise the advice warns, and uses the
+//! suggested one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use paste::rate::per_second;
+use paste::words::{self, agree, commas};
+use replication::base::config::{
+    FOLLOWER_THROTTLED_RATE, FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_RATE, LEADER_THROTTLED_REPLICAS,
+};
+
+use super::{Estimate, Progress, Transfer, sources_and_destinations};
+use crate::Planner;
+use crate::advice::Move;
+use crate::model::cluster::Cluster;
+use crate::model::sample::State;
+
+/// What copying adds to a step.
+#[derive(Debug, Default)]
+pub(crate) struct CopyAdvice {
+    /// Sentences on the duration or on why it never ends, each with a leading space.
+    pub forecast: String,
+    /// Sentences on the throttle that the step's commands set.
+    pub instructions: String,
+    /// Commands that go before the step's own.
+    pub commands: Vec<String>,
+    /// The value for `--throttle`.
+    pub throttle_flag: Option<u64>,
+    /// The given throttle is too low, and the advice replaces it.
+    pub replaces_throttle: bool,
+    /// Copying does not end even with the suggested throttle.
+    pub never_ends: bool,
+    /// The partitions that the forecast covers.
+    pub partitions: Vec<usize>,
+    pub lacks_sizes: bool,
+    /// The replicas are throttled at a rate that the text does not show.
+    pub lacks_throttle: bool,
+}
+
+impl Planner {
+    /// The advice for starting these moves in `cluster`.
+    pub(crate) fn advise_moves(&self, cluster: &Cluster, moves: &[Move]) -> Result<CopyAdvice, String> {
+        let (transfer, rates) = (self.transfer_of_moves(cluster, moves), &self.layout.rates);
+        let (given, suggested) = (rates.chosen_throttle.or(rates.pasted_throttle), self.suggested_throttle(&transfer));
+        let running = cluster.select(&State::is_moving);
+        if transfer.loads.is_empty() {
+            return Ok(CopyAdvice::default());
+        }
+        if given.is_none() && self.has_throttled_replicas(&running) {
+            let instructions = format!(
+                " It is not throttled, because --throttle would also replace the throttle of the running moves, which the text \
+                 does not show. To set one for all moves, add --throttle {suggested}."
+            );
+            return Ok(CopyAdvice { instructions, lacks_throttle: true, ..self.forecast(&transfer, None, None)?.0 });
+        }
+        let (mut advice, rate) = self.forecast(&transfer, given.or(Some(suggested)), None)?;
+        let rate = rate.unwrap_or(suggested);
+        advice.instructions = match given {
+            Some(given) if given == rate => format!(" The commands set the throttle of {}.", per_second(rate)),
+            _ if advice.never_ends => format!(" The commands set a throttle of {}.", per_second(rate)),
+            _ => format!(
+                " The suggested throttle of {} uses half of what the writes leave of {}.",
+                per_second(rate),
+                self.describe_bandwidth()
+            ),
+        };
+        if !running.is_empty() {
+            advice.instructions += " It also applies to the moves that are running.";
+        }
+        self.set_move_throttle(&mut advice, cluster, moves, rate);
+        Ok(advice)
+    }
+
+    /// The advice for waiting until a broker has copied these partitions. `is_empty` says that it has a new disk.
+    pub(crate) fn advise_catch_up(
+        &self,
+        broker: i32,
+        partitions: &[usize],
+        is_empty: bool,
+    ) -> Result<CopyAdvice, String> {
+        let transfer = self.transfer_to(broker, partitions, is_empty);
+        self.advise_running(&transfer, Some(broker))
+    }
+
+    /// The advice for waiting for the moves that are running in `cluster`.
+    pub(crate) fn advise_running_moves(&self, cluster: &Cluster) -> Result<CopyAdvice, String> {
+        self.advise_running(&self.transfer_of_moves(cluster, &[]), None)
+    }
+
+    fn advise_running(&self, transfer: &Transfer, receiver: Option<i32>) -> Result<CopyAdvice, String> {
+        let (rates, partitions) = (&self.layout.rates, &transfer.partitions);
+        let may_be_listed = partitions.iter().any(|index| self.topic_of(*index).has_throttled_replicas != Some(false));
+        let is_move = partitions.iter().any(|index| !self.pasted(*index).adding.is_empty());
+        let is_listed = self.has_throttled_replicas(partitions);
+        let pasted = rates.pasted_throttle.filter(|_| may_be_listed);
+        let given = rates.chosen_throttle.filter(|_| is_move || is_listed || pasted.is_some()).or(pasted);
+        let (mut advice, rate) = self.forecast(transfer, given, receiver)?;
+        if is_listed && given.is_none() {
+            advice.lacks_throttle = true;
+            advice.forecast +=
+                " The topic has throttled replicas, and the text does not show the rate, so it may be much slower.";
+        }
+        if let Some(rate) = rate.filter(|_| advice.replaces_throttle) {
+            let brokers = BTreeSet::from_iter(transfer.loads.keys().map(|(broker, _)| *broker));
+            let reachable =
+                brokers.into_iter().filter(|id| Some(*id) == receiver || self.is_reachable(self.likely(), *id));
+            advice.commands = reachable.map(|id| self.rate_command(id, rate)).collect();
+            advice.instructions = format!(" The first commands raise the throttle to {}.", per_second(rate));
+        }
+        Ok(advice)
+    }
+
+    /// Runs a transfer, and again with the suggested throttle if it never ends. Also returns the throttle to use.
+    fn forecast(
+        &self,
+        transfer: &Transfer,
+        throttle: Option<u64>,
+        receiver: Option<i32>,
+    ) -> Result<(CopyAdvice, Option<u64>), String> {
+        let mut advice = CopyAdvice::default();
+        let Some(mut estimate) = self.estimate(transfer, throttle)? else { return Ok((advice, throttle)) };
+        let never_ends = |estimate: &Estimate| estimate.progress == Progress::NeverEnds;
+        if never_ends(&estimate) && throttle.is_some() {
+            let raised = self.estimate(transfer, Some(self.suggested_throttle(transfer)))?;
+            if let Some(raised) = raised.filter(|raised| !never_ends(raised)) {
+                (advice.forecast, advice.replaces_throttle, estimate) = (self.describe_stall(&estimate), true, raised);
+            }
+        }
+        advice.forecast += &self.describe_estimate(transfer, &estimate, receiver);
+        advice.never_ends = never_ends(&estimate);
+        if advice.never_ends {
+            advice.forecast += " Copy fewer partitions at a time, or while less is written.";
+        }
+        advice.partitions.clone_from(&transfer.partitions);
+        advice.lacks_sizes = transfer.has_unknown_size;
+        Ok((advice, estimate.load.throttle))
+    }
+
+    fn has_throttled_replicas(&self, partitions: &[usize]) -> bool {
+        partitions.iter().any(|index| self.topic_of(*index).has_throttled_replicas == Some(true))
+    }
+
+    /// Whether the broker runs under every interpretation of the paste.
+    fn is_reachable(&self, cluster: &Cluster, id: i32) -> bool {
+        let is_named = self.layout.broker(id).is_some_and(|broker| !broker.made_up);
+        cluster.runs(id) && is_named && !self.layout.open.brokers.contains(&id)
+    }
+
+    /// `--throttle` sets the rate on every source and destination, and times out before the move starts if one of them is down
+    /// (KAFKA-13392). In that case kafka-configs makes the same changes on the others.
+    fn set_move_throttle(&self, advice: &mut CopyAdvice, cluster: &Cluster, moves: &[Move], rate: u64) {
+        let mut brokers = BTreeSet::new();
+        // For each topic, the `partition:broker` entries of the sources and of the destinations.
+        let mut lists: BTreeMap<&str, [Vec<String>; 2]> = BTreeMap::new();
+        for (index, sources, destinations) in sources_and_destinations(cluster, moves) {
+            let topic_lists = lists.entry(&self.topic_of(index).name).or_default();
+            for (list, ids) in topic_lists.iter_mut().zip([sources, destinations]) {
+                list.extend(ids.iter().map(|id| format!("{}:{id}", self.pasted(index).number)));
+                brokers.extend(ids);
+            }
+        }
+        // The tool refuses the plan unless all its target brokers run.
+        let targets = Move::brokers(moves);
+        let (reachable, down): (Vec<i32>, Vec<i32>) =
+            brokers.into_iter().partition(|id| targets.contains(id) || self.is_reachable(cluster, *id));
+        if down.is_empty() {
+            advice.throttle_flag = Some(rate);
+            return;
+        }
+        advice.instructions += &format!(
+            " kafka-configs sets it, because --throttle times out while {} {} down (KAFKA-13392).",
+            words::brokers(&down),
+            agree(down.len(), "is", "are")
+        );
+        for (topic, entries) in lists {
+            let lists = [LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].into_iter().zip(entries);
+            let settings =
+                lists.filter(|(_, list)| !list.is_empty()).map(|(name, list)| format!("{name}=[{}]", commas(list)));
+            advice.commands.push(self.alter_config("topics", topic, &format!("'{}'", commas(settings))));
+        }
+        advice.commands.extend(reachable.into_iter().map(|id| self.rate_command(id, rate)));
+    }
+
+    fn rate_command(&self, broker: i32, rate: u64) -> String {
+        let settings = format!("{LEADER_THROTTLED_RATE}={rate},{FOLLOWER_THROTTLED_RATE}={rate}");
+        self.alter_config("brokers", &broker.to_string(), &settings)
+    }
+}

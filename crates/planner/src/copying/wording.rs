@@ -1,0 +1,88 @@
+//! Sentences about an estimate: how long copying takes, what was assumed, and why it never ends.
+
+use paste::rate::{per_second, size};
+use paste::words::count;
+
+use super::{ASSUMED_RECORD_BYTES, Direction, Estimate, Progress, Transfer};
+use crate::Planner;
+
+impl Transfer {
+    fn amount(&self) -> String {
+        match self.records {
+            0 => size(self.bytes),
+            records if records.saturating_mul(ASSUMED_RECORD_BYTES) == self.bytes => {
+                format!("{} (taken as {} each)", count(records, "record"), size(ASSUMED_RECORD_BYTES))
+            }
+            _ => format!("about {}", size(self.bytes)),
+        }
+    }
+}
+
+fn duration(seconds: u64) -> String {
+    let rounded = |unit: u64| seconds.saturating_add(unit / 2) / unit;
+    match seconds {
+        ..5 => "a few seconds".into(),
+        5..120 => format!("about {seconds} s"),
+        120..10_800 => format!("about {} min", rounded(60)),
+        10_800..345_600 => format!("about {} h", rounded(3_600)),
+        _ => format!("about {} days", rounded(86_400)),
+    }
+}
+
+impl Estimate {
+    /// The throttle, if it is tighter than the bandwidth.
+    fn limiting_throttle(&self) -> Option<u64> {
+        self.load.throttle.filter(|rate| *rate <= self.load.bandwidth)
+    }
+}
+
+impl Planner {
+    pub(super) fn describe_bandwidth(&self) -> String {
+        let source = if self.layout.rates.bandwidth.is_some() { "the" } else { "an assumed" };
+        format!("{source} bandwidth of {}", per_second(self.bandwidth()))
+    }
+
+    /// A sentence with a leading space. `receiver` is the broker that catches up, if there is only one. Empty if the size
+    /// is unknown.
+    pub(super) fn describe_estimate(&self, transfer: &Transfer, estimate: &Estimate, receiver: Option<i32>) -> String {
+        let seconds = match estimate.progress {
+            Progress::TakesSeconds(seconds) => seconds,
+            Progress::UnknownDuration => return String::new(),
+            Progress::NeverEnds => return self.describe_stall(estimate),
+        };
+        let throttle = estimate.limiting_throttle().map(|rate| format!("the throttle of {}", per_second(rate)));
+        let (amount, time, limit) =
+            (transfer.amount(), duration(seconds), throttle.unwrap_or_else(|| self.describe_bandwidth()));
+        let writes = match self.layout.rates.knows_writes {
+            true => "while producers write",
+            false => "if nothing is written meanwhile; the rate of writes is not known",
+        };
+        match receiver {
+            Some(broker) => format!(" Broker {broker} lacks {amount}: {time} of fetching at {limit}, {writes}."),
+            None => {
+                let busiest = estimate.link.0;
+                format!(" Copying {amount} takes {time} at {limit}, {writes}. Broker {busiest} is the bottleneck.")
+            }
+        }
+    }
+
+    /// Why the backlog does not shrink, with a leading space.
+    pub(super) fn describe_stall(&self, estimate: &Estimate) -> String {
+        let (load, (broker, direction)) = (estimate.load, estimate.link);
+        let limit = match estimate.limiting_throttle() {
+            Some(rate) => format!("The throttle of {}", per_second(rate)),
+            None => format!("What other partitions leave of {}", self.describe_bandwidth()),
+        };
+        let relation = if load.limit() < load.writes + load.in_sync_traffic { "is below" } else { "is barely above" };
+        let verb = if direction == Direction::Sending { "send" } else { "receive" };
+        let in_sync = match load.in_sync_traffic {
+            0 => String::new(),
+            rate => format!(", of which {} go to in-sync followers and count too", per_second(rate)),
+        };
+        let needed = per_second(load.writes + load.in_sync_traffic);
+        format!(
+            " {limit} {relation} the rate of writes, so copying never ends: broker {broker} has to {verb} {needed} of new \
+             records{in_sync}."
+        )
+    }
+}
