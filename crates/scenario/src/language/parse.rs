@@ -1,5 +1,7 @@
 //! From text to commands, line by line, checking names as it goes.
 
+use replication::base::config::topic_setting_name;
+
 use super::command::{Command, Group, Lab, Line};
 use super::condition::Condition;
 use super::declared::Declarations;
@@ -181,6 +183,17 @@ fn unexpected(spec: &Spec, word: &Token, at: At) -> StoryError {
     StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("usage: {usage}"))
 }
 
+/// For a setting on a line for brokers that belongs to another such line.
+fn suggest_config_command(spec: &Spec, key: &str) -> Option<String> {
+    const FOR_BROKERS: [&str; 4] = ["config broker", "config cluster", "cluster", "config process"];
+    let takes_key = |name: &&str| {
+        let other = COMMANDS.iter().find(|other| other.name == *name);
+        other.is_some_and(|other| other.extra.settings().iter().any(|setting| setting.name == topic_setting_name(key)))
+    };
+    let command = FOR_BROKERS.into_iter().find(takes_key).filter(|_| FOR_BROKERS.contains(&spec.name))?;
+    Some(format!("this setting belongs on a `{command}` line"))
+}
+
 /// A `key=value` that is not one of the command's own.
 fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> Result<(), StoryError> {
     let spec = args.command;
@@ -204,7 +217,8 @@ fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> R
         let all: Vec<&str> = own.chain(settings).collect();
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),
-            false => did_you_mean(key, all.iter().copied())
+            false => suggest_config_command(spec, key)
+                .or_else(|| did_you_mean(key, all.iter().copied()))
                 .unwrap_or_else(|| format!("{} takes {}", spec.name, choices(all))),
         };
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));

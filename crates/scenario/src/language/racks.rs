@@ -48,6 +48,10 @@ pub(super) fn expand(
     let mut expansion = Expansion { argument_lists: vec![Vec::new()], racks: Vec::new() };
     for word in words {
         let lists = &mut expansion.argument_lists;
+        if spec.words.first().is_some_and(|arg| arg.kind == Kind::Subject) && word.key.as_deref() == Some("rack") {
+            let expected = "a rack has no facts; name one of its brokers";
+            return Err(StoryError::new(Code::UnknownSubject, (line, word.column), word.whole(), expected));
+        }
         if !is_accepted_by(spec) || !is_named_in(word) {
             lists.iter_mut().for_each(|list| list.push(word.clone()));
             continue;

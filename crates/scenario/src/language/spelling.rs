@@ -76,8 +76,10 @@ fn argument(name: &str, kind: Kind) -> Expected {
 pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<Token> {
     let keys = keys(spec);
     let known_key = |typed: &str| {
-        let typed = with_hyphens(typed);
-        keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(&typed)).copied()
+        let typed = keyword(typed);
+        // Kafka names some defaults of topic settings differently: `log.retention.ms` is that of `retention.ms`.
+        let typed = if spec.name == "config cluster" { config::topic_setting_name(&typed) } else { &typed };
+        keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied()
     };
     let mut positional = spec.words.iter().peekable();
     let mut rest = typed.iter().peekable();

@@ -2,7 +2,10 @@
 //!
 //! Both are sequences of requests that kafka-reassign-partitions makes, so these lines run the model of that tool.
 
+use replication::base::config::ConfigResource;
+use replication::base::id::BrokerId;
 use replication::message::reassignment::AlterPartitionReassignmentsRequest;
+use simulation::cluster::Cluster;
 use tools::{Action, CommandLine, Output};
 
 use super::kafka_tool::printed_text;
@@ -11,7 +14,7 @@ use crate::facts::NamedRequest;
 use crate::language::command::AdminRequest;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, PartitionName};
-use crate::printed::Printout;
+use crate::printed::{Printout, throttle};
 
 impl Runner {
     /// `--execute --throttle`: sets the throttles, then starts the reassignment.
@@ -22,15 +25,23 @@ impl Runner {
         rate: u64,
         at: At,
     ) -> Outcome {
-        let entries = request.partitions.iter().map(|entry| {
-            let replicas = Vec::from_iter(entry.replicas.iter().flatten().map(|id| id.0));
-            plan_entry(&entry.partition.topic, entry.partition.partition, &replicas)
-        });
+        let plan = Vec::from_iter(request.partitions.iter().map(|entry| {
+            let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
+            (name, Vec::from_iter(entry.replicas.iter().flatten().map(|id| id.0)))
+        }));
+        if admin.name.is_none()
+            && let Some(broker) = unreachable_broker(&self.history.world().cluster, &plan, rate)
+        {
+            let reason = format!(
+                "{broker} is down or fenced, so Kafka's tool would time out setting its throttle (KAFKA-13392)"
+            );
+            return Err(StoryError::new(Code::NotPossible, at, admin.action, reason));
+        }
         let mut flags = format!("--execute --throttle {rate}");
         flags.extend(admin.additional.then_some(" --additional"));
         flags.extend((!request.allow_replication_factor_change).then_some(" --disallow-replication-factor-change"));
         let position = self.history.position();
-        let (output, last_action) = self.run_reassign_tool(&flags, entries.collect(), at)?;
+        let (output, last_action) = self.run_reassign_tool(&flags, &plan, at)?;
         let Some(name) = &admin.name else { return check_status(&output, admin.action, at) };
         // The reassignment is the tool's last request, unless the tool failed before it.
         let was_sent = last_action.is_some_and(|action| action.line.starts_with("reassign"));
@@ -49,43 +60,51 @@ impl Runner {
         preserve_throttles: bool,
         at: At,
     ) -> Result<String, StoryError> {
-        let mut entries = Vec::new();
-        for (name, replicas) in plan {
-            let mut replicas = replicas.clone();
+        let mut plan = plan.to_vec();
+        for (name, replicas) in &mut plan {
             if replicas.is_empty()
                 && let Some(current) = self.history.world().cluster.registration(self.partition(name, at)?)
             {
                 let staying = current.replicas.iter().filter(|id| !current.removing_replicas.contains(id));
                 replicas.extend(staying.map(|id| id.0));
             }
-            entries.push(plan_entry(&name.topic, name.partition, &replicas));
         }
         let flags = if preserve_throttles { "--verify --preserve-throttles" } else { "--verify" };
-        self.run_reassign_tool(flags, entries, at).map(|(output, _)| printed_text(&output))
+        self.run_reassign_tool(flags, &plan, at).map(|(output, _)| printed_text(&output))
     }
 
     fn run_reassign_tool(
         &mut self,
         flags: &str,
-        entries: Vec<String>,
+        plan: &[(PartitionName, Vec<i32>)],
         at: At,
     ) -> Result<(Output, Option<Action>), StoryError> {
         let words = flags.split(' ').chain(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"]);
-        let plan = format!(r#"{{"partitions":[{}]}}"#, entries.join(","));
+        let entries = plan.iter().map(|(PartitionName { topic, partition }, replicas)| {
+            format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":{replicas:?}}}"#)
+        });
+        let plan = format!(r#"{{"partitions":[{}]}}"#, Vec::from_iter(entries).join(","));
         let tool = CommandLine::new("kafka-reassign-partitions", words.map(String::from).chain([plan]).collect());
         self.host_tool(&tool, &[], at)
     }
 }
 
-fn plan_entry(topic: &str, partition: i32, replicas: &[i32]) -> String {
-    format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":{replicas:?}}}"#)
+/// A broker that needs the throttle and cannot be reached.
+fn unreachable_broker(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)], rate: u64) -> Option<BrokerId> {
+    throttle::set_requests(cluster, plan, rate).iter().find_map(|request| match request.resource {
+        ConfigResource::Broker(broker) if !throttle::is_reachable(cluster, request) => Some(broker),
+        _ => None,
+    })
 }
 
 fn check_status(output: &Output, action: &str, at: At) -> Outcome {
     if output.status == 0 {
         return Ok(());
     }
-    // A note of the model explains a failure better than the first line of a Java exception does.
-    let reason = output.notes() + &output.stderr();
-    Err(StoryError::new(Code::NotPossible, at, action, reason.lines().next().unwrap_or_default()))
+    let stderr = output.stderr();
+    let reason = match stderr.lines().next().unwrap_or_default() {
+        line if line.contains("TimeoutException") => "Kafka's tool got no answer and timed out",
+        line => line.trim_start_matches("Error: "),
+    };
+    Err(StoryError::new(Code::NotPossible, at, action, reason))
 }

@@ -30,6 +30,7 @@ fn a_line_means_the_same_as_its_plain_form() {
         ("slow b4>rack=eu-1a:fetch by=5ms", "slow b4>b1:fetch by=5ms\nslow b4>b2:fetch by=5ms"),
         ("heal rack=eu-1a", "heal b1\nheal b2"),
         ("heal", "heal all"),
+        ("config cluster log.retention.ms=5", "config cluster retention.ms=5"),
         ("reassign plan t-0 = 2, 4 throttle = 1 MB/s", "reassign plan t-0=2,4 throttle=1MB/s"),
         ("hold-replica rack=eu-1a t-0", "hold-replica b1 t-0\nhold-replica b2 t-0"),
         ("split c1,rack=eu-1a rack=c,shop", "split c1,b1,b2 b4,shop"),
@@ -60,7 +61,10 @@ fn an_error_names_the_word_and_what_was_expected() {
         ("capacity b1 99999999999999999999TB", Code::OutOfBounds, 13, "expected a size"),
         ("produce t k size=2GB", Code::OutOfBounds, 18, "from 1B to 1GB"),
         ("reassign t-0 replicas=4 throttle=off", Code::BadValue, 34, "expected a rate"),
-        ("config broker b1 retention.ms=5", Code::UnknownKey, 18, "leader.replication.throttled.rate"),
+        ("config broker b1 retention.ms=5", Code::UnknownKey, 18, "belongs on a `config cluster` line"),
+        ("config process b1 leader.replication.throttled.rate=5", Code::UnknownKey, 19, "a `config broker` line"),
+        ("config topic t retention.bytes=5MB", Code::BadValue, 32, "without a unit: 5000000"),
+        ("expect rack=c state=down", Code::UnknownSubject, 8, "name one of its brokers"),
     ] {
         let error = Story::parse(&format!("{SET_UP}{line}")).expect_err(line);
         assert_eq!((error.code, error.column), (code, column), "{error}");
@@ -100,4 +104,11 @@ fn sharing_replaces_racks_that_are_targets() {
     let actions = "crash rack=eu-1a,c\ncut rack=eu-1a-rack=eu-1b:fetch\nsplit c1,rack:c b1";
     let (_, renamed) = with_replaced_names(SET_UP, actions);
     assert_eq!(renamed, "crash rack=rack1,rack3\ncut rack=rack1-rack=rack2:fetch\nsplit c1,rack:rack3 b1");
+}
+
+#[test]
+fn a_throttled_move_names_the_broker_that_cannot_be_throttled() {
+    let story = Story::parse(&format!("{SET_UP}crash b3\nsettle\nreassign t-0 replicas=1,2,4 throttle=1MB/s")).unwrap();
+    let message = run(&story).unwrap_err().message();
+    assert!(message.starts_with("cannot reassign the partition: b3 is down or fenced"), "{message}");
 }

@@ -6,7 +6,7 @@ use replication::base::id::BrokerId;
 use replication::client::producer::config_rules::{self, ConfigException};
 use replication::message::Request;
 
-use crate::language::amount::Amount;
+use crate::language::amount::{Amount, bytes_per_second};
 use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
@@ -193,7 +193,13 @@ fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at
         ConfigError::NotOfKind { kind } => {
             let written = text.parse::<i64>().is_ok();
             let code = if written { Code::OutOfBounds } else { Code::BadValue };
-            StoryError::new(code, text_at, quoted(text), setting_kind(kind))
+            let mut expected = setting_kind(kind);
+            if let (Code::BadValue, SettingKind::Int { .. }, Some(bytes)) = (code, kind, bytes_per_second(text))
+                && text.ends_with(char::is_alphabetic)
+            {
+                expected += &format!(", without a unit: {bytes}");
+            }
+            StoryError::new(code, text_at, quoted(text), expected)
         }
     }
 }
