@@ -9,7 +9,7 @@ import { page, storyTitle } from '../text/page';
 import { type Icon, icon } from './icon';
 
 export function branchControls(state: State, send: Send): TemplateResult | typeof nothing {
-  const { branches, branch, undoes: act, undone, story } = state;
+  const { branches, branch, actToUndo: act, undone, story } = state;
   const other = branches.find(({ id }) => id === state.compared);
   if (act === null && branches.length < 2) return nothing;
   const canCompare = other !== undefined && other.id !== branch && isSameStory(other.story, story);

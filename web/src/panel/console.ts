@@ -10,7 +10,7 @@ import type { Shown, State } from '../model/state';
 import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
 import { say } from '../text/messages';
 import { page } from '../text/page';
-import { asOptions, button, choices, closeButton, select } from './controls';
+import { asOptions, button, choices, closeButton, copyText, select } from './controls';
 
 export function consolePanel({ shown, console: open }: State, send: Send): TemplateResult {
   if (shown === null || open === null) return html``;
@@ -62,6 +62,7 @@ function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: 
   };
   const tools = (Object.entries(toolNames) as [Tool, string][]).filter(([tool]) => isAvailable[tool] ?? true);
   const choose = (tool: Tool | '') => ask({ tool: tool || 'describe', option: '', client: null });
+  const common = tools.filter(([tool]) => COMMON.includes(tool));
   const others = tools.filter(([tool]) => !COMMON.includes(tool));
   const topics = ['describe', 'get-offsets', 'reassign generate'].includes(open.tool)
     ? topicsOf(timeline.partitions)
@@ -69,12 +70,7 @@ function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: 
   const clients = clientsOf(board, open.tool);
   const options = Object.entries(toolOptions[open.tool] ?? {});
   return html`<div class="console-tools">
-    ${choices(
-      words.tool,
-      tools.filter(([tool]) => COMMON.includes(tool)),
-      [open.tool],
-      choose,
-    )}
+    ${choices(words.tool, common, [open.tool], choose)}
     ${select(words.otherTool, [['', words.moreTools], ...others], COMMON.includes(open.tool) ? '' : open.tool, choose)}
     ${topics.length > 1 ? select(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
     ${clients.length > 1 ? select(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
@@ -103,11 +99,7 @@ async function copy(event: Event, send: Send): Promise<void> {
   if (!output) return;
   const parts = output.matches('.output') ? [output] : [...(output.parentElement?.querySelectorAll('b, pre') ?? [])];
   const text = parts.map((part) => (part.matches('b') ? `$ ${part.textContent}\n` : part.textContent)).join('');
-  try {
-    await navigator.clipboard.writeText(text);
-    send({ want: 'console-says', words: words.copied });
-  } catch {
-    getSelection()?.selectAllChildren(output);
-    send({ want: 'console-says', words: words.notCopied });
-  }
+  const isCopied = await copyText(text);
+  if (!isCopied) getSelection()?.selectAllChildren(output);
+  send({ want: 'console-says', words: isCopied ? words.copied : words.notCopied });
 }

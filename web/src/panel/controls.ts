@@ -1,5 +1,6 @@
 // Small controls shared by all panels.
 
+import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect } from '../model/intent';
 import { icon } from './icon';
@@ -12,10 +13,7 @@ export const asOptions = <Value extends string>(values: readonly Value[]): Optio
 export const inputValue = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value;
 
 /** Where the control that handles the event is on screen. */
-export function placeOf(event: Event): ScreenRect {
-  const { left, top, right, bottom } = (event.currentTarget as Element).getBoundingClientRect();
-  return { left, top, right, bottom };
-}
+export const placeOf = (event: Event): ScreenRect => (event.currentTarget as Element).getBoundingClientRect();
 
 /** The Tools button of the playground that contains `node`. Panels opened from it give the focus back to it. */
 export function toolsButtonOf(node: EventTarget | null): HTMLElement | null {
@@ -59,6 +57,17 @@ export function fold(summary: string, content: unknown): TemplateResult {
   return html`<details class="folded"><summary>${summary}</summary><div>${content}</div></details>`;
 }
 
+/** Moves the focus among the handler's descendants that match `selector`, by the step for the pressed key. Returns the new one. */
+export function moveFocus(event: KeyboardEvent, selector: string, steps: Record<string, number>) {
+  const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
+  const [here, step] = [items.indexOf(event.target as HTMLElement), steps[event.key]];
+  if (here < 0 || step === undefined) return undefined;
+  event.preventDefault();
+  event.stopPropagation();
+  items[here + step]?.focus();
+  return items[here + step];
+}
+
 /** Tabs that the arrow keys move between. */
 export function tabList<Tab extends string>(
   label: string,
@@ -66,22 +75,10 @@ export function tabList<Tab extends string>(
   chosen: Tab,
   turn: (tab: Tab) => void,
 ): TemplateResult {
-  const key = (event: KeyboardEvent) => {
-    const index =
-      tabs.findIndex(([tab]) => tab === chosen) + ({ ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? Number.NaN);
-    const next = (event.currentTarget as HTMLElement).children[index] as HTMLElement | undefined;
-    if (next === undefined) return;
-    event.preventDefault();
-    next.click();
-    next.focus();
-  };
-  return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${key}>${tabs.map(
-    ([
-      tab,
-      name,
-    ]) => html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1}
-      data-name=${name} @click=${() => turn(tab)}>${name}</button>`,
-  )}</div>`;
+  const key = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', { ArrowLeft: -1, ArrowRight: 1 })?.click();
+  const button = ([tab, name]: (typeof tabs)[number]) =>
+    html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1} data-name=${name} @click=${() => turn(tab)}>${name}</button>`;
+  return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${key}>${tabs.map(button)}</div>`;
 }
 
 /** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
@@ -93,4 +90,33 @@ export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
   const left = fitting === undefined ? anchor.right + 8 : anchor.left;
   element.style.setProperty('--left', `${Math.max(8, Math.min(left, innerWidth - width - 8))}px`);
   element.style.setProperty('--top', `${fitting ?? Math.max(8, innerHeight - height - 8)}px`);
+}
+
+const lastInputs = new WeakMap<Element, unknown[]>();
+
+/** Calls `action` after a render in which `inputs` have changed. It runs in a microtask, when the element is complete and in the page. */
+export function whenChanged<Target extends Element = HTMLElement>(
+  inputs: unknown[],
+  action: (element: Target) => void,
+) {
+  return ref((element) => {
+    if (!element || lastInputs.get(element)?.every((one, i) => one === inputs[i])) return;
+    lastInputs.set(element, inputs);
+    queueMicrotask(() => element.isConnected && action(element as Target));
+  });
+}
+
+export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
+  if (!isOpen) dialog.close();
+  else if (!dialog.open) dialog.showModal();
+}
+
+/** Resolves to false if the browser does not allow copying. */
+export async function copyText(text: string): Promise<boolean> {
+  return (
+    (await navigator.clipboard
+      ?.writeText(text)
+      .then(() => true)
+      .catch(() => false)) ?? false
+  );
 }

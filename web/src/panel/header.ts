@@ -15,30 +15,16 @@ import { pictureSwitches } from './picture_switches';
 
 /** Re-renders only when one of its inputs changes, which moving in time does not cause. */
 export function header(state: State, send: Send): unknown {
-  const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
-  const inputs = [
-    clusterOpen,
-    story,
-    shown?.live,
-    shown?.lesson,
-    console,
-    ledger,
-    idleMessages,
-    diskLayer,
-    panelsStyle(),
-  ];
-  return guard([...inputs, state.internals, hasOverview(state), offersOverview(state)], () => content(state, send));
+  const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer, internals } = state;
+  const navigation = [clusterOpen, story, shown?.live, shown?.lesson];
+  const switches = [console, ledger, idleMessages, diskLayer, internals, hasOverview(state), offersOverview(state)];
+  return guard([...navigation, ...switches, panelsStyle()], () => content(state, send));
 }
 
 function content(state: State, send: Send): TemplateResult {
   const isOwnCluster = state.clusterOpen || state.story?.title === frameWords.yourCluster;
-  const current = isOwnCluster
-    ? 'yourCluster'
-    : state.shown?.live
-      ? 'freePlay'
-      : state.story?.level
-        ? 'learn'
-        : 'stories';
+  const kindOfRun = state.shown?.live ? 'freePlay' : state.story?.level ? 'learn' : 'stories';
+  const current = isOwnCluster ? 'yourCluster' : kindOfRun;
   const navButton = (name: 'freePlay' | 'learn' | 'stories' | 'yourCluster', intent: Intent) =>
     html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
       @click=${() => send(intent)}>${frameWords[name]}</button>`;
@@ -66,10 +52,8 @@ function content(state: State, send: Send): TemplateResult {
 function tools(state: State, send: Send): TemplateResult {
   const tool = (name: string, intent: Intent, className = '', pressed?: boolean) =>
     html`<button type="button" class=${className} aria-pressed=${pressed ?? nothing} @click=${() => send(intent)}>${name}</button>`;
-  const openClusterMenu = (event: Event) => {
-    const { left, top, right, bottom } = toolsButton(event).getBoundingClientRect();
-    send({ want: 'menu', target: { kind: 'cluster' }, at: { left, top, right, bottom } });
-  };
+  const openClusterMenu = (event: Event) =>
+    send({ want: 'menu', target: { kind: 'cluster' }, at: toolsButton(event).getBoundingClientRect() });
   const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
   return html`${tool(page.share, { want: 'share', open: true }, 'narrow-only')}
     ${pictureSwitches(state, 'narrow-only', send)}

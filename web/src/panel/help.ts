@@ -1,27 +1,17 @@
 // The help dialog: how to read the picture, the keys, the glossary.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { beside, isServedFromPackage } from '../engine/package_url';
+import { isServedFromPackage, packageUrl } from '../engine/package_url';
 import type { Send } from '../model/intent';
 import { embeddedWords } from '../text/embedded';
 import { glossary, termOf } from '../text/glossary';
 import { type HelpRow, helpKeys, helpWords } from '../text/help';
 import { page } from '../text/page';
-import { closeButton, fold } from './controls';
+import { closeButton, fold, setModal, whenChanged } from './controls';
 import { leftOutPart } from './left_out';
 
 export function help(open: boolean, send: Send): TemplateResult {
-  const show = (element: Element | undefined) => {
-    const dialog = element as HTMLDialogElement | undefined;
-    // When it is first drawn, the dialog is not in the document yet and cannot be opened.
-    queueMicrotask(() => {
-      if (!dialog?.isConnected || dialog.open === open) return;
-      if (open) dialog.showModal();
-      else dialog.close();
-    });
-  };
-  return html`<dialog class="help" ${ref(show)} aria-labelledby="help-title" @close=${() => send({ want: 'help', open: false })}>
+  return html`<dialog class="help" ${whenChanged([open], (dialog: HTMLDialogElement) => setModal(dialog, open))} aria-labelledby="help-title" @close=${() => send({ want: 'help', open: false })}>
     ${open ? content(send) : ''}
   </dialog>`;
 }
@@ -49,5 +39,5 @@ function keys(rows: readonly HelpRow[]): TemplateResult {
 }
 
 function pageLink(file: string, text: string): TemplateResult {
-  return html`<p><a href=${beside(file)} target="_blank" rel="noopener">${text}</a></p>`;
+  return html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
 }

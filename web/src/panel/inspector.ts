@@ -13,6 +13,7 @@ import { button, fold, placeOf } from './controls';
 import { term, withTerms } from './terms';
 import { questionButtons } from './why';
 
+/** `hiddenClass` is the CSS class that hides the panel while another tab is open. */
 export function inspector(
   { shown, selected }: State,
   hiddenClass: string,

@@ -16,17 +16,8 @@ const CLICKER: Record<string, 'next' | 'back'> = {
 /** Handles the keys of a presentation remote (Page Up, Page Down, arrows), unless the focused element uses them. */
 export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const want = CLICKER[event.key];
-  if (
-    want === undefined ||
-    clusterOpen ||
-    whatIf?.change === null ||
-    event.defaultPrevented ||
-    event.altKey ||
-    event.ctrlKey ||
-    event.metaKey ||
-    event.shiftKey
-  )
-    return;
+  const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+  if (want === undefined || clusterOpen || whatIf?.change === null || event.defaultPrevented || hasModifier) return;
   const keepsKey = `select, .side, .console, .ledger, .ov, .st-internals, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
   if ((event.target as Element).closest(keepsKey) !== null) return;
   event.preventDefault();
@@ -55,18 +46,9 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, st
     if (key.toLowerCase() === 'z') return { want: shiftKey ? 'redo' : 'undo' };
     return key === 'y' ? { want: 'redo' } : null;
   }
-  switch (key) {
-    case ',':
-      return { want: 'step', by: -1 };
-    case '.':
-      return { want: 'step', by: 1 };
-    case '?':
-      return { want: 'help', open: true };
-    case 'Escape':
-      return closeTopmost(state, (target as Node).getRootNode() as ShadowRoot);
-    default:
-      return null;
-  }
+  if (key === ',' || key === '.') return { want: 'step', by: key === ',' ? -1 : 1 };
+  if (key === '?') return { want: 'help', open: true };
+  return key === 'Escape' ? closeTopmost(state, (target as Node).getRootNode() as ShadowRoot) : null;
 }
 
 /** What Escape closes. The browser handles dialogs and popovers itself. */

@@ -2,7 +2,6 @@
 // wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all lanes, and
 // each other partition one line.
 
-import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Band, Lane, LaneOffsets, Mark } from '../engine/view';
 import { isSameStory } from '../model/branch';
@@ -26,7 +25,8 @@ import {
   offsetsSaid,
 } from '../text/time_line';
 import { epochTones } from '../tokens/tokens';
-import { type LineMark, marks, moveFocus } from './marks';
+import { moveFocus } from './controls';
+import { type LineMark, marks, toolbar } from './marks';
 
 /** Row heights in px at the default font size. They scale with the font. */
 export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
@@ -60,10 +60,7 @@ function computeLaneData({ schedule, timeline, lanes, rows }: Shown, state: Stat
   const at = (mark: Mark) => (schedule.length === 0 ? 0 : wallOf(schedule, mark) / schedule.length);
   const laneOf = (place: number) => lanes.lanes.find((lane) => lane.partition === place);
   const name = (place: number | null) => (place === null ? '' : (timeline.partitions[place] ?? ''));
-  const placed = (mark: Mark, sign: string, says: string): LineMark => {
-    const { position, time } = mark;
-    return { position, time, x: at(mark), sign, says };
-  };
+  const placed = (mark: Mark, sign: string, says: string): LineMark => ({ ...mark, x: at(mark), sign, says });
   const clients = lanes.clients.filter(({ partition }) => partition === null || partition === rows.open);
   const shownActs = timeline.acts.filter(({ position }) => position >= timeline.begin.position);
   return {
@@ -91,12 +88,7 @@ function forks({ branches, branch, story }: State): { place: Mark; name: string 
   return here?.parted == null || parent === undefined ? away : [...away, { place: here.parted, name: runName(parent) }];
 }
 
-export function lanes(shown: Shown, state: State, send: Send): TemplateResult {
-  const laneData = laneDataOf(shown, state);
-  return html`${guard([laneData], () => allLanes(shown, laneData, send))}`;
-}
-
-function allLanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send: Send): TemplateResult {
+export function lanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send: Send): TemplateResult {
   const { partition, lane, at } = laneData;
   const row = (kind: keyof typeof heights, name: TemplateResult | string, inner: unknown, hidden = false) =>
     html`<div class="lane ${kind}" data-lane=${kind}>
@@ -107,8 +99,8 @@ function allLanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send:
     ${
       lane === undefined
         ? nothing
-        : html`${row('leader', partitionName(partition), leaderLane(lane, laneData, send), true)}
-          ${row('isr', lineWords.isr, isrLane(lane, laneData, send), true)}
+        : html`${row('leader', partitionName(partition), bandLane('leader', laneData, send), true)}
+          ${row('isr', lineWords.isr, bandLane('isr', laneData, send), true)}
           ${row('offsets', lineWords.offsets, offsets(lane, at))}
           ${row('clients', lineWords.clients, marks(laneData.clients, lineWords.clientLane(partition), heights.clients, send), true)}`
     }
@@ -117,83 +109,48 @@ function allLanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send:
     ${row('axis', '', axis(schedule), true)}`;
 }
 
-interface Stretch<T> {
-  state: T;
-  from: number;
-  to: number;
+/**
+ * Turns states into intervals on the x axis (0 to 1), each of which lasts until the next. Neighbours with the same `keyOf` are
+ * merged, and intervals without width are dropped.
+ */
+export function stretches<T extends Mark>(
+  states: readonly T[],
+  at: LaneData['at'],
+  keyOf: (state: T) => unknown = (one) => one,
+) {
+  const visible = states
+    .map((state) => ({ state, from: at(state) }))
+    .filter(({ from }, i, all) => (all[i + 1]?.from ?? 1) > from);
+  const changes = visible.filter(({ state }, i) => i === 0 || keyOf(state) !== keyOf(visible[i - 1]?.state as T));
+  return changes.map((one, i) => ({ ...one, to: changes[i + 1]?.from ?? 1 }));
 }
 
-/** Turns states into intervals that last until the next state. The last one lasts to the end of the run. */
-export function stretches<T extends Mark>(states: readonly T[], at: (mark: Mark) => number): Stretch<T>[] {
-  const toNext = (next: T | undefined) => (next === undefined ? 1 : at(next));
-  return states
-    .map((state, i) => ({ state, from: at(state), to: toNext(states[i + 1]) }))
-    .filter(({ from, to }) => to > from);
-}
+/** The text on a band of the lanes for the leader and the ISR. The order within an ISR has no meaning. */
+const bandLabel = {
+  leader: ({ leader, leaderEpoch }: Band) => leaderBand(leader, leaderEpoch),
+  isr: ({ isr }: Band) => brokers(isr.toSorted((a, b) => a - b)),
+};
 
-/** Merges equal neighbours into one band. */
-function merged<T>(all: readonly Stretch<T>[], same: (a: T, b: T) => boolean): Stretch<T>[] {
-  const out: Stretch<T>[] = [];
-  for (const stretch of all) {
-    const before = out.at(-1);
-    if (before !== undefined && same(before.state, stretch.state)) before.to = stretch.to;
-    else out.push({ ...stretch });
-  }
-  return out;
-}
-
-const sameLeader = (a: Band, b: Band) => a.leader === b.leader && a.leaderEpoch === b.leaderEpoch;
-/** The order within an ISR has no meaning. */
-const inOrder = (isr: readonly number[]) => [...isr].sort((a, b) => a - b);
-const sameIsr = (a: Band, b: Band) => brokers(inOrder(a.isr)) === brokers(inOrder(b.isr));
 /** The CSS class that colours a band by its leader epoch. */
 export const tone = ({ leader, leaderEpoch }: Band) =>
   leader === null ? 'nobody' : `epoch-${leaderEpoch % epochTones}`;
 
-function leaderLane({ bands }: Lane, { at, partition }: LaneData, send: Send): SVGTemplateResult {
-  const all = merged(stretches(bands, at), sameLeader);
-  return bandRow(all, lineWords.leaderLane(partition), send, ({ state }, to) => ({
-    kind: tone(state),
-    label: leaderBand(state.leader, state.leaderEpoch),
-    says: leaderSaid(state.leader, state.leaderEpoch, { from: state.time, to }),
-  }));
-}
-
-function isrLane({ bands }: Lane, { at, partition }: LaneData, send: Send): SVGTemplateResult {
-  const all = merged(stretches(bands, at), sameIsr);
-  return bandRow(all, lineWords.isrLane(partition), send, ({ state }, to) => ({
-    kind: 'isr',
-    label: brokers(inOrder(state.isr)),
-    says: isrSaid(inOrder(state.isr), { from: state.time, to }),
-  }));
-}
-
-interface BandText {
-  kind: string;
-  label: string;
-  says: string;
-}
-
-/** Bands are focusable like marks, and seek to their start. */
-function bandRow(
-  all: readonly Stretch<Band>[],
-  name: string,
-  send: Send,
-  textOf: (stretch: Stretch<Band>, to: number | null) => BandText,
-): SVGTemplateResult {
+/** The lane for the leader or the ISR. Its bands are focusable like marks, and seek to their start. */
+function bandLane(kind: 'leader' | 'isr', { lane, at, partition }: LaneData, send: Send): SVGTemplateResult {
+  const all = stretches(lane?.bands ?? [], at, bandLabel[kind]);
   const states = all.map(({ state }) => state);
-  return svg`<g class="bands" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => moveFocus(event, states, send)}>
-    ${all.map((stretch, i) => {
-      const { kind, label, says } = textOf(stretch, states[i + 1]?.time ?? null);
-      // A nested svg cuts off what does not fit.
-      return svg`<svg class="band ${kind}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
-        x=${percent(stretch.from)} width=${percent(stretch.to - stretch.from)} y=${remOf((heights.leader - BAND) / 2)} height=${remOf(BAND)}>
-        <rect width="100%" height="100%" rx="2" />
-        <text x=${remOf(6)} y=${remOf(BAND - 3.5)} aria-hidden="true">${label}</text>
-        <title>${says}</title>
-      </svg>`;
-    })}
-  </g>`;
+  const nodes = all.map(({ state, from, to }, i) => {
+    const [label, interval] = [bandLabel[kind](state), { from: state.time, to: states[i + 1]?.time ?? null }];
+    const says = kind === 'isr' ? isrSaid(label, interval) : leaderSaid(state.leader, state.leaderEpoch, interval);
+    // A nested svg cuts off what does not fit.
+    return svg`<svg class="band ${kind === 'isr' ? kind : tone(state)}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
+      x=${percent(from)} width=${percent(to - from)} y=${remOf((heights.leader - BAND) / 2)} height=${remOf(BAND)}>
+      <rect width="100%" height="100%" rx="2" />
+      <text x=${remOf(6)} y=${remOf(BAND - 3.5)} aria-hidden="true">${label}</text>
+      <title>${says}</title>
+    </svg>`;
+  });
+  return toolbar('bands', lineWords[`${kind}Lane`](partition), states, nodes, send);
 }
 
 /** Step charts of the log end offset and the high watermark. */
@@ -224,22 +181,15 @@ function others(count: number, { others, at }: LaneData, send: Send): TemplateRe
     send({ want: 'lane-rows', first: Math.floor(box.scrollTop / (box.scrollHeight / count)) });
   };
   const first = others[0]?.row ?? 0;
-  return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}>
-    <div .style=${`height: ${remOf(count * heights.other)}`}>
-      ${others.map(
-        ({
-          partition,
-          row,
-          lane,
-        }) => html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
-          <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.open(partition)} tabindex=${row === first ? 0 : -1}
-            @keydown=${moveAmongLanes} @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
-          <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>
-            ${lane === undefined ? '' : compactLane(lane, at)}
-          </svg>
-        </div>`,
-      )}
-    </div>
+  const row = ({ partition, row, lane }: LaneData['others'][number]) =>
+    html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
+      <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.open(partition)} tabindex=${row === first ? 0 : -1}
+        @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
+      <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>${lane && compactLane(lane, at)}</svg>
+    </div>`;
+  return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}
+    @keydown=${(event: KeyboardEvent) => moveFocus(event, 'button', { ArrowUp: -1, ArrowDown: 1 })}>
+    <div .style=${`height: ${remOf(count * heights.other)}`}>${others.map(row)}</div>
   </div>`;
 }
 
@@ -249,26 +199,15 @@ function partitionName(partition: string): TemplateResult {
   return html`<span class="partition" title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
 }
 
-function moveAmongLanes(event: KeyboardEvent): void {
-  const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-  const row = (event.currentTarget as HTMLElement).parentElement;
-  if (by === undefined || row === null) return;
-  const next = (by < 0 ? row.previousElementSibling : row.nextElementSibling)?.querySelector('button');
-  event.preventDefault();
-  event.stopPropagation();
-  next?.focus();
-}
-
 /** A compact lane: the leader above, and the ISR below. The ISR line is dashed where the ISR is below its largest size. */
 function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
-  const all = stretches(bands, at);
   const whole = Math.max(...bands.map(({ isr }) => isr.length));
   const top = (heights.other - THIN.leader - THIN.isr - 1) / 2;
-  const bar = ({ state, from, to }: Stretch<Band>) =>
+  const bar = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
     svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(THIN.leader)} />`;
-  const under = ({ state, from, to }: Stretch<Band>) =>
+  const under = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
     svg`<line class="thin-isr ${state.isr.length < whole ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + THIN.leader + 2)} y2=${remOf(top + THIN.leader + 2)} />`;
-  return [...merged(all, sameLeader).map(bar), ...merged(all, sameIsr).map(under)];
+  return [...stretches(bands, at, bandLabel.leader).map(bar), ...stretches(bands, at, bandLabel.isr).map(under)];
 }
 
 /** Shades the shortened waits across all lanes. */

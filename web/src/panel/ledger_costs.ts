@@ -1,71 +1,49 @@
-// What the run cost: time until an answer, bytes on disk and on the wire.
+// The ledger's tables of what the run cost: the time until a response, and bytes on disk and on the network.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { BrokerCost, Costs } from '../engine/view';
+import type { Costs } from '../engine/view';
 import { ledgerWords as words } from '../text/ledger';
-import { duration, plural } from '../text/quantity';
-import { thousands } from '../text/trouble';
+import { duration, plural, thousands } from '../text/quantity';
 import { fold } from './controls';
 
-export function costs(costs: Costs): TemplateResult {
-  return html`<div class="costs">${waited(costs)}${bytes(costs)}${replicas(costs)}</div>`;
-}
-
-function waited({ waited }: Costs): TemplateResult {
-  const row = ({ acks, records, least, median, most }: Costs['waited'][number]) => html`<tr>
-    <th scope="row"><code>${acks}</code></th>
-    ${[thousands(records), duration(least), duration(median), duration(most)].map(number)}
-  </tr>`;
-  return html`<div>
-    ${
-      waited.length === 0
-        ? html`<h4>${words.waited}</h4><p class="quiet">${words.nobodyWaited}</p>`
-        : html`<table>
-            <caption>${words.waited}</caption>
-            <thead><tr>${[words.acks, words.counted, words.shortest, words.median, words.longest].map(column)}</tr></thead>
-            <tbody>${waited.map(row)}</tbody>
-          </table>
-          <p class="quiet">${words.waitedNote}</p>`
-    }
-  </div>`;
-}
-
-function bytes({ brokers }: Costs): TemplateResult {
-  const columns: [string, keyof BrokerCost][] = [
-    [words.stored, 'onDisk'],
-    [words.flushed, 'flushed'],
-    [words.fromProducers, 'fromProducers'],
-    [words.fromLeaders, 'fromLeaders'],
-    [words.toFollowers, 'toFollowers'],
-    [words.toConsumers, 'toConsumers'],
-  ];
-  return html`<div>
-    <table>
-      <caption>${words.bytes}</caption>
-      <thead><tr>${[words.broker, ...columns.map(([name]) => name)].map(column)}</tr></thead>
-      <tbody>${brokers.map((cost) => html`<tr><th scope="row">${cost.broker}</th>${columns.map(([, of]) => number(thousands(cost[of])))}</tr>`)}</tbody>
-    </table>
-    <p class="quiet">${words.bytesNote}</p>
-  </div>`;
-}
-
-function replicas({ replicas, replicasFolded }: Costs): TemplateResult {
-  if (replicas.length === 0) return html``;
-  return fold(
-    words.replicas,
-    html`<table>
-      <thead><tr>${[words.partition, words.broker, words.size, words.flushed].map(column)}</tr></thead>
-      <tbody>${replicas.map(({ partition, broker, bytes, flushed }) => html`<tr><th scope="row">${partition}</th>${[String(broker), thousands(bytes), thousands(flushed)].map(number)}</tr>`)}</tbody>
-    </table>
-    ${replicasFolded === 0 ? nothing : html`<p class="quiet">+ ${plural(replicasFolded, 'replica')}</p>`}`,
+export function costs({ waited, brokers, replicas, replicasFolded }: Costs): TemplateResult {
+  const latencies = table(
+    words.waited,
+    [words.acks, words.counted, words.shortest, words.median, words.longest],
+    waited.map((row) => [
+      html`<code>${row.acks}</code>`,
+      row.records,
+      ...[row.least, row.median, row.most].map(duration),
+    ]),
   );
+  const bytes = table(
+    words.bytes,
+    [
+      words.broker,
+      words.stored,
+      words.flushed,
+      words.fromProducers,
+      words.fromLeaders,
+      words.toFollowers,
+      words.toConsumers,
+    ],
+    brokers.map((b) => [b.broker, b.onDisk, b.flushed, b.fromProducers, b.fromLeaders, b.toFollowers, b.toConsumers]),
+  );
+  const sizes = replicas.map(({ partition, broker, bytes, flushed }) => [partition, `${broker}`, bytes, flushed]);
+  const omitted = replicasFolded === 0 ? nothing : html`<p class="quiet">+ ${plural(replicasFolded, 'replica')}</p>`;
+  return html`<div class="costs">
+    <div>${waited.length === 0 ? html`<h4>${words.waited}</h4><p class="quiet">${words.nobodyWaited}</p>` : html`${latencies}<p class="quiet">${words.waitedNote}</p>`}</div>
+    <div>${bytes}<p class="quiet">${words.bytesNote}</p></div>
+    ${sizes.length === 0 ? nothing : fold(words.replicas, [table('', [words.partition, words.broker, words.size, words.flushed], sizes), omitted])}
+  </div>`;
 }
 
-/** The first column holds row headers, the others numbers. */
-function column(name: string, n: number): TemplateResult {
-  return html`<th scope="col" class=${n === 0 ? '' : 'number'}>${name}</th>`;
-}
-
-function number(text: string): TemplateResult {
-  return html`<td class="number">${text}</td>`;
+/** The first value of a row is its header. Numbers after it get thousands separators. */
+function table(caption: string, columns: string[], rows: unknown[][]): TemplateResult {
+  const cell = (value: unknown) =>
+    html`<td class="number">${typeof value === 'number' ? thousands(value) : value}</td>`;
+  return html`<table>${caption === '' ? nothing : html`<caption>${caption}</caption>`}
+    <thead><tr>${columns.map((name, index) => html`<th scope="col" class=${index === 0 ? '' : 'number'}>${name}</th>`)}</tr></thead>
+    <tbody>${rows.map(([header, ...values]) => html`<tr><th scope="row">${header}</th>${values.map(cell)}</tr>`)}</tbody>
+  </table>`;
 }

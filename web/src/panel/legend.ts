@@ -17,6 +17,8 @@ const samples: Record<keyof typeof words.signs, () => unknown> = {
   fetch: () => html`<span class="st-fetch">${stageText.fetch(3)}</span>`,
   ring: () => '◎',
   distance: () => html`<span class="st-span" data-span="behind"></span>`,
+  gauge: () => '▰▰▱',
+  split: () => '╍╍╍',
   earlier: () => '…',
 };
 

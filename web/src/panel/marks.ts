@@ -1,10 +1,11 @@
 // The marks on the time line: client events, actions, forks and invariant violations. A row of marks is one tab stop, and the
 // arrow keys move within it.
 
-import { type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
+import { type SVGTemplateResult, svg } from 'lit/html.js';
 import type { Mark } from '../engine/view';
 import type { Send } from '../model/intent';
 import { remOf } from '../render/sheet';
+import { moveFocus } from './controls';
 
 export interface LineMark extends Mark {
   /** Its place as a share of the width. */
@@ -14,7 +15,7 @@ export interface LineMark extends Mark {
 }
 
 /** Shapes around the origin, in px of text at its usual size. */
-const shapes: Record<string, SVGTemplateResult> = {
+export const shapes: Record<string, SVGTemplateResult> = {
   sent: svg`<circle class="hollow" r="3.4" />`,
   acknowledged: svg`<circle r="4" />`,
   read: svg`<path class="hollow" d="M0-4.6 4.6 0 0 4.6-4.6 0z" />`,
@@ -26,49 +27,30 @@ const shapes: Record<string, SVGTemplateResult> = {
   finding: svg`<path class="line" d="M-3.5 6V-6" /><path d="M-3.5-6 5-2.6-3.5.8z" />`,
 };
 
-export function shape(sign: string): SVGTemplateResult | '' {
-  return shapes[sign] ?? '';
-}
-
 /** A row of marks, with `name` as its accessible label. */
-export function marks(
-  all: readonly LineMark[],
-  name: string,
-  height: number,
-  send: Send,
-): TemplateResult | SVGTemplateResult | '' {
-  if (all.length === 0) return '';
-  return svg`<g class="marks" role="toolbar" aria-label=${name} @keydown=${(event: KeyboardEvent) => moveFocus(event, all, send)}>
-    ${all.map((mark, i) => markNode(mark, i === 0, height))}
-  </g>`;
+export function marks(all: readonly LineMark[], name: string, height: number, send: Send): unknown {
+  const nodes = all.map((mark, i) => markNode(mark, i === 0, height));
+  return all.length === 0 ? '' : toolbar('marks', name, all, nodes, send);
 }
 
 function markNode({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVGTemplateResult {
   // A nested svg can be positioned by a percentage while its shape stays in px.
   return svg`<svg class="mark ${sign}" role="button" aria-label=${says} tabindex=${isFirst ? 0 : -1} x="${x * 100}%" y=${remOf(height / 2)} overflow="visible">
-    <circle class="ring" r="9" />${shape(sign)}<title>${says}</title>
+    <circle class="ring" r="9" />${shapes[sign]}<title>${says}</title>
   </svg>`;
 }
 
-/** Arrow keys move between marks; Enter and Space seek to one. */
-export function moveFocus(event: KeyboardEvent, all: readonly Mark[], send: Send): void {
-  const toolbar = event.currentTarget as Element;
-  const items = [...toolbar.querySelectorAll<SVGElement>('[role=button]')];
-  const here = items.indexOf((event.target as Element).closest('[role=button]') as SVGElement);
-  if (here < 0 || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-  const mark = all[here];
-  if ((event.key === 'Enter' || event.key === ' ') && mark !== undefined) {
-    send({ want: 'go', position: mark.position, time: mark.time });
-  } else {
-    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (by === undefined) return;
-    const next = items[here + by];
-    if (next !== undefined) {
-      items[here]?.setAttribute('tabindex', '-1');
-      next.setAttribute('tabindex', '0');
-      next.focus();
-    }
-  }
-  event.preventDefault();
-  event.stopPropagation();
+/** A row of focusable `nodes`, one for each moment. Arrow keys move between them; Enter and Space seek to one. */
+export function toolbar(className: string, label: string, moments: readonly Mark[], nodes: unknown[], send: Send) {
+  const onKey = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+    const focused = event.target as SVGElement;
+    const next = moveFocus(event, '[role=button]', { ArrowLeft: -1, ArrowRight: 1, Enter: 0, ' ': 0 });
+    if (next === undefined) return;
+    focused.tabIndex = -1;
+    next.tabIndex = 0;
+    const moment = moments[[...(event.currentTarget as Element).children].indexOf(focused)];
+    if (!event.key.startsWith('Arrow') && moment) send({ want: 'go', position: moment.position, time: moment.time });
+  };
+  return svg`<g class=${className} role="toolbar" aria-label=${label} @keydown=${onKey}>${nodes}</g>`;
 }

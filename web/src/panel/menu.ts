@@ -1,7 +1,6 @@
 // The action menu of a broker, partition, client or connection. Common actions come first, and the others are collapsed. The
 // entries come from the engine.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { initialConsole, type OpenConsole } from '../model/console';
 import type { ConfigOf, Intent, Send } from '../model/intent';
@@ -15,7 +14,7 @@ import { offerLabel, sectionTitle, menuWords as words } from '../text/menu';
 import { page } from '../text/page';
 import { titleName } from '../text/quantity';
 import { withCode } from './code';
-import { asOptions, choices, closeButton, fold, placeNear, select } from './controls';
+import { asOptions, choices, closeButton, fold, placeNear, select, setModal, whenChanged } from './controls';
 import { icon } from './icon';
 import { errorNote, form } from './menu_form';
 
@@ -29,27 +28,17 @@ export function menu(state: State, send: Send): TemplateResult {
   };
   // A fold changes the menu's height. Its event does not bubble.
   const toggled = { capture: true, handleEvent: (event: Event) => place(event.currentTarget as HTMLElement, open) };
-  return html`<dialog class="menu" aria-labelledby="menu-title" ${ref(syncDialog(open))}
+  // New content is placed again, and its first control gets the focus.
+  const show = (dialog: HTMLDialogElement) => {
+    setModal(dialog, open !== null);
+    place(dialog, open);
+    dialog.querySelector<HTMLElement>('.entry, .primary')?.focus();
+  };
+  return html`<dialog class="menu" aria-labelledby="menu-title" ${whenChanged([JSON.stringify([open?.target, open?.offer])], show)}
     @cancel=${back} @close=${() => open !== null && close()} @toggle=${toggled}
     @keydown=${moveFocus} @click=${(event: Event) => event.target === event.currentTarget && close()}>
     ${open === null || shown === null ? nothing : content(state, shown, open, send)}
   </dialog>`;
-}
-
-/** Opens or closes the dialog. When its content changes, it is placed again and its first control gets the focus. */
-function syncDialog(open: OpenMenu | null) {
-  const view = open === null ? '' : JSON.stringify([open.target, open.offer]);
-  // In a microtask, because the content has not been drawn yet.
-  return (element: Element | undefined) =>
-    queueMicrotask(() => {
-      if (!(element instanceof HTMLDialogElement)) return;
-      if (open === null) element.close();
-      else if (!element.open) element.showModal();
-      if (element.dataset.view === view) return;
-      element.dataset.view = view;
-      place(element, open);
-      element.querySelector<HTMLElement>('.entry, .primary')?.focus();
-    });
 }
 
 /** In a narrow window the style sheet pins the menu to the bottom instead. */
@@ -70,7 +59,7 @@ function moveFocus(event: KeyboardEvent): void {
 }
 
 function content(state: State, shown: Shown, open: OpenMenu, send: Send): TemplateResult {
-  const menu = menuOf({ board: shown.board, ...shown.timeline }, state.commands, open.target, state.entered);
+  const menu = menuOf({ board: shown.board, ...shown.timeline }, state.commands, open.target, state.formValues);
   const chosen = menu.sections.flatMap(({ offers }) => offers).find(({ key }) => key === open.offer);
   const back = html`<button type="button" class="plain icon-button" aria-label=${words.back} title=${words.back}
     @click=${() => send({ want: 'offer', key: null })}>${icon('backwards')}</button>`;
@@ -86,11 +75,12 @@ function titleOf(target: Target, { sections: [first] }: Menu): string {
   if (target.kind === 'cluster') return page.cluster;
   if (target.kind === 'connection') return words.connection(target.from, target.to);
   if (target.kind === 'several') return words.several(target.nodes);
-  if (target.kind === 'group') return sectionTitle(target.kind, target.name);
+  if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
   if ('node' in target) return titleName(target.node);
   return first === undefined ? words.actions : titleName(first.subject.name);
 }
 
+/** The menu's entries: common ones, then rare ones and connections in collapsed sections. */
 function list(state: State, shown: Shown, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send) {
   const entries = (rare: boolean) =>
     sections.flatMap(({ subject, offers }, i) => {
@@ -102,26 +92,17 @@ function list(state: State, shown: Shown, { target, error }: OpenMenu, { section
     ...entries(true),
     ...(isServer(target) ? [entry(words.selectMore, { want: 'select-more' }, send)] : []),
   ];
-  const chips = connections.map(
-    (
-      connection,
-    ) => html`<button type="button" class="entry short" @click=${() => send({ want: 'menu', target: connection })}>
-      ${connection.to === null ? words.allConnections : words.toOther(connection.to)}</button>`,
-  );
+  const chip = (target: Menu['connections'][number]) =>
+    html`<button type="button" class="entry short" @click=${() => send({ want: 'menu', target })}>${target.to === null ? words.allConnections : words.toOther(target.to)}</button>`;
   return html`${target.kind === 'connection' && target.to !== null ? direction(state, target.from, target.to, send) : nothing}
     ${errorNote(error)}
-    ${sections.length + chips.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
+    ${sections.length + connections.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
     ${entries(false)}${recipes(shown, target, send)}
     ${more.length === 0 ? nothing : fold(words.more, more)}
-    ${chips.length === 0 ? nothing : fold(words.connections, html`<div class="chips">${chips}</div>`)}`;
+    ${connections.length === 0 ? nothing : fold(words.connections, html`<div class="chips">${connections.map(chip)}</div>`)}`;
 }
 
-function entry(
-  [label, help = '']: readonly string[],
-  intent: Intent,
-  send: Send,
-  extra: unknown = nothing,
-): TemplateResult {
+function entry([label, help = '']: readonly string[], intent: Intent, send: Send, extra: unknown = nothing) {
   return html`<div class="entry-row"><button type="button" class="entry" @click=${() => send(intent)}>
     <span>${label}</span><span class="quiet">${withCode(help)}</span></button>${extra}</div>`;
 }
@@ -133,13 +114,8 @@ function offerEntry(offer: MenuEntry, send: Send): TemplateResult {
   const label = `${offerLabel(offer.label, offer.choice)}${intent.want === 'act' ? '' : ' …'}${only}`;
   const options = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(offer.label)} title=${words.options}
     @click=${() => send({ want: 'offer', key: offer.key })}>${icon('options')}</button>`;
-  const hasOptions = intent.want === 'act' && offer.fields.length > 0;
-  return entry(
-    [label, words.elections[offer.choice] ?? offer.command.summary],
-    intent,
-    send,
-    hasOptions ? options : nothing,
-  );
+  const help = words.elections[offer.choice] ?? offer.command.summary;
+  return entry([label, help], intent, send, intent.want === 'act' && offer.fields.length > 0 ? options : nothing);
 }
 
 /**
@@ -153,13 +129,10 @@ function intentOf(offer: MenuEntry): Intent {
     want: 'edit',
     editing: { tab: 'settings', of: { scope, of: name } },
   });
-  if (
-    command === 'describe' ||
-    command === 'get-offsets' ||
-    command === 'reassign list' ||
-    command === 'groups describe'
-  )
-    return printing({ tool: command, topic: of === 'topic' ? name : null });
+  const tool = (['describe', 'get-offsets', 'reassign list', 'groups describe'] as const).find(
+    (one) => one === command,
+  );
+  if (tool) return printing({ tool, topic: of === 'topic' ? name : null });
   if (of === 'producer' || of === 'consumer') {
     if (command === 'print') return printing({ tool: of, client: name });
     if (command === `config ${of}`) return settings(of);
@@ -174,32 +147,26 @@ function intentOf(offer: MenuEntry): Intent {
 function recipes(shown: Shown, target: Target, send: Send): unknown {
   const { groups = [], controllers, quorum } = shown.board;
   if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;
-  const line = addMember(
-    shown,
-    target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1),
-  );
+  const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
+  const line = addMember(shown, group);
   const member = line === null ? nothing : entry(words.member, { want: 'act', line }, send);
   if (target.kind === 'group') return member;
   const now = words.controllers(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
-  const quorums = [1, 3, 5, 3].map((count, i) => ({
-    count,
-    combined: i === 3,
-    name: words.controllers(count, i === 3),
-  }));
-  const choose = (chosen: string) => {
-    const { count, combined } = quorums.find(({ name }) => name === chosen) ?? { count: 1, combined: false };
-    if (chosen !== now) send({ want: 'controllers', count, combined });
-  };
+  // The last choice is three combined nodes.
+  const counts = [1, 3, 5, 3];
+  const names = counts.map((count, index) => words.controllers(count, index === 3));
+  const choose = (name: string) =>
+    name !== now && send({ want: 'controllers', count: counts[names.indexOf(name)] ?? 1, combined: name === names[3] });
   return html`${member}${entry(words.transactional, { want: 'act', line: addTransactionalProducer(shown) }, send)}
     <div class="field"><span aria-hidden="true">${words.runAgain}</span>
-      ${choices(words.runAgain, asOptions(quorums.map(({ name }) => name)), [now], choose)}</div>`;
+      ${choices(words.runAgain, asOptions(names), [now], choose)}</div>`;
 }
 
 /** Narrows a connection to one direction or one kind of traffic. */
-function direction({ entered, purposes }: State, from: string, to: string, send: Send): TemplateResult {
+function direction({ formValues, purposes }: State, from: string, to: string, send: Send): TemplateResult {
   const enter = (key: string) => (value: string) => send({ want: 'enter', key, value });
   return html`<div class="ways">
-    ${choices(words.way, words.ways(from, to), [entered[own.way] ?? 'both'], enter(own.way))}
-    ${select(words.purpose, [['', words.allTraffic], ...asOptions(purposes)], entered[own.purpose] ?? '', enter(own.purpose))}
+    ${choices(words.way, words.ways(from, to), [formValues[own.way] ?? 'both'], enter(own.way))}
+    ${select(words.purpose, [['', words.allTraffic], ...asOptions(purposes)], formValues[own.purpose] ?? '', enter(own.purpose))}
   </div>`;
 }

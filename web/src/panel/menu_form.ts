@@ -15,7 +15,7 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
 }
 
 export function form(state: State, offer: MenuEntry, send: Send): TemplateResult {
-  const line = lineOf(offer, state.entered);
+  const line = lineOf(offer, state.formValues);
   const submit = (event: Event) => {
     event.preventDefault();
     send({ want: 'act', line });
@@ -35,8 +35,8 @@ export function form(state: State, offer: MenuEntry, send: Send): TemplateResult
   </form>`;
 }
 
-function field({ entered, shown }: State, offer: MenuEntry, field: Field, send: Send): TemplateResult {
-  const value = fieldValue(entered, offer, field);
+function field({ formValues, shown }: State, offer: MenuEntry, field: Field, send: Send): TemplateResult {
+  const value = fieldValue(formValues, offer, field);
   const enter = (value: string) => send({ want: 'enter', key: enteredKey(offer.key, field.name), value });
   const label = fieldLabel(offer.command.name, field.name);
   // Buttons need no description of their values, unless they are a setting's.

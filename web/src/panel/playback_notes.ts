@@ -8,9 +8,9 @@ import { say } from '../text/messages';
 import { crowd, folded, stoppedWords } from '../text/time';
 
 /** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story step. */
-export function playbackNote({ passing, playing, shown, pace }: State): string {
-  if (passing?.fold != null) return folded(passing.fold, playing === 'backwards');
-  if (passing?.crowd != null) return crowd(passing.crowd);
+export function playbackNote({ skipping, playing, shown, pace }: State): string {
+  if (skipping?.fold != null) return folded(skipping.fold, playing === 'backwards');
+  if (skipping?.crowd != null) return crowd(skipping.crowd);
   if (shown === null) return '';
   if (shown.live) return pace.kind === 'event' ? frameWords.slowed : '';
   const { captions } = shown.timeline;

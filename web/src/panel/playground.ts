@@ -1,6 +1,5 @@
 // The page as a function of the state. It leaves a slot for the stage, which draws itself.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Send, Tab } from '../model/intent';
@@ -11,7 +10,7 @@ import { language } from '../text/language';
 import { page, storyTitle } from '../text/page';
 import { partLoading } from '../text/trouble';
 import { caption } from './caption';
-import { closeButton, tabList } from './controls';
+import { closeButton, tabList, whenChanged } from './controls';
 import { header } from './header';
 import { handleShortcut } from './keys';
 import { notKafkaNote } from './not_kafka';
@@ -41,25 +40,18 @@ export function playground(
   openInFull: (() => void) | null,
 ): TemplateResult {
   const { shown } = state;
+  const dismiss = shown && (() => send({ want: 'dismiss' }));
+  const faultLink = state.trouble?.kind === 'engine-stopped' ? state.faultLink : null;
   return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'} aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send)}
       <div class="cluster-page" ?hidden=${isMinimal || !state.clusterOpen || state.waiting || state.loading === 'cluster' || state.opening !== null}></div>
       <div class="main">
-        ${
-          state.trouble === null
-            ? nothing
-            : trouble(
-                state.trouble,
-                () => send({ want: 'recover' }),
-                shown === null ? null : () => send({ want: 'dismiss' }),
-                state.trouble.kind === 'engine-stopped' ? state.faultLink : null,
-              )
-        }
+        ${state.trouble === null ? nothing : trouble(state.trouble, () => send({ want: 'recover' }), dismiss, faultLink)}
         ${state.loading !== null ? loading(partLoading(state.loading)) : state.waiting ? loading(page.loading(state.actsWaiting)) : nothing}
         ${state.editing === null ? progress(state.opening, send) : nothing}
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, isMinimal, send)}
         ${shown === null ? nothing : caption(state, send)}
-        ${isMinimal ? nothing : selection(state.also.length > 0 || state.adding, state, send)}
+        ${isMinimal ? nothing : selection(state.alsoSelected.length > 0 || state.isAddingToSelection, state, send)}
         <div class="overview" ?hidden=${!hasOverview(state)}></div>
         ${foldedBrokers(state, send)}
         <div class="board" ?data-internals=${state.internals} ?hidden=${shown === null}></div>
@@ -69,7 +61,7 @@ export function playground(
       ${isMinimal ? nothing : ledgerPanel(state.ledger !== null, state, send)}
       ${timeBar(state, isMinimal, send, openInFull)}
     </section>
-    <div class="unseen" role="status" aria-live="polite">${state.spoken}</div>
+    <div class="unseen" role="status" aria-live="polite">${state.announcement}</div>
     ${definitionPopover()}
     ${isMinimal ? nothing : rulePopover(state.rule !== null, state, send)}
     ${isMinimal ? nothing : menu(state.menu !== null, state, send)}
@@ -98,18 +90,14 @@ function side(state: State, send: Send): TemplateResult {
   const tabs = (['happened', 'why', 'inspector', 'produce'] as const).filter(
     (one) => (one !== 'inspector' || selected !== null) && (one !== 'produce' || shown.lesson !== 'challenge'),
   );
+  const labels = tabs.map((one) => [one, page.tabs[one]] as const);
   const hiddenClass = (name: Tab) => (name === tab ? '' : 'off');
   return html`<section class="side on-${tab}" part="side" aria-label=${page.side}>
     <div class="tab-line">
-      ${tabList(
-        page.side,
-        tabs.map((one) => [one, page.tabs[one]]),
-        tab,
-        (tab) => send({ want: 'tab', tab }),
-      )}
+      ${tabList(page.side, labels, tab, (tab) => send({ want: 'tab', tab }))}
       ${closeButton(frameWords.closeDetails, () => send({ want: 'details', open: false }))}
     </div>
-    <div class="side-scroll" ${ref(scrollToTop(state))}>
+    <div class="side-scroll" ${whenChanged([tab, selected, state.userQuestion], (panel) => panel.scrollTo(0, 0))}>
       ${produce(state, hiddenClass('produce'), send)}
       ${whatHappened(state, hiddenClass('happened'), send)}
       ${why(state, hiddenClass('why'), send)}
@@ -118,17 +106,4 @@ function side(state: State, send: Send): TemplateResult {
     ${positions(state, hiddenClass('why'))}
     ${branchControls(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
   </section>`;
-}
-
-const lastShown = new WeakMap<Element, unknown[]>();
-
-/** Scrolls to the top when the tab, the selection or the question changes. */
-function scrollToTop({ tab, selected, asked }: State): (element: Element | undefined) => void {
-  return (element) => {
-    if (element === undefined) return;
-    const before = lastShown.get(element);
-    const now = [tab, selected, asked];
-    lastShown.set(element, now);
-    if (before?.some((one, i) => one !== now[i])) element.scrollTop = 0;
-  };
 }

@@ -10,6 +10,7 @@ import { produceWords as words } from '../text/page';
 import { asOptions, choices, fold, inputValue, select } from './controls';
 import { term } from './terms';
 
+/** `hiddenClass` is the CSS class that hides the form while another tab is open. */
 export function produce({ shown, draft, draftError }: State, hiddenClass: string, send: Send): TemplateResult {
   const change = (change: Partial<Draft>) => send({ want: 'draft', change });
   const partitions = shown?.timeline.partitions ?? [];
@@ -25,7 +26,7 @@ export function produce({ shown, draft, draftError }: State, hiddenClass: string
   const input = (
     name: keyof Draft,
     placeholder = '',
-    value = draft[name],
+    value = draft[name] ?? '',
     enter = (text: string) => change({ [name]: text }),
   ) =>
     field(
@@ -57,10 +58,10 @@ export function produce({ shown, draft, draftError }: State, hiddenClass: string
         ${choices(words.acks, asOptions<Draft['acks']>(['0', '1', 'all']), [draft.acks], (acks) => change({ acks }))}
         <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
       ${numbers.length > 1 ? partition : nothing}
-      ${numbers.length > 1 && draft.partition === 'auto' ? html`<p class="quiet hint">${words.aim(draft.key, shown?.aim ?? null)}</p>` : nothing}
+      ${numbers.length > 1 && draft.partition === 'auto' ? html`<p class="quiet hint">${words.aim(draft.key, shown?.keyPartition ?? null)}</p>` : nothing}
       ${fold(
         words.more,
-        html`${input('count', '1')}${input('rate', words.rateHint)}${input('headers', words.headersHint)}<p class="quiet hint">${words.moreHint}</p>`,
+        html`${input('count', '1')}${input('rate', words.rateHint)}${input('size', words.sizeHint)}${input('headers', words.headersHint)}<p class="quiet hint">${words.moreHint}</p>`,
       )}
       ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.reason}</p>`}
       <button type="submit" class="primary send">${words.send}</button>

@@ -17,10 +17,8 @@ export function spanOf({ live, reached, schedule }: Shown): number {
 const MIN_SPAN = 12_000;
 
 export function pointsOf({ timeline }: Shown, { at }: LaneData): (Mark & { x: number })[] {
-  return [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)].map((mark) => ({
-    ...mark,
-    x: at(mark),
-  }));
+  const moments = [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)];
+  return moments.map((mark) => ({ ...mark, x: at(mark) }));
 }
 
 export function rail(shown: Shown, laneData: LaneData, played: number): TemplateResult {

@@ -1,13 +1,12 @@
 // The popover for the rule behind an event: its statement, its place in Kafka's source, and what goes wrong without it.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
 import type { ScreenRect, Send } from '../model/intent';
 import type { State } from '../model/state';
 import { page } from '../text/page';
 import { ruleWords } from '../text/rule';
-import { closeButton, placeNear } from './controls';
+import { closeButton, placeNear, whenChanged } from './controls';
 
 /** The shared popover for rules. */
 export function rulePopover(state: State, send: Send): TemplateResult {
@@ -17,7 +16,7 @@ export function rulePopover(state: State, send: Send): TemplateResult {
     if (event.newState === 'closed') send({ want: 'rule', rule: null });
   };
   return html`<div class="definition rule" popover role="dialog" aria-label=${ruleWords.title} @toggle=${closed}
-    ${ref(showAt(open?.at ?? null))}>${rule === undefined ? nothing : content(rule, state)}</div>`;
+    ${whenChanged([open], (popover) => open && show(popover, open.at))}>${rule === undefined ? nothing : content(rule, state)}</div>`;
 }
 
 function content(rule: EventRule, { rules, shown }: State): TemplateResult {
@@ -25,7 +24,8 @@ function content(rule: EventRule, { rules, shown }: State): TemplateResult {
   const close = (event: Event) => ((event.currentTarget as Element).closest('[popover]') as HTMLElement).hidePopover();
   return html`<div class="rule-head"><strong>${ruleWords.title}</strong>
       ${closeButton(page.close, close)}</div>
-    ${says(rule)}
+    <p>${rule.says}</p>
+    ${rule.source === '' ? nothing : html`<p class="quiet">${ruleWords.source} <code>${rule.source}</code></p>`}
     ${
       parts.length === 0
         ? nothing
@@ -34,25 +34,13 @@ function content(rule: EventRule, { rules, shown }: State): TemplateResult {
     }`;
 }
 
-function says({ says, source }: EventRule): TemplateResult {
-  return html`<p>${says}</p>
-    ${source === '' ? nothing : html`<p class="quiet">${ruleWords.source} <code>${source}</code></p>`}`;
-}
-
 function withoutIt({ name, says, without, since }: RuleListing, isOff: boolean): TemplateResult {
   return html`<li><code>${name}</code> <span class="quiet">${ruleWords.since(since)}</span>
     <p>${says} ${without}${isOff ? html` <strong>${ruleWords.isOff}</strong>` : nothing}</p></li>`;
 }
 
-/** Opens the popover beside its anchor. Returns a new function each time, so that Lit calls it on every render. */
-function showAt(place: ScreenRect | null): (element: Element | undefined) => void {
-  return (element) => {
-    if (element !== undefined && place !== null) queueMicrotask(() => show(element as HTMLElement, place));
-  };
-}
-
 function show(popover: HTMLElement, anchor: ScreenRect): void {
-  if (!popover.isConnected || popover.matches(':popover-open')) return;
+  if (popover.matches(':popover-open')) return;
   popover.showPopover();
   placeNear(popover, anchor);
   const root = popover.getRootNode() as ShadowRoot;

@@ -7,14 +7,17 @@ import { nodeOf } from '../model/target';
 import { menuWords } from '../text/menu';
 import { button, placeOf } from './controls';
 
-export function selection({ shown, selected, also, adding }: State, send: Send): TemplateResult | typeof nothing {
-  if (shown === null || selected === null || (also.length === 0 && !adding)) return nothing;
-  const nodes = [selected, ...also].flatMap((entity) => nodeOf(shown.board, entity) ?? []);
+export function selection(
+  { shown, selected, alsoSelected, isAddingToSelection }: State,
+  send: Send,
+): TemplateResult | typeof nothing {
+  if (shown === null || selected === null || (alsoSelected.length === 0 && !isAddingToSelection)) return nothing;
+  const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shown.board, entity) ?? []);
   const act = (event: Event) => send({ want: 'menu', target: { kind: 'several', nodes }, at: placeOf(event) });
   return html`<div class="selection" part="selection" role="group" aria-label=${menuWords.several(nodes)}>
-    <p role="status"><strong>${menuWords.several(nodes)}</strong> ${adding ? menuWords.chooseMore : nothing}</p>
+    <p role="status"><strong>${menuWords.several(nodes)}</strong> ${isAddingToSelection ? menuWords.chooseMore : nothing}</p>
     ${
-      also.length === 0
+      alsoSelected.length === 0
         ? nothing
         : html`<button type="button" class="primary" aria-haspopup="dialog" @click=${act}>${menuWords.actOnAll}</button>`
     }

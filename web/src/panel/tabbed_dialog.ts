@@ -3,7 +3,7 @@
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { sheet } from '../render/sheet';
-import { closeButton, tabList } from './controls';
+import { closeButton, setModal, tabList } from './controls';
 import style from './tabbed_dialog.css?inline';
 
 export interface TabbedDialogOwner<Tab extends string> {
@@ -43,10 +43,7 @@ export class TabbedDialog<Tab extends string> {
       </dialog>`,
       this.#place,
     );
-    const dialog = this.#place.querySelector('dialog');
-    if (dialog === null || dialog.open === (tab !== null)) return;
-    if (tab === null) dialog.close();
-    else dialog.showModal();
+    setModal(this.#place.querySelector('dialog') as HTMLDialogElement, tab !== null);
   }
 
   end(): void {
@@ -57,13 +54,9 @@ export class TabbedDialog<Tab extends string> {
   /** Each tab gets a new panel element, so that it does not inherit the scroll position of the previous one. */
   #content(tab: Tab, closed: () => void): TemplateResult {
     const { name, tabs, words, panel, turn } = this.#owner;
+    const labels = tabs.map((one) => [one, words.tabs[one]] as const);
     return html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(words.close, closed)}</div>
-      ${tabList(
-        words.title,
-        tabs.map((one) => [one, words.tabs[one]]),
-        tab,
-        turn,
-      )}
+      ${tabList(words.title, labels, tab, turn)}
       ${keyed(tab, html`<div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`)}`;
   }
 }

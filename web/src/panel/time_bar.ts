@@ -22,7 +22,8 @@ export function timeBar(state: State, isMinimal: boolean, send: Send, openInFull
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
   const isOpen = lanesOpen || (state.sideOpen && !isMinimal);
-  const hasRun = lastAct(shown.timeline) !== undefined || (!shown.live && shown.next !== 'step');
+  const hasActed = lastAct(shown.timeline) !== undefined;
+  const hasRun = hasActed || (!shown.live && shown.next !== 'step');
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
     <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
     ${timeLine(shown, state, send)}
@@ -30,8 +31,8 @@ export function timeBar(state: State, isMinimal: boolean, send: Send, openInFull
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
       ${isMinimal || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
-      ${isMinimal || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
-      ${shown.live && !isMinimal ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
+      ${isMinimal || isOpen || !hasActed ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
+      ${shown.live && !isMinimal && (hasActed || state.branches.length > 1) ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       ${pictureSwitches(state, 'way roomy', send)}
       ${guard([], legend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
@@ -95,25 +96,15 @@ function timeKey(event: KeyboardEvent, { playing, compared, lanesOpen }: State, 
 }
 
 function intentOfKey({ key, shiftKey }: KeyboardEvent, playing: boolean, compared: number | null): Intent | null {
-  switch (key) {
-    case ' ':
-      return playing ? { want: 'pause' } : { want: 'play', direction: 'forwards' };
-    case 'ArrowLeft':
-    case 'ArrowRight': {
-      const by = key === 'ArrowLeft' ? -1 : 1;
-      return shiftKey ? { want: 'moment', by } : { want: 'step', by };
-    }
-    case '[':
-      return { want: 'slower' };
-    case ']':
-      return { want: 'faster' };
-    case '\\':
-      return compared === null ? null : { want: 'return-to', branch: compared };
-    case 'Home':
-      return { want: 'start' };
-    case 'End':
-      return { want: 'end' };
-    default:
-      return null;
-  }
+  const intents: Record<string, Intent | null> = {
+    ' ': playing ? { want: 'pause' } : { want: 'play', direction: 'forwards' },
+    ArrowLeft: { want: shiftKey ? 'moment' : 'step', by: -1 },
+    ArrowRight: { want: shiftKey ? 'moment' : 'step', by: 1 },
+    '[': { want: 'slower' },
+    ']': { want: 'faster' },
+    '\\': compared === null ? null : { want: 'return-to', branch: compared },
+    Home: { want: 'start' },
+    End: { want: 'end' },
+  };
+  return intents[key] ?? null;
 }

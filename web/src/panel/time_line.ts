@@ -1,6 +1,7 @@
 // The interactive time line: lanes, playhead and a hover readout. A press seeks to the nearest mark or to the pointer, and
 // dragging scrubs. The slider serves keyboards and screen readers.
 
+import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
@@ -12,7 +13,7 @@ import { timeWords } from '../text/page';
 import { clock } from '../text/quantity';
 import { legend, lineWords, readout } from '../text/time_line';
 import { type LaneData, laneDataOf, lanes } from './lanes';
-import { type LineMark, shape } from './marks';
+import { shapes } from './marks';
 import { pointsOf, rail, spanOf } from './rail';
 
 /** The slider's resolution. */
@@ -28,7 +29,7 @@ export function timeLine(shown: Shown, state: State, send: Send): TemplateResult
   const x = length === 0 ? 0 : Math.min(1, shown.wall / length);
   return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, laneData, span, send)}
       @pointermove=${(event: PointerEvent) => showReadout(event, shown, laneData, span)} @pointerleave=${hideReadout}>
-    ${state.lanesOpen ? html`<div class="lanes">${lanes(shown, state, send)}</div>` : rail(shown, laneData, x)}
+    ${state.lanesOpen ? html`<div class="lanes">${guard([laneData], () => lanes(shown, laneData, send))}</div>` : rail(shown, laneData, x)}
     <div class="over">
       ${slider(shown, length, send)}
       <div class="playhead" ${styled(`transform: translateX(${x * 100}%)`)} aria-hidden="true"></div>
@@ -58,6 +59,10 @@ function share(event: PointerEvent, over: Element): number {
   return width === 0 ? 0 : Math.min(1, Math.max(0, (event.clientX - left) / width));
 }
 
+/**
+ * Seeks to the mark near the pointer, or else to the pointer, and scrubs until it is released. `span` is the share of the run
+ * that the line shows.
+ */
 function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: number, send: Send): void {
   const target = event.target as Element;
   const track = event.currentTarget as HTMLElement;
@@ -67,39 +72,21 @@ function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: numb
   if (event.clientX < left - SNAP_PX) return;
   const kind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
   const near = event.pointerType === 'touch' ? TOUCH_SNAP_PX : SNAP_PX;
-  const marks = kind === undefined ? pointsOf(shown, laneData) : marksOf(kind, laneData);
-  const mark = nearest(marks, share(event, over) * span, (near / width) * span);
+  const marks: readonly (Mark & { x: number })[] =
+    kind === undefined ? pointsOf(shown, laneData) : kind === 'clients' || kind === 'acts' ? laneData[kind] : [];
+  const apart = ({ x }: { x: number }) => Math.abs(x / span - share(event, over)) * width;
+  const [mark] = marks.filter((one) => apart(one) <= near).sort((a, b) => apart(a) - apart(b));
   (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
   const scrub = (moved: PointerEvent) =>
     send({ want: 'scrub', wall: share(moved, over) * span * shown.schedule.length });
-  if (mark === null) scrub(event);
+  if (mark === undefined) scrub(event);
   else send({ want: 'go', position: mark.position, time: mark.time });
   track.setPointerCapture(event.pointerId);
-  const stop = () => {
-    track.removeEventListener('pointermove', scrub);
-    track.removeEventListener('pointerup', stop);
-    track.removeEventListener('pointercancel', stop);
-  };
   track.addEventListener('pointermove', scrub);
-  track.addEventListener('pointerup', stop);
-  track.addEventListener('pointercancel', stop);
-}
-
-/** The marks of the row under the pointer. */
-function marksOf(kind: string, { clients, acts }: LaneData): readonly LineMark[] {
-  return kind === 'clients' ? clients : kind === 'acts' ? acts : [];
-}
-
-function nearest(marks: readonly (Mark & { x: number })[], x: number, within: number): Mark | null {
-  let best: (typeof marks)[number] | null = null;
-  for (const mark of marks) {
-    const apart = Math.abs(mark.x - x);
-    if (apart <= within && apart < Math.abs((best?.x ?? Number.POSITIVE_INFINITY) - x)) best = mark;
-  }
-  return best;
+  track.addEventListener('lostpointercapture', () => track.removeEventListener('pointermove', scrub), { once: true });
 }
 
 /** Updates the hover readout directly, to avoid a full render on every pointer move. */
@@ -116,13 +103,10 @@ function showReadout(event: PointerEvent, { schedule }: Shown, { lane, others }:
   if (place === undefined) return;
   const other = row?.dataset.partition;
   const under = other === undefined ? lane : others.find(({ partition }) => partition === other)?.lane;
-  const before = <T extends { time: number; position: number }>(states: readonly T[] | undefined) =>
-    states?.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.most));
-  const words = readout(
-    place.time,
-    before(under?.bands) ?? under?.bands[0],
-    before(under?.offsets) ?? under?.offsets[0],
-  );
+  const stateThere = <T extends Mark>(states: readonly T[] = []) =>
+    states.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.most)) ??
+    states[0];
+  const words = readout(place.time, stateThere(under?.bands), stateThere(under?.offsets));
   tip.textContent = other === undefined ? words : `${other} · ${words}`;
   tip.style.setProperty('left', `${at * 100}%`);
   tip.style.setProperty('--back', `${-at * 100}%`);
@@ -159,6 +143,6 @@ function sample(sign: string): SVGTemplateResult {
     case 'isr':
       return svg`<rect y="3" width="36" height="12" rx="2" />`;
     default:
-      return svg`<g class="mark ${sign}" transform="translate(18 9)">${shape(sign)}</g>`;
+      return svg`<g class="mark ${sign}" transform="translate(18 9)">${shapes[sign]}</g>`;
   }
 }

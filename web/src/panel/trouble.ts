@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { page } from '../text/page';
 import { faultWords, type Trouble, troubleText, wayWords } from '../text/trouble';
+import { copyText } from './controls';
 import { icon } from './icon';
 
 export function trouble(
@@ -31,14 +32,10 @@ export function trouble(
 function faultLinkField(link: string): TemplateResult {
   const copy = async (event: Event) => {
     const place = (event.currentTarget as HTMLElement).parentElement as HTMLElement;
-    const field = place.querySelector('input') as HTMLInputElement;
-    const status = place.querySelector('[role="status"]') as HTMLElement;
-    field.select();
-    const isCopied = await navigator.clipboard.writeText(link).then(
-      () => true,
-      () => false,
-    );
-    status.textContent = isCopied ? faultWords.copied : faultWords.notCopied;
+    place.querySelector('input')?.select();
+    (place.lastElementChild as HTMLElement).textContent = (await copyText(link))
+      ? faultWords.copied
+      : faultWords.notCopied;
   };
   return html`<div class="fault-link">
     <label><span>${faultWords.reproduces}</span>

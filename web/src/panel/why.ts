@@ -1,6 +1,5 @@
 // The Why panel: a question, and the chain of causes down to the root.
 
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Step, SuggestedQuestion } from '../engine/explain';
 import type { Question } from '../engine/question';
@@ -10,9 +9,10 @@ import type { State } from '../model/state';
 import type { Entry } from '../text/glossary';
 import { say } from '../text/messages';
 import { page, whyWords } from '../text/page';
+import { whenChanged } from './controls';
 import { withTerms } from './terms';
 
-export function why({ shown, selected, asked }: State, hiddenClass: string, send: Send): TemplateResult {
+export function why({ shown, selected, userQuestion }: State, hiddenClass: string, send: Send): TemplateResult {
   const { question = null, answer = null, inspected, board } = shown ?? {};
   const chain = answer?.chain ?? [];
   const others = (inspected?.questions ?? []).filter(
@@ -21,11 +21,11 @@ export function why({ shown, selected, asked }: State, hiddenClass: string, send
   const many = (board?.partitions.length ?? 0) > 1;
   const partition = question !== null && 'partition' in question && many ? question.partition : null;
   const offersDefault =
-    (selected !== null || asked !== null) &&
+    (selected !== null || userQuestion !== null) &&
     !isDefaultQuestion(question) &&
     !others.some((one) => isDefaultQuestion(one.question));
   return html`<section class="why ${hiddenClass}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${ref(focusWhenAsked(asked))}>${answer === null ? page.tabs.why : say(answer.title)}</h3>
+    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], (title) => userQuestion !== null && title.focus())}>${answer === null ? page.tabs.why : say(answer.title)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
     ${questionButtons(others, send)}
@@ -46,18 +46,6 @@ function isDefaultQuestion(question: Question | null): boolean {
   return question?.kind === 'high-watermark' && question.broker === undefined;
 }
 
-const answered = new WeakMap<Element, Question | null>();
-
-/** Moves the focus to the answer when the user asked the question. */
-function focusWhenAsked(asked: Question | null): (element: Element | undefined) => void {
-  return (element) => {
-    if (element === undefined) return;
-    const isNew = asked !== null && answered.get(element) !== asked;
-    answered.set(element, asked);
-    if (isNew) queueMicrotask(() => (element as HTMLElement).focus());
-  };
-}
-
 /** With more causes than this, the middle of each chain and the later branches are collapsed. */
 const MAX_EXPANDED_CAUSES = 8;
 /** How many branches stay expanded. */
@@ -67,6 +55,7 @@ function countCauses(chain: readonly Step[]): number {
   return chain.reduce((sum, { branches }) => branches.reduce((sum, chain) => sum + countCauses(chain), sum + 1), 0);
 }
 
+/** One cause, with the chains that branch from it. `markedTerms` are the glossary terms that are underlined already. */
 function causeItem(
   { message, branches }: Step,
   isLast: boolean,

@@ -1,7 +1,7 @@
 // Dragging a connection sideways adds latency: the further, the more. Keyboard users have the connection's menu.
 
 import type { Entity } from '../model/entity';
-import { findInteraction } from './interaction';
+import { ignoreNextClick, isInteractive } from './interaction';
 import { createElement } from './nodes';
 
 type Connection = Entity & { kind: 'connection' };
@@ -29,14 +29,12 @@ export function onLinkDragged(
   note.hidden = true;
   root.append(note);
   let drag: Drag | null = null;
-  let dragged = false;
   const end = () => {
     drag = null;
     note.hidden = true;
   };
   root.addEventListener('pointerdown', (event) => {
-    dragged = false;
-    const hit = event.button === 0 ? findInteraction(event.composedPath())?.interaction.entity : undefined;
+    const hit = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
     const entity = hit && linkOf(hit);
     const isLink = entity?.kind === 'connection' && entity.to !== null;
     drag = isLink ? { link: entity, x: event.clientX, y: event.clientY, latency: 0 } : null;
@@ -52,22 +50,13 @@ export function onLinkDragged(
   });
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.latency > 0) {
-      dragged = true;
+      ignoreNextClick(root);
       slow(drag.link, drag.latency);
     }
     end();
   });
   root.addEventListener('pointercancel', end);
   root.addEventListener('keydown', ({ key }) => key === 'Escape' && end());
-  // Ignore the click that ends a drag.
-  root.addEventListener(
-    'click',
-    (event) => {
-      if (dragged) event.stopImmediatePropagation();
-      dragged = false;
-    },
-    { capture: true },
-  );
 }
 
 /** The latency in ms for a drag of `distance` px, to two significant digits. It grows quadratically and reaches 1 s at 320 px. */

@@ -1,4 +1,5 @@
-// Records what each DOM node of a picture represents, so that one event listener serves the whole picture.
+// What a DOM node of a picture represents. Templates set it as the node's property `interaction`, so that one event listener
+// serves the whole picture. A node that also has a `tabindex` can be reached with the arrow keys.
 
 import type { Entity } from '../model/entity';
 
@@ -9,22 +10,17 @@ export interface Interaction {
   opensPartition?: string;
   /** An action on the picture itself, such as listing a topic. */
   onActivate?: () => void;
-  /** Overrides the tooltip. */
-  description?: string;
+  tooltip?: string;
 }
 
-const interactions = new WeakMap<Element, Interaction>();
+export type Interactive = HTMLElement & { interaction: Interaction };
 
-export function setInteraction(element: Element, interaction: Interaction): void {
-  interactions.set(element, interaction);
-}
+export const isInteractive = (target: EventTarget | null): target is Interactive =>
+  target !== null && 'interaction' in target;
 
-/** The innermost element on an event's path that has an interaction. */
-export function findInteraction(path: readonly EventTarget[]): { interaction: Interaction; element: Element } | null {
-  for (const target of path) {
-    if (!(target instanceof Element)) continue;
-    const interaction = interactions.get(target);
-    if (interaction) return { interaction, element: target };
-  }
-  return null;
+/** Ignores the click that ends the current gesture, such as a drag or a long press. */
+export function ignoreNextClick(root: HTMLElement): void {
+  const ignore = (event: Event) => event.stopImmediatePropagation();
+  root.addEventListener('click', ignore, { capture: true, once: true });
+  root.addEventListener('pointerdown', () => root.removeEventListener('click', ignore, true), { once: true });
 }

@@ -1,117 +1,67 @@
 // Keyboard navigation. The stage or the overview is one tab stop. Arrow keys move between its items, Enter selects, and Enter on
 // a selected replica moves into its records.
 
+import { type Entity, sameEntity } from '../model/entity';
 import { type Direction, nearest } from '../scene/navigate';
+import { type Interactive, isInteractive } from './interaction';
 
-const arrows: Record<string, Direction> = {
+const DIRECTIONS: Record<string, Direction> = {
   ArrowLeft: 'left',
   ArrowRight: 'right',
   ArrowUp: 'up',
   ArrowDown: 'down',
 };
+const RECORD = '.hw-record-stop';
 
-export class KeyboardNavigation {
-  readonly #root: HTMLElement;
-  readonly #targets: ReadonlyMap<string, HTMLElement>;
-  readonly #act: (event: Event) => void;
-  /** The key of the target that Tab reaches. */
-  #current: string | null = null;
-  /** That target's element, which may since have been reused for another target. */
-  #tabStop: HTMLElement | null = null;
-
-  constructor(root: HTMLElement, targets: ReadonlyMap<string, HTMLElement>, act: (event: Event) => void) {
-    this.#root = root;
-    this.#targets = targets;
-    this.#act = act;
-    root.addEventListener('keydown', (event) => this.#key(event));
-    root.addEventListener('focusin', (event) => this.#onFocus(event.target));
-  }
-
-  /** The focused element, if it is inside the picture. */
-  get focused(): HTMLElement | null {
-    const owner = this.#root.getRootNode() as Document | ShadowRoot;
-    const active = owner.activeElement;
-    return active instanceof HTMLElement && this.#root.contains(active) ? active : null;
-  }
-
-  /** Keeps exactly one target in the tab order. If it has been removed, a replica takes its place and its focus. */
-  keep(focusedBefore: HTMLElement | null): void {
-    if (this.#current !== null && this.#targets.get(this.#current)?.isConnected) return;
-    const keys = [...this.#targets.keys()];
-    this.#current = keys.find((key) => key.startsWith('replica')) ?? keys[0] ?? null;
-    const element = this.#current === null ? undefined : this.#targets.get(this.#current);
-    if (!element) return;
-    const hadFocus = focusedBefore !== null && (!focusedBefore.isConnected || focusedBefore === this.#tabStop);
-    this.#moveTabStop(element);
-    if (hadFocus) element.focus({ preventScroll: true });
-  }
-
-  #moveTabStop(element: HTMLElement): void {
-    if (this.#tabStop !== null) this.#tabStop.tabIndex = -1;
-    element.tabIndex = 0;
-    this.#tabStop = element;
-  }
-
-  #onFocus(target: EventTarget | null): void {
-    for (const [key, element] of this.#targets) {
-      if (element !== target) continue;
-      this.#moveTabStop(element);
-      this.#current = key;
-    }
-  }
-
-  #key(event: KeyboardEvent): void {
-    const { focused } = this;
-    if (!focused || event.altKey || event.ctrlKey || event.metaKey) return;
+/** Returns a function that calls `draw` and keeps one item in the tab order. If that item goes, a replica takes its place and its focus. */
+export function navigateByKeys(root: HTMLElement, activate: (event: Event) => void): (draw: () => void) => void {
+  const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD})`)].filter(isInteractive);
+  let tabStop: Interactive | undefined;
+  /** What `tabStop` represented when it was chosen. Its node may since have been reused for another item. */
+  let entity: Entity | undefined;
+  const setTabStop = (item: Interactive | undefined) => {
+    tabStop?.setAttribute('tabindex', '-1');
+    item?.setAttribute('tabindex', '0');
+    [tabStop, entity] = [item, item?.interaction.entity];
+  };
+  root.addEventListener('focusin', ({ target }) => {
+    if (isInteractive(target) && items().includes(target)) setTabStop(target);
+  });
+  root.addEventListener('keydown', (event) => {
+    const focused = event.target as HTMLElement;
     // Native controls and scrollable lists handle keys themselves.
-    if (focused.matches('button, input, summary, ul, section')) return;
-    if (!this.#handles(event, focused)) return;
+    if (event.altKey || event.ctrlKey || event.metaKey || focused.matches('button, input, summary, ul, section'))
+      return;
+    const next = destination(event.key, focused, items());
+    if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD) });
+    else if (event.key === 'Enter' || event.key === ' ') activate(event);
+    else if (next === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-  }
+  });
+  return (draw) => {
+    const focused = (root.getRootNode() as ShadowRoot).activeElement;
+    const wasInside = root.contains(focused);
+    draw();
+    if (tabStop?.isConnected && sameEntity(tabStop.interaction.entity ?? null, entity ?? null)) return;
+    const hadFocus = wasInside && (!focused?.isConnected || focused === tabStop);
+    setTabStop(items().find((item) => item.matches('.st-panel')) ?? items()[0]);
+    if (hadFocus) tabStop?.focus({ preventScroll: true });
+  };
+}
 
-  #handles(event: KeyboardEvent, focused: HTMLElement): boolean {
-    if (event.key === 'Enter' || event.key === ' ') {
-      if (!this.#enterRecords(focused)) this.#act(event);
-      return true;
-    }
-    if (focused.classList.contains('hw-record-stop')) return this.#moveAmongRecords(event.key, focused);
-    return this.#go(event.key);
+/** Where a key moves the focus: null if there is nothing in that direction, and undefined if the key does not move it. */
+function destination(key: string, focused: HTMLElement, items: HTMLElement[]): Element | null | undefined {
+  const direction = DIRECTIONS[key];
+  if (key === 'Enter' || key === ' ')
+    return focused.matches('[aria-selected=true]') ? focused.querySelector(`${RECORD}:last-child`) : null;
+  if (focused.matches(RECORD)) {
+    if (direction === 'left') return focused.previousElementSibling;
+    if (direction === 'right') return focused.nextElementSibling;
+    return direction || key === 'Escape' ? focused.closest('[role=gridcell]') : undefined;
   }
-
-  #enterRecords(focused: HTMLElement): boolean {
-    if (focused.getAttribute('aria-selected') !== 'true') return false;
-    const newest = [...focused.querySelectorAll<HTMLElement>('.hw-record-stop')].at(-1);
-    newest?.focus({ preventScroll: true });
-    return newest !== undefined;
-  }
-
-  #moveAmongRecords(key: string, focused: HTMLElement): boolean {
-    const cell = focused.closest('[role=gridcell]');
-    const to = {
-      ArrowLeft: focused.previousElementSibling,
-      ArrowRight: focused.nextElementSibling,
-      ArrowUp: cell,
-      ArrowDown: cell,
-      Escape: cell,
-    }[key];
-    if (to === undefined) return false;
-    if (to instanceof HTMLElement) to.focus({ preventScroll: true });
-    return true;
-  }
-
-  #go(key: string): boolean {
-    const direction = arrows[key];
-    if (direction && this.#current !== null) {
-      const seen = [...this.#targets].filter(([, element]) => element.isConnected);
-      const rects = new Map(seen.map(([name, element]) => [name, element.getBoundingClientRect()]));
-      const next = nearest(rects, this.#current, direction);
-      if (next !== null) this.#targets.get(next)?.focus();
-      return true;
-    }
-    if (key !== 'Home' && key !== 'End') return false;
-    const all = [...this.#targets.values()].filter((element) => element.closest('.st-row, .ov-row'));
-    all.at(key === 'Home' ? 0 : -1)?.focus();
-    return true;
-  }
+  const rects = () => new Map(items.map((item) => [item, item.getBoundingClientRect()]));
+  if (direction) return nearest(rects(), focused, direction);
+  const inRows = items.filter((item) => item.closest('.st-row, .ov-row'));
+  return { Home: inRows[0], End: inRows.at(-1) }[key];
 }

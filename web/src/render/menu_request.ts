@@ -1,46 +1,34 @@
 // Detects a request for a context menu: a right click, the menu key or a long press.
 
+import { ignoreNextClick } from './interaction';
+
 /** A long press: its minimum duration (ms) and maximum movement (px). */
 const LONG_PRESS_MS = 500;
 const MAX_MOVE_PX = 10;
 
-export function onMenuRequest(root: HTMLElement, ask: (event: Event) => void): void {
-  root.addEventListener('contextmenu', (event) => {
+/** `openMenu` gets the event and its path, which the event itself no longer has after a long press. */
+export function onMenuRequest(root: HTMLElement, openMenu: (event: Event, path: EventTarget[]) => void): void {
+  const request = (event: Event) => {
     event.preventDefault();
-    ask(event);
-  });
+    openMenu(event, event.composedPath());
+  };
+  root.addEventListener('contextmenu', request);
   root.addEventListener('keydown', (event) => {
-    if (event.key !== 'ContextMenu' && !(event.key === 'F10' && event.shiftKey)) return;
-    event.preventDefault();
-    ask(event);
+    if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) request(event);
   });
-  let waiting: ReturnType<typeof setTimeout> | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   let from = { x: 0, y: 0 };
-  let asked = false;
-  const stop = () => clearTimeout(waiting);
+  const cancel = () => clearTimeout(timer);
   root.addEventListener('pointerdown', (event) => {
-    asked = false;
-    stop();
+    cancel();
     if (event.pointerType !== 'touch') return;
-    from = { x: event.clientX, y: event.clientY };
-    // `composedPath` is empty after dispatch.
+    from = event;
     const path = event.composedPath();
-    waiting = setTimeout(() => {
-      asked = true;
-      ask(Object.defineProperty(new Event('press'), 'composedPath', { value: () => path }));
+    timer = setTimeout(() => {
+      ignoreNextClick(root);
+      openMenu(event, path);
     }, LONG_PRESS_MS);
   });
-  root.addEventListener('pointermove', ({ clientX, clientY }) => {
-    if (Math.hypot(clientX - from.x, clientY - from.y) > MAX_MOVE_PX) stop();
-  });
-  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, stop);
-  // Ignore the click that ends a long press.
-  root.addEventListener(
-    'click',
-    (event) => {
-      if (asked) event.stopImmediatePropagation();
-      asked = false;
-    },
-    { capture: true },
-  );
+  root.addEventListener('pointermove', ({ x, y }) => Math.hypot(x - from.x, y - from.y) > MAX_MOVE_PX && cancel());
+  for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, cancel);
 }

@@ -6,7 +6,7 @@ import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
 import type { Board, TopicView } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { MAX_BROKERS } from '../model/picture';
-import type { Frame } from '../scene/frame';
+import { type Frame, isSelected } from '../scene/frame';
 import {
   type Health,
   isSearch,
@@ -17,13 +17,14 @@ import {
   type Page,
   tileWords,
 } from '../scene/overview';
+import { rackDivider } from '../scene/stage/resources';
 import { boardText } from '../text/board';
 import { overviewText as text } from '../text/overview';
-import { FocusTargets } from './focus_targets';
-import { Input, type PictureIntents } from './input';
+import { handleInput, type PictureIntents } from './input';
 import { adoptStyle, createElement, scaleOf } from './nodes';
 import style from './overview.css?inline';
-import { interactive } from './stage/parts';
+import { divider } from './stage/divider';
+import dividerStyle from './stage/divider.css?inline';
 import { tile } from './stage/tile';
 import { styled } from './styled';
 
@@ -38,9 +39,8 @@ const [MAP_CELL, TOUCH_MAP_CELL] = [10, 24];
 export class OverviewView {
   readonly #content = createElement('div', '');
   readonly #root = createElement('div', 'ov', this.#content);
-  readonly #targets = new FocusTargets();
-  readonly #input: Input;
-  readonly #pick: (partition: string) => void;
+  readonly #redraw: (draw: () => void) => void;
+  readonly #intents: PictureIntents;
   readonly #setViewport: (viewport: OverviewViewport) => void;
   // Drawing changes the height, which an observer must not do in its own callback.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
@@ -53,11 +53,11 @@ export class OverviewView {
   #followed: string | undefined;
 
   constructor(host: HTMLElement, intents: PictureIntents, setViewport: (viewport: OverviewViewport) => void) {
-    this.#pick = intents.open;
+    this.#intents = intents;
     this.#setViewport = setViewport;
     host.append(this.#root);
-    adoptStyle(host, style);
-    this.#input = new Input(this.#root, this.#targets, intents, () => this.#frame?.board);
+    adoptStyle(host, dividerStyle + style);
+    this.#redraw = handleInput(this.#root, intents);
     this.#resized.observe(this.#root);
   }
 
@@ -67,7 +67,7 @@ export class OverviewView {
     const isSame =
       before?.board === frame.board &&
       before.selected === frame.selected &&
-      before.also === frame.also &&
+      before.alsoSelected === frame.alsoSelected &&
       onStage.join() === this.#onStage.join();
     this.#frame = frame;
     this.#onStage = onStage;
@@ -126,7 +126,7 @@ export class OverviewView {
     const content = html`${board.topics.length === 0 ? nothing : this.#topics(board, scene)}${this.#grid(scene)}
       <div class="ov-foot">${scene.total > count ? this.#pager(scene) : nothing}
         <details class="ov-legend"><summary>${text.pick}</summary>${text.legend}</details></div>`;
-    this.#input.redraw(this.#frame, () => render(content, this.#content));
+    this.#redraw(() => render(content, this.#content));
   }
 
   #topics({ topics, partitionCount }: Board, { total }: OverviewScene): TemplateResult {
@@ -134,7 +134,7 @@ export class OverviewView {
     const field = (event: Event) => event.target as HTMLInputElement;
     const topic = (one: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${one.name === this.#page.topic}
-        ${interactive({ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }, this.#targets, `topic|${one.name}`)}><b>${one.name}</b> ${text.topic(one)}</span>
+        .interaction=${{ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }}><b>${one.name}</b> ${text.topic(one)}</span>
       ${guard([one.name, one.health, this.#size], () => this.#map(one))}
     </li>`;
     return html`<div class="ov-finder">
@@ -157,7 +157,7 @@ export class OverviewView {
       if (index >= 0 && index < topic.health.length) use(`${topic.name}-${index}`, topic.health[index] as Health, map);
     };
     const paths = Object.entries(mapPaths(topic, across, cell));
-    return html`<div class="ov-map" aria-hidden="true" @click=${under(this.#pick)}
+    return html`<div class="ov-map" aria-hidden="true" @click=${under(this.#intents.open)}
       @pointermove=${under((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
       <svg width=${across * cell} height=${Math.ceil(topic.health.length / across) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
     </div>`;
@@ -178,25 +178,29 @@ export class OverviewView {
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
       return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
-        ${interactive({ entity: { kind: 'partition', name }, opensPartition: name, description }, this.#targets, `partition|${name}`)}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
+        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
     };
     return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#names === NARROW_NAMES}
       ${styled(`--columns:${this.#names}em repeat(${Math.max(1, columns.length)},${ems.toFixed(3)}em)`)}>
       <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + 2}/span ${span}`)}>${name}</b>`)}</div>
       <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
-      ${rows.map((row) => this.#row(row, ems))}
+      ${rows.map((row, index) => this.#row(row, rows[index - 1], ems))}
     </div>`;
   }
 
-  #row({ broker, state, tiles }: OverviewRow, ems: number): TemplateResult {
+  /** The first broker of a rack is preceded by the rack's heading. */
+  #row({ broker, state, tiles }: OverviewRow, previous: OverviewRow | undefined, ems: number): TemplateResult {
+    const [frame, { send }] = [this.#frame as Frame, this.#intents];
     const { id, rack, leads } = broker;
     const entity = { kind: 'broker', id } as const;
-    const facts = [rack !== null && boardText.rack(rack), state || text.leads(leads)].filter(Boolean).join(' · ');
+    const facts = state || text.leads(leads);
+    const begins = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
     const description = `${boardText.broker(id)}: ${facts}`;
-    return html`<div class="ov-row" role="row" data-ov-broker=${id}>
-      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${this.#targets.isSelected(entity) || nothing} ?data-warns=${state !== ''}
-        ${interactive({ entity, description }, this.#targets, `broker|${id}`)}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((one) => tile(one.tile, '', `grid-column:${one.column + 2}`, tileWords(one.tile, ems), this.#targets))}
+    return html`${begins ? html`<div role="row"><div role="gridcell">${divider(rackDivider(begins), '', { frame, send })}</div></div>` : nothing}
+    <div class="ov-row" role="row" data-ov-broker=${id}>
+      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${state !== ''}
+        .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
+      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + 2}`, tileWords(one.tile, ems)))}
     </div>`;
   }
 }

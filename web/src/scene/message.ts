@@ -1,80 +1,53 @@
 // A message's symbol, label and position. The position is a pure function of the time, so seeking is exact.
 
-import type { Board, LinkState, MessageKind, MessagePartView, MessageView } from '../engine/view';
+import type { Board, LinkState, MessagePartView, MessageView } from '../engine/view';
 import { boardText as text } from '../text/board';
 import { nodeName } from '../text/quantity';
 import { pointAlong, type Route, round } from './route';
+import type { Glyph } from './symbols';
+import { remainingShare } from './timer';
 
 export interface Flight {
-  /** Runs from the requester to the responder. */
+  view: MessageView;
+  /** The time of the board that `view` belongs to. */
+  boardTime: number;
+  /** Runs from the requester to the responder. A response travels it backwards. */
   route: Route;
-  /** A response travels the route backwards. */
-  isReversed: boolean;
-  held: boolean;
-  sentAt: number;
-  deliverAt: number | null;
 }
 
 export const isResponse = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
 
-export const endpointsOf = (message: MessageView): Omit<Endpoints, 'partition'> =>
-  isResponse(message)
-    ? { requester: message.to, responder: message.from }
-    : { requester: message.from, responder: message.to };
-
-export type Glyph = 'request' | 'records' | 'news' | 'done' | 'error' | 'proposal' | 'pulse' | 'question' | 'answer';
-
-/** A message's progress from 0 (sender) to 1 (receiver). A message that is not moving is drawn halfway. */
-export function progress(flight: Flight, time: number, reducedMotion: boolean): number {
-  if (reducedMotion || flight.held || flight.deliverAt === null) return 0.5;
-  const whole = flight.deliverAt - flight.sentAt;
-  return whole <= 0 ? 1 : Math.min(1, Math.max(0, (time - flight.sentAt) / whole));
+export function endpointsOf(message: MessageView) {
+  const [requester, responder] = isResponse(message) ? [message.to, message.from] : [message.from, message.to];
+  return { requester, responder };
 }
 
-export interface Pose {
-  x: number;
-  y: number;
-  /** In degrees; 0 points right. */
-  angle: number;
+/**
+ * A message's progress from 0 (sender) to 1 (receiver). One that is not moving is drawn halfway. Under a bandwidth limit, the
+ * progress is the share of its bytes that has been transferred.
+ */
+export function progress({ view, boardTime }: Flight, time: number, reducedMotion: boolean): number {
+  const { transfer, bytes, deliverAt } = view;
+  const [since, done] = transfer && bytes ? [boardTime, 1 - transfer.bytesLeft / bytes] : [view.sentAt, 0];
+  if (reducedMotion || view.held || deliverAt === null) return transfer ? done : 0.5;
+  return 1 - (1 - done) * remainingShare({ since, until: deliverAt }, time);
 }
 
-export function positionAt(flight: Flight, time: number, reducedMotion: boolean): Pose {
-  const done = progress(flight, time, reducedMotion);
-  const at = pointAlong(flight.route, flight.isReversed ? 1 - done : done);
-  return { x: round(at.x), y: round(at.y), angle: flight.isReversed ? at.angle + 180 : at.angle };
+export function positionAt(flight: Flight, time: number, reducedMotion: boolean): ReturnType<typeof pointAlong> {
+  const [done, isReversed] = [progress(flight, time, reducedMotion), isResponse(flight.view)];
+  const { x, y, angle } = pointAlong(flight.route, isReversed ? 1 - done : done);
+  return { x: round(x), y: round(y), angle: isReversed ? angle + 180 : angle };
 }
 
-export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph {
+export function glyphOf(message: MessageView, part: MessagePartView | null): Glyph {
+  const [{ kind }, isAnswer] = [message, isResponse(message)];
   if (part?.error) return 'error';
-  switch (kind) {
-    case 'produce':
-      return 'records';
-    case 'produce-answer':
-      return 'done';
-    case 'fetch':
-    case 'consumer-fetch':
-    case 'metadata-fetch':
-      return 'request';
-    case 'fetch-answer':
-    case 'consumer-fetch-answer':
-      return part && part.records > 0 ? 'records' : 'news';
-    case 'alter-partition':
-    case 'registration':
-      return 'proposal';
-    case 'alter-partition-answer':
-    case 'registration-answer':
-      return 'done';
-    case 'heartbeat':
-    case 'heartbeat-answer':
-      return 'pulse';
-    case 'metadata':
-    case 'other':
-      return 'question';
-    case 'metadata-answer':
-    case 'metadata-fetch-answer':
-    case 'other-answer':
-      return 'answer';
-  }
+  if (kind.startsWith('produce')) return isAnswer ? 'done' : 'records';
+  if (kind.startsWith('heartbeat')) return 'pulse';
+  if (/^(alter-partition|registration)/.test(kind)) return isAnswer ? 'done' : 'proposal';
+  if (kind.endsWith('fetch')) return 'request';
+  if (/^(consumer-)?fetch/.test(kind)) return part?.records ? 'records' : 'news';
+  return isAnswer ? 'answer' : 'question';
 }
 
 /** A short label for what a message says about one partition. Messages without a partition show their API name. */
@@ -82,7 +55,7 @@ export function messageLabel(message: MessageView, part: MessagePartView | null)
   if (part?.error) return part.error;
   switch (message.kind) {
     case 'produce':
-      return text.records(null, part?.records ?? 0);
+      return text.recordCount(part?.records ?? 0);
     case 'produce-answer':
       return text.writtenAt(part?.baseOffset ?? null, part?.records ?? 0);
     case 'fetch':
@@ -90,7 +63,7 @@ export function messageLabel(message: MessageView, part: MessagePartView | null)
       return text.fetchAt(part?.fetchOffset ?? null);
     case 'fetch-answer':
     case 'consumer-fetch-answer':
-      if (part && part.records > 0) return text.records(part.baseOffset, part.records);
+      if (part && part.records > 0) return text.records(part.baseOffset ?? 0, part.records);
       return part?.highWatermark == null ? text.nothingNew : text.highWatermark(part.highWatermark);
     default:
       return message.api;
@@ -101,20 +74,11 @@ export function describeMessage(message: MessageView, part: MessagePartView | nu
   return text.messageSaid(message.api, nodeName(message.from), nodeName(message.to), messageLabel(message, part));
 }
 
-/** The two ends of a drawn connection. `partition` is set if the line belongs to one partition's column. */
-export interface Endpoints {
-  /** The responding end: the leader for a Fetch, the broker for a client. */
-  responder: string;
-  requester: string;
-  partition: string | null;
-}
-
-/** The worst state of the connections that this line represents, in either direction. */
-export function linkState(board: Board, { responder, requester, partition }: Endpoints): LinkState | null {
-  const brokers = [responder, requester].every((end) => board.brokers.some(({ node }) => node === end));
-  const states = board.links
-    .filter(({ from, to }) => (from === responder && to === requester) || (from === requester && to === responder))
-    .filter(({ purpose }) => purpose === null || !brokers || partition === null || purpose === 'fetch')
+/** The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of traffic. */
+export function linkState({ links }: Board, one: string, other: string, purpose?: string): LinkState | null {
+  const states = links
+    .filter(({ from, to }) => (from === one && to === other) || (from === other && to === one))
+    .filter((link) => link.purpose === null || purpose === undefined || link.purpose === purpose)
     .map(({ state }) => state);
   return (['cut', 'held', 'slow'] as const).find((state) => states.includes(state)) ?? null;
 }

@@ -8,13 +8,13 @@ export type Direction = 'left' | 'right' | 'up' | 'down';
  * The key of the nearest target in that direction, if any. Left and right prefer targets in the same row; up and down also reach
  * targets between rows.
  */
-export function nearest(targets: ReadonlyMap<string, Rect>, from: string, direction: Direction): string | null {
+export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, direction: Direction): Key | null {
   const start = targets.get(from);
   if (!start) return null;
   const origin = middle(start);
   const isHorizontal = direction === 'left' || direction === 'right';
   const forward = direction === 'right' || direction === 'down' ? 1 : -1;
-  let best: string | null = null;
+  let best: Key | null = null;
   let least = Number.POSITIVE_INFINITY;
   for (const [key, rect] of targets) {
     if (key === from) continue;

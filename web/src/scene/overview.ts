@@ -36,6 +36,7 @@ export interface OverviewScene {
 
 export const isSearch = ({ find, troubled }: Page): boolean => find !== '' || troubled;
 
+/** The columns of one page, and a row for each broker with its tiles. */
 export function overviewScene(board: Board, page: Page): OverviewScene {
   const { first, count } = page;
   const partitions = board.partitions.filter(({ row }) => row !== null && row >= first && row < first + count);

@@ -20,25 +20,12 @@ export function roleOf(replica: ReplicaView, broker: BrokerView): string {
   }[standing];
 }
 
-/** Each follower's log end offset as the leader knows it. */
-function followerOffsets(partition: PartitionView): { broker: number; offset: number }[] {
-  return partition.replicas.flatMap(({ broker, leaderKnows }) =>
-    leaderKnows === null ? [] : [{ broker, offset: leaderKnows }],
-  );
-}
-
-export interface ConsumerOffsets {
-  node: string;
-  position: number | null;
-  saved: number | null;
-}
-
-/** Consumers that read from this replica. */
-export function consumersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView): ConsumerOffsets[] {
+/** The positions of the consumers that read from this replica. */
+export function consumersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView) {
   return board.consumers.flatMap(({ node, partitions }) =>
-    partitions
-      .filter(({ partition, readsFrom }) => partition === name && readsFrom === broker)
-      .map(({ position, saved }) => ({ node, position, saved })),
+    partitions.flatMap(({ partition, readsFrom, position }) =>
+      partition === name && readsFrom === broker && position !== null ? { node, position } : [],
+    ),
   );
 }
 
@@ -49,36 +36,29 @@ export function recordState({ committed }: Pick<RecordView, 'committed'>): Recor
 
 /** The broker's abnormal conditions as a comma-separated list. Empty for a healthy broker. */
 export function brokerState({ state, fenced, slowDisk }: BrokerView): string {
-  return [text.state[state], fenced && state !== 'fenced' && text.fencedByController, slowDisk > 0 && text.slowDisk]
+  return [text.state[state], fenced && state !== 'fenced' && text.state.fenced, slowDisk > 0 && text.slowDisk]
     .filter(Boolean)
     .join(', ');
 }
 
-/** The labels for a replica that is being reassigned, is preferred or is in the ELR. */
-export function marksOf(replica: ReplicaView): string[] {
-  return (['adding', 'removing', 'preferred', 'inElr'] as const)
-    .filter((mark) => replica[mark])
-    .map((mark) => text[mark]);
-}
-
-export function describeReplica(
-  { board, diskLayer }: Frame,
-  partition: PartitionView,
-  replica: ReplicaView,
-  broker: BrokerView,
-): string {
-  return text.replicaSaid({
-    partition: partition.name,
-    broker: replica.broker,
-    role: roleOf(replica, broker),
-    epoch: replica.leaderEpoch,
-    marks: [...marksOf(replica), text.membership[replica.membership]],
-    logStart: replica.logStartOffset,
-    highWatermark: replica.highWatermark,
-    logEnd: replica.logEndOffset,
-    leaderKnows: replica.role === 'leader' ? followerOffsets(partition) : [],
-    consumers: consumersOf(board, partition, replica).map(({ node, position }) => ({ node, position })),
-    divergesAt: replica.divergesAt,
-    flushed: diskLayer ? replica.flushed : null,
-  });
+/** A list of sentences. */
+export function describeReplica(frame: Frame, partition: PartitionView, replica: ReplicaView, broker: BrokerView) {
+  const marks = (['adding', 'removing', 'preferred', 'inElr'] as const).flatMap((mark) =>
+    replica[mark] ? text[mark] : [],
+  );
+  const states = [
+    roleOf(replica, broker),
+    text.epoch(replica.leaderEpoch),
+    ...marks,
+    text.membership[replica.membership],
+  ];
+  const followers = replica.role === 'leader' ? partition.replicas : [];
+  return [
+    `${text.replicaOn(partition.name, broker.id)}: ${states.join(', ')}.`,
+    text.offsetsSaid(replica),
+    frame.diskLayer && text.flushedSaid(replica.flushed),
+    replica.divergesAt !== null && text.divergesSaid(replica.divergesAt),
+    ...followers.map(({ broker, leaderKnows }) => leaderKnows !== null && text.followerSaid(broker, leaderKnows)),
+    ...consumersOf(frame.board, partition, replica).map(({ node, position }) => text.consumerSaid(node, position)),
+  ].filter(Boolean);
 }

@@ -1,9 +1,8 @@
 // The route of a message or an arrow: a polyline with rounded corners.
 
-import type { Point } from './geometry';
+import { distance, type Point } from './geometry';
 
 export interface Route {
-  corners: readonly Point[];
   /** The route as short straight segments, with the corners rounded. */
   points: Point[];
   /** The distance along the route to each of `points`. */
@@ -12,46 +11,31 @@ export interface Route {
 
 /** A route through `corners`, each rounded with at most `radius` px. */
 export function roundedRoute(corners: readonly Point[], radius: number): Route {
-  const points: Point[] = [];
-  const push = (point: Point): void => {
-    const last = points.at(-1);
-    if (!last || Math.abs(last.x - point.x) + Math.abs(last.y - point.y) > 0.01) points.push(point);
-  };
-  corners.forEach((corner, index) => {
-    const before = corners[index - 1];
-    const after = corners[index + 1];
-    if (!before || !after) {
-      push(corner);
-      return;
-    }
+  const all = corners.flatMap((corner, index) => {
+    const [before, after] = [corners[index - 1], corners[index + 1]];
+    if (!before || !after) return corner;
     const reach = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
-    const from = towards(corner, before, reach);
-    const to = towards(corner, after, reach);
-    for (let step = 0; step <= 4; step += 1) push(bend(from, corner, to, step / 4));
+    const towards = (end: Point) => between(corner, end, reach / (distance(corner, end) || 1));
+    // Points of a quadratic Bézier curve whose control point is the corner.
+    const curve = (t: number) => between(between(towards(before), corner, t), between(corner, towards(after), t), t);
+    return [0, 0.25, 0.5, 0.75, 1].map(curve);
   });
-  const lengths = [0];
-  for (let index = 1; index < points.length; index += 1) {
-    lengths.push((lengths[index - 1] ?? 0) + distance(points[index - 1] as Point, points[index] as Point));
-  }
-  return { corners, points, lengths };
+  const points = all.filter((point, index) => index === 0 || distance(point, all[index - 1] as Point) > 0.01);
+  let length = 0;
+  const lengths = points.map((point, index) => {
+    length += distance(points[index - 1] ?? point, point);
+    return length;
+  });
+  return { points, lengths };
 }
 
 /** The point and heading at a fraction (0 to 1) of the route. The heading is in degrees, with 0 pointing right. */
 export function pointAlong({ points, lengths }: Route, fraction: number): Point & { angle: number } {
-  const total = lengths.at(-1) ?? 0;
-  const target = Math.min(1, Math.max(0, fraction)) * total;
-  let index = lengths.findIndex((length) => length >= target);
-  if (index < 1) index = Math.min(1, points.length - 1);
-  const from = points[index - 1] ?? points[0] ?? { x: 0, y: 0 };
-  const to = points[index] ?? from;
-  const start = lengths[index - 1] ?? 0;
-  const piece = (lengths[index] ?? 0) - start;
-  const share = piece > 0 ? (target - start) / piece : 0;
-  return {
-    x: from.x + (to.x - from.x) * share,
-    y: from.y + (to.y - from.y) * share,
-    angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI,
-  };
+  const target = Math.min(1, Math.max(0, fraction)) * (lengths.at(-1) ?? 0);
+  const end = lengths.findIndex((length, index) => index > 0 && length >= target);
+  const [from = { x: 0, y: 0 }, to = from] = points.slice(Math.max(0, end - 1));
+  const point = between(from, to, (target - (lengths[end - 1] ?? 0)) / (distance(from, to) || 1));
+  return { ...point, angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
 }
 
 export function svgPath({ points }: Route): string {
@@ -61,29 +45,17 @@ export function svgPath({ points }: Route): string {
 /** Rounds to 0.1 px, so that invisible changes cause no DOM writes. */
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
-const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+const between = (a: Point, b: Point, share: number) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
 
-function towards(from: Point, to: Point, length: number): Point {
-  const whole = distance(from, to);
-  const share = whole === 0 ? 0 : length / whole;
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
-}
-
-/** A point of the quadratic Bézier curve from `a` to `b` whose control point is `corner`. */
-function bend(a: Point, corner: Point, b: Point, t: number): Point {
-  const u = 1 - t;
-  return {
-    x: u * u * a.x + 2 * u * t * corner.x + t * t * b.x,
-    y: u * u * a.y + 2 * u * t * corner.y + t * t * b.y,
-  };
-}
+/** A route that runs horizontally to `x`, vertically from there, and horizontally to its end. */
+export const routeVia = (from: Point, x: number, to: Point, radius: number): Route =>
+  roundedRoute([from, { x, y: from.y }, { x, y: to.y }, to], radius);
 
 /** Removes `start` px from the route's beginning and `end` px from its end. The middle tenth always remains. */
 export function trimRoute(route: Route, start: number, end: number): Route {
-  const total = route.lengths.at(-1) || 1;
+  const { points, lengths } = route;
+  const total = lengths.at(-1) || 1;
   const [from, to] = [Math.min(start, total * 0.45), Math.max(total - end, total * 0.55)];
-  const between = route.points.filter(
-    (_, index) => (route.lengths[index] ?? 0) > from && (route.lengths[index] ?? 0) < to,
-  );
-  return roundedRoute([pointAlong(route, from / total), ...between, pointAlong(route, to / total)], 0);
+  const kept = points.filter((_, index) => (lengths[index] ?? 0) > from && (lengths[index] ?? 0) < to);
+  return roundedRoute([pointAlong(route, from / total), ...kept, pointAlong(route, to / total)], 0);
 }

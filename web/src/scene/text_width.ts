@@ -1,7 +1,5 @@
 // Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
 
-import { language } from '../text/language';
-
 const narrow = /[iIjlt.,;:'|!()[\] f·]/;
 const wide = /[mwMW@%—…★☆✓✕]/;
 const tall = /[A-Z0-9]/;
@@ -21,13 +19,12 @@ export function textWidth(text: string, size: number, { bold = false, mono = fal
   return ems * size * (bold ? 1.05 : 1);
 }
 
-/** How many lines the text takes when it wraps at spaces, and after Chinese characters. */
-export function lineCount(text: string, width: number, size: number): number {
-  let [lines, line] = [1, ''];
-  for (const word of text.split(language ? / |(?<=[\u2e80-\uffef])/ : ' ')) {
-    const longer = `${line} ${word}`.trim();
-    if (line === '' || textWidth(longer, size) <= width) line = longer;
-    else [lines, line] = [lines + 1, word];
+/** Fills lines of this width with `parts`, each of which ends where a line may break. */
+export function fillLines(parts: readonly string[], width: number, size: number): string[] {
+  const lines: string[] = [];
+  for (const part of parts) {
+    const fits = lines.length > 0 && textWidth(`${lines.at(-1)}${part}`.trim(), size) <= width;
+    lines.push(fits ? lines.pop() + part : part);
   }
   return lines;
 }

@@ -42,6 +42,7 @@ function signOf({ membership, inElr, preferred }: ReplicaView, role: TileScene['
   return inElr ? text.tileSigns.eligible : preferred ? text.tileSigns.preferred : '';
 }
 
+/** The tile for one replica of a partition. */
 export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene {
   const { broker, behind, membership, logEndOffset: end } = replica;
   const role = roles[replica.standing];

@@ -1,10 +1,11 @@
 // Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for screen readers (the keys that end in
 // `Said`).
 
-import type { ParkedKind } from '../engine/view';
-import { duration } from './quantity';
+import type { ParkedKind, RecordView, ReplicaView } from '../engine/view';
+import { duration, plural } from './quantity';
 
 const list = (items: readonly (string | number)[]): string => items.join(', ');
+const range = (first: number, count: number) => (count > 1 ? `${first}–${first + count - 1}` : first);
 
 const nature = {
   open: 'in an open transaction',
@@ -15,7 +16,6 @@ const nature = {
 };
 
 export const boardText = {
-  nature,
   broker: (id: number) => `broker ${id}`,
   rack: (rack: string) => `rack ${rack}`,
   state: {
@@ -27,7 +27,6 @@ export const boardText = {
     down: 'down',
   },
   slowDisk: 'slow disk',
-  fencedByController: 'fenced',
 
   epoch: (epoch: number) => `epoch ${epoch}`,
   isr: (isr: readonly number[]) => `ISR ${isr.length ? list(isr) : 'empty'}`,
@@ -65,46 +64,18 @@ export const boardText = {
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',
 
-  replicaSaid: (of: {
-    partition: string;
-    broker: number;
-    role: string;
-    epoch: number;
-    marks: readonly string[];
-    logStart: number;
-    highWatermark: number | null;
-    logEnd: number;
-    leaderKnows: readonly { broker: number; offset: number }[];
-    consumers: readonly { node: string; position: number | null }[];
-    divergesAt: number | null;
-    flushed: number | null;
-  }) =>
-    [
-      `${of.partition} on broker ${of.broker}: ${[of.role, `epoch ${of.epoch}`, ...of.marks].join(', ')}.`,
-      `Log start offset ${of.logStart},`,
-      of.highWatermark === null ? 'high watermark not known,' : `high watermark ${of.highWatermark},`,
-      `log end offset ${of.logEnd}.`,
-      of.flushed === null ? '' : `Flushed to disk below ${of.flushed}.`,
-      of.divergesAt === null ? '' : `From ${of.divergesAt} on its log is not the leader's.`,
-      ...of.leaderKnows.map(({ broker, offset }) =>
-        offset < 0
-          ? `It has not heard from broker ${broker} in this epoch.`
-          : `It knows that broker ${broker} is at ${offset}.`,
-      ),
-      ...of.consumers.map(({ node, position }) => (position === null ? '' : `Consumer ${node} is at ${position}.`)),
-    ]
-      .filter(Boolean)
-      .join(' '),
-  recordSaid: (of: {
-    offset: number;
-    epoch: number;
-    key: string | null;
-    value: string | null;
-    committed: boolean | null;
-    nature?: keyof typeof nature;
-    name?: string;
-    mark?: string;
-  }) =>
+  replicaOn: (partition: string, broker: number) => `${partition} on broker ${broker}`,
+  offsetsSaid: ({ logStartOffset, highWatermark, logEndOffset }: ReplicaView) =>
+    `Log start offset ${logStartOffset}, high watermark ${highWatermark ?? 'not known'}, log end offset ${logEndOffset}.`,
+  flushedSaid: (offset: number) => `Flushed to disk below ${offset}.`,
+  divergesSaid: (offset: number) => `From ${offset} on its log is not the leader's.`,
+  followerSaid: (broker: number, offset: number) =>
+    offset < 0
+      ? `It has not heard from broker ${broker} in this epoch.`
+      : `It knows that broker ${broker} is at ${offset}.`,
+  consumerSaid: (node: string, position: number) => `Consumer ${node} is at ${position}.`,
+  /** One phrase for each fact. They are the lines of a tooltip, and together the record's label. */
+  recordSaid: (of: RecordView) =>
     [
       `Offset ${of.offset}, epoch ${of.epoch}`,
       of.name && of.name !== of.key && `record ${of.name}`,
@@ -112,53 +83,23 @@ export const boardText = {
       of.nature && nature[of.nature],
       of.key === null ? 'no key' : `key ${of.key}`,
       of.value === null ? 'no value' : `value ${of.value}`,
+      of.producer && `from ${of.producer}`,
       of.committed === null ? '' : of.committed ? 'below the high watermark' : 'not below the high watermark',
-    ]
-      .filter(Boolean)
-      .join(', '),
-
-  recordLines: (of: {
-    offset: number;
-    epoch: number;
-    key: string | null;
-    value: string | null;
-    producer: string;
-    committed: boolean | null;
-    nature?: keyof typeof nature;
-  }) => [
-    `offset ${of.offset}, epoch ${of.epoch}`,
-    ...(of.nature === undefined ? [] : [nature[of.nature]]),
-    ...(of.key === null ? [] : [`key ${of.key}`]),
-    ...(of.value === null ? [] : [`value ${of.value}`]),
-    ...(of.producer === '' ? [] : [`from ${of.producer}`]),
-    ...(of.committed === null ? [] : [of.committed ? 'below the high watermark' : 'not below the high watermark yet']),
-  ],
+    ].filter(Boolean),
 
   acks: (acks: string) => `acks=${acks}`,
 
   fetchAt: (offset: number | null) => (offset === null ? 'fetch' : `fetch at ${offset}`),
-  records: (first: number | null, count: number) =>
-    first === null
-      ? count === 1
-        ? '1 record'
-        : `${count} records`
-      : count === 1
-        ? `record ${first}`
-        : `records ${first}–${first + count - 1}`,
+  recordCount: (count: number) => plural(count, 'record'),
+  records: (first: number, count: number) => (count === 1 ? `record ${first}` : `records ${range(first, count)}`),
   nothingNew: 'nothing new',
   writtenAt: (first: number | null, count: number) =>
-    first === null
-      ? 'acknowledged'
-      : count > 1
-        ? `acknowledged ${first}–${first + count - 1}`
-        : `acknowledged ${first}`,
+    first === null ? 'acknowledged' : `acknowledged ${range(first, count)}`,
   held: 'held',
-  from: (from: string, to: string) => `${from} → ${to}`,
   slowedBy: (one: string, other: string, ms: number) => `${one} to ${other} and back: each message ${ms} ms longer`,
   between: (one: string, other: string) => `Connection of ${one} and ${other}`,
   waitsFor: (kind: ParkedKind, offset: number) =>
     kind === 'produce' ? `waits for HW ${offset}` : `fetch at ${offset} waits`,
-  parkedFrom: (from: string) => `parked, from ${from}`,
   endsIn: (micros: number) => `at most ${duration(micros)} more`,
   parkedSaid: (from: string, broker: number, what: string) => `Parked on broker ${broker}, from ${from}: ${what}`,
   messageSaid: (api: string, from: string, to: string, what: string) => `${api} from ${from} to ${to}: ${what}`,

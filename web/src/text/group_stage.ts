@@ -21,7 +21,7 @@ export const groupText = {
   more: (count: number) => `+${count} more`,
   /** Each of these has a long and a short form. */
   position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
-  saved: (group: string, offset: number) => [`${group} saved ${offset}`, `saved ${offset}`],
+  saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
   pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
 };
 

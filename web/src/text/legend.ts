@@ -11,6 +11,8 @@ export const legendWords = {
     fetch: 'A follower asks the leader for the next offset.',
     ring: 'A request that waits, or a timer.',
     distance: 'How far a follower or a consumer is behind.',
+    gauge: 'A limited network or disk and how much is in use (purple: replication), or how much of a log is copied.',
+    split: 'A network split. A shaded box around brokers is a rack.',
     earlier: 'Earlier records are out of sight.',
   },
 } as const;

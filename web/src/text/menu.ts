@@ -46,6 +46,13 @@ export const menuWords = {
 /** Labels of form fields, by command and argument or by argument alone. Others show their name. */
 const fieldLabels: Readonly<Record<string, string>> = {
   by: 'Extra latency',
+  'bandwidth rate': 'Bytes per second',
+  'bandwidth only': 'Limit only',
+  'capacity size': 'Disk capacity',
+  'split side': 'One side',
+  'split other': 'The other side',
+  size: 'Size of each value',
+  throttle: 'Throttle',
   'consume by': 'Consumer',
   'consume from': 'Start at',
   'create-partitions count': 'New number of partitions',
@@ -93,6 +100,7 @@ const sectionNames: Readonly<Record<string, string>> = {
   producer: 'Producer',
   consumer: 'Consumer',
   group: 'Group',
+  rack: 'Rack',
 };
 
 /** The heading of a menu section: `Topic orders.placed`. */

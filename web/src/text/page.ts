@@ -82,10 +82,12 @@ export const produceWords = {
       : aim === null
         ? ''
         : `Partition ${aim} by the key's murmur2 hash.`,
-  more: 'Many records, headers',
+  more: 'Many records, size, headers',
   count: 'Number of records',
   rate: 'Per second',
   rateHint: 'all at once',
+  size: 'Size of each value',
+  sizeHint: 'such as 500KB',
   headers: 'Headers',
   headersHint: 'source:order-service,trace:7',
   moreHint: 'A number at the end of the key is incremented. {n} in the value becomes that number.',

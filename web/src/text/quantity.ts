@@ -30,6 +30,8 @@ export function clock(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }
 
+export const thousands = (count: number): string => count.toLocaleString('en' as const);
+
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }

@@ -11,6 +11,8 @@ export interface Produced {
   count: string;
   /** Records per second; all at once when it is empty. */
   rate: string;
+  /** The size of each value, such as `500KB`. */
+  size?: string;
   /** The producer that sends it; the story's own one when there is none. */
   from: string | null;
 }
@@ -24,6 +26,7 @@ export function produceLine({ topic, key, value, acks, from, ...typed }: Produce
   if (headers !== '') words.push(`headers=${quoted(headers)}`);
   if (many || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
   if (rate !== '') words.push(`rate=${quoted(rate)}`);
+  if (typed.size?.trim()) words.push(`size=${quoted(typed.size.trim())}`);
   if (partition !== 'auto' && partition !== '') words.push(`partition=${quoted(partition)}`);
   words.push(`acks=${acks}`);
   if (from !== null) words.push(`from=${from}`);

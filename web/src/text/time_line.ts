@@ -1,5 +1,7 @@
 // Texts of the time line: lane names, descriptions of bands and marks for screen readers, and the legend.
 
+import type { Timeline } from '../engine/timeline';
+import type { Band, LaneOffsets } from '../engine/view';
 import { brokers, clock, plural } from './quantity';
 
 export const lineWords = {
@@ -37,8 +39,8 @@ export function leaderSaid(leader: number | null, epoch: number, interval: Inter
   return `${leaderBand(leader, epoch)}${leader === null ? '' : ', leads'} ${fromTo(interval)}.`;
 }
 
-export function isrSaid(isr: readonly number[], interval: Interval): string {
-  return `ISR ${brokers(isr)}, ${fromTo(interval)}.`;
+export function isrSaid(isr: string, interval: Interval): string {
+  return `ISR ${isr}, ${fromTo(interval)}.`;
 }
 
 const signs: Record<string, (records: string, count: number) => string> = {
@@ -61,12 +63,7 @@ export function actSaid(line: string, byHand: boolean, time: number): string {
   return `${byHand ? 'Your command' : 'Story command'} at ${clock(time)} s: ${line}`;
 }
 
-export function findingSaid(finding: {
-  invariant: string;
-  statement: string;
-  partition: string;
-  time: number;
-}): string {
+export function findingSaid(finding: Timeline['findings'][number]): string {
   return `${finding.invariant} does not hold in ${finding.partition}: ${finding.statement}, ${clock(finding.time)} s.`;
 }
 
@@ -91,11 +88,7 @@ export function offsetsSaid(points: readonly { highWatermark: number; logEndOffs
 }
 
 /** Under the pointer: 9.204 s · broker 2 leads, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
-export function readout(
-  time: number,
-  band: { leader: number | null; leaderEpoch: number; isr: readonly number[] } | undefined,
-  offsets: { highWatermark: number; logEndOffset: number } | undefined,
-): string {
+export function readout(time: number, band: Band | undefined, offsets: LaneOffsets | undefined): string {
   const parts = [`${clock(time)} s`];
   if (band !== undefined) parts.push(leaderBand(band.leader, band.leaderEpoch), `ISR ${brokers(band.isr)}`);
   if (offsets !== undefined) parts.push(`HW ${offsets.highWatermark}`, `LEO ${offsets.logEndOffset}`);

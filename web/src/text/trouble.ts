@@ -1,5 +1,7 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
+import { thousands } from './quantity';
+
 export type Trouble =
   | { kind: 'no-webassembly' }
   | { kind: 'engine-did-not-load'; detail: string }
@@ -37,6 +39,7 @@ const partNames = {
   internals: 'the layer of internals',
   overview: 'the overview of partitions',
   extension: 'the picture of controllers, groups and transactions',
+  resources: 'the picture of racks, bandwidth and disks',
   panel: 'this panel',
 } as const;
 
@@ -122,7 +125,3 @@ export const faultWords = {
   copied: 'Copied.',
   notCopied: 'The link is selected. Copy it with the keyboard.',
 } as const;
-
-export function thousands(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
-}

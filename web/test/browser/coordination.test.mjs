@@ -63,7 +63,7 @@ test('free play gets three controllers, which vote, go on without one and stop w
     await control(page, 'Crash: controller 2').click();
     await playUntil(page, headline(page, 'no majority'));
     await control(page, 'Send a record').click();
-    await playUntil(page, recordOn(page, 3, 6));
+    await playUntil(page, recordOn(page, 3, 3));
     await control(page, /^Why\? The state/).click();
     await page
       .locator('.why')
@@ -85,8 +85,8 @@ test('a member waits for a transaction, and 100 internal partitions leave the st
     assert.match(await page.locator('.st-more').ariaSnapshot(), /"\+2\b/);
     await control(page, /^Abort/).click();
     await playUntil(page, mark(page, /member-1 (reads|at) 8/));
-    assert.match(String(await recordOn(page, 1, 6).getAttribute('aria-label')), /aborted transaction/);
-    assert.match(String(await recordOn(page, 1, 7).getAttribute('aria-label')), /abort marker/);
+    assert.match(String(await recordOn(page, 1, 3).getAttribute('aria-label')), /aborted transaction/);
+    assert.match(String(await recordOn(page, 1, 4).getAttribute('aria-label')), /abort marker/);
   }));
 
 test('the keyboard reaches a group, whose member can crash and return', () =>

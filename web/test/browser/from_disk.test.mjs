@@ -44,7 +44,7 @@ test('highwater.html: free play, the console, and a link that opens the same run
   offline([files.page], async (page) => {
     await waitForEngine(page);
     await control(page, 'Send a record').click();
-    await playUntil(page, headline(page, 'Record G is safe.'));
+    await playUntil(page, headline(page, 'Record D is safe.'));
 
     await openTool(page, 'Console');
     await page.getByLabel('Kafka command').fill('kafka-topics --describe');
@@ -96,5 +96,18 @@ test('the same script is a module that exports the element', async () => {
     return element !== undefined && exports.HighwaterPlayground === element && !('HighwaterPlayground' in globalThis);
   }, files.code);
   assert.deepEqual([isExported, problems], [true, []]);
+  await page.close();
+});
+
+test('in the one-file form Help opens, and stories have their questions', async () => {
+  const { page, problems } = await openPage(browser, desktop);
+  await page.setContent('<highwater-playground></highwater-playground>');
+  await page.addScriptTag({ type: 'module', content: files.code });
+  await openTool(page, 'Help');
+  await control(page.getByRole('dialog', { name: 'Help' }), 'Close').click();
+  await control(page, 'Stories').click();
+  await page.getByRole('button', { name: 'Is one copy enough?' }).click();
+  await headline(page, /^notes has one copy/).waitFor();
+  assert.deepEqual(problems, []);
   await page.close();
 });

@@ -50,8 +50,8 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
 
     await t.test('the first screen has few words, all of them readable, and it moves', async () => {
       const texts = await page.locator('.playground').evaluate(visibleTexts);
-      // A record's letter is a sign, like its offset.
-      const isWord = (word) => /\p{L}/u.test(word) && !/^[A-F]$/.test(word);
+      // Anything with a letter is a word, also a record's name. Numbers and symbols are not.
+      const isWord = (word) => /\p{L}/u.test(word);
       const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter(isWord);
       t.diagnostic(`${words.length} words, the smallest ${Math.min(...texts.map(({ size }) => size))} px`);
       assert.ok(words.length > 40 && words.length <= 100, words.join(' '));
@@ -59,9 +59,9 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         texts.filter(({ size }) => size < 14),
         [],
       );
-      assert.deepEqual(await page.locator('.st-fetch').allTextContents(), ['fetch 6', 'fetch 6']);
+      assert.deepEqual(await page.locator('.st-fetch').allTextContents(), ['fetch 3', 'fetch 3']);
       if (options.viewport.width === 1280 && !hasLargeText)
-        assert.ok((await recordOn(page, 1, 5).boundingBox()).width >= 48);
+        assert.ok((await recordOn(page, 1, 2).boundingBox()).width >= 48);
       const messages = () =>
         page.locator('.st-mover').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y));
       const first = await messages();
@@ -72,14 +72,14 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
 
     await t.test('a record is seen at the leader, at the followers, and then below the flag', async () => {
       await press('Send a record');
-      await within(2, recordOn(page, 1, 6));
-      assert.equal(await recordOn(page, 2, 6).count(), 0);
-      for (const follower of [2, 3]) await within(6, recordOn(page, follower, 6));
-      assert.equal(await committed(1, 6).count(), 0, 'the leader has not heard of the copies yet');
-      await within(3, committed(1, 6));
-      await within(0, headline(page, 'Record G is safe.'));
-      assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 7, log end offset 7/);
-      await within(2, told(/G\s+✓ written/));
+      await within(2, recordOn(page, 1, 3));
+      assert.equal(await recordOn(page, 2, 3).count(), 0);
+      for (const follower of [2, 3]) await within(6, recordOn(page, follower, 3));
+      assert.equal(await committed(1, 3).count(), 0, 'the leader has not heard of the copies yet');
+      await within(3, committed(1, 3));
+      await within(0, headline(page, 'Record D is safe.'));
+      assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 4, log end offset 4/);
+      await within(2, told(/D\s+✓ written/));
     });
 
     await t.test('five quick clicks are five committed records within 10 s', async () => {
@@ -87,15 +87,15 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         await press('Send a record');
         await playFor(page, 200);
       }
-      await within(3, recordOn(page, 1, 11));
-      await within(6, committed(1, 11));
+      await within(3, recordOn(page, 1, 8));
+      await within(6, committed(1, 8));
     });
 
     await t.test('with acks=0 the producer waits for nobody', async () => {
       await press('nobody acks=0', 'radio');
       await press('Send a record');
-      await within(1, told(/M\s+sent/));
-      await within(10, committed(1, 12));
+      await within(1, told(/J\s+sent/));
+      await within(10, committed(1, 9));
     });
 
     await t.test(
@@ -103,20 +103,20 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       async () => {
         await press('the leader acks=1', 'radio');
         await press('Send a record');
-        await within(3, told(/N\s+✓ written/));
+        await within(3, told(/K\s+✓ written/));
         await playFor(page, 2000);
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
-        await within(8, headline(page, 'Broker 2 leads now. Record N is lost.'));
+        await within(8, headline(page, 'Broker 2 leads now. Record K is lost.'));
         assert.ok(await isInViewport(page.locator('.st-panel')), 'every log is in sight');
       },
     );
 
     await t.test('the old leader comes back, and its own tail goes', async () => {
       await press('Start it again: broker 1');
-      await within(0, recordOn(page, 1, 13));
-      await within(6, rowOf(page, 1).locator('[data-state="truncated"]', { hasText: '13' }));
-      assert.equal(await recordOn(page, 1, 13).count(), 0);
+      await within(0, recordOn(page, 1, 10));
+      await within(6, rowOf(page, 1).locator('[data-state="truncated"]', { hasText: '10' }));
+      assert.equal(await recordOn(page, 1, 10).count(), 0);
       await within(6, headline(page, 'Broker 1 is in sync again.'));
     });
 
@@ -138,7 +138,7 @@ test('free play moves before the engine is there; the first act plays at once, a
   const { page, problems } = await openPage(site, { ...desktop, driven: true });
   const held = new Promise((resolve) => page.route('**/*.wasm*', resolve));
   await page.goto(site.address);
-  await recordOn(page, 1, 5).waitFor();
+  await recordOn(page, 1, 2).waitFor();
   const position = await of(page, 'position');
   await playFor(page, 2000);
   assert.ok((await of(page, 'position')) > position);

@@ -23,7 +23,7 @@ function withForm(work) {
   return withPage(site, desktop, async (page) => {
     await waitForEngine(page);
     await openTool(page, 'Produce');
-    await page.getByText('Many records, headers').click();
+    await page.getByText('Many records, size, headers').click();
     await work(page);
   });
 }

@@ -89,7 +89,7 @@ test('by touch two brokers are chosen and slowed', async () => {
 test('the form says where the key leads, and sends many with headers at a rate', async () => {
   await withDetails(site, desktop, async (page) => {
     await openTab(page, 'Produce');
-    await page.getByText('Many records, headers').click();
+    await page.getByText('Many records, size, headers').click();
     // Kafka's own vectors: murmur2 of 21 is -973932308, of abc 479470107; the sign goes, the rest is taken modulo 2.
     for (const [key, partition] of [
       ['21', 0],

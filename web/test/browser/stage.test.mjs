@@ -56,8 +56,8 @@ test('following the suggestions of free play shows a failover, a loss and a refu
   for (const [suggestion, told] of [
     ['crash the leader', 'Broker 2 leads now.'],
     ['start broker 1 again', 'Broker 1 is in sync again.'],
-    ['risk a record with acks=1', 'Only broker 2 has record H.'],
-    ['crash the leader now', 'Broker 1 leads now. Record H is lost.'],
+    ['risk a record with acks=1', 'Only broker 2 has record E.'],
+    ['crash the leader now', 'Broker 1 leads now. Record E is lost.'],
     ['start broker 2 again', 'Broker 2 cuts off what only it had.'],
     ['crash the followers', 'Brokers 2 and 3 are not in sync any more.'],
     ['send with acks=all', 'Refused: too few copies are in sync.'],
@@ -68,7 +68,7 @@ test('following the suggestions of free play shows a failover, a loss and a refu
   }
   await button(page, 'Start over').click();
   await headline(page, 'Kafka keeps three copies of this log.').waitFor();
-  assert.equal(await recordOn(page, 1, 6).count(), 0);
+  assert.equal(await recordOn(page, 1, 3).count(), 0);
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -41,7 +41,8 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     };
     const lesson = (name, work) =>
       t.test(name, async () => {
-        await page.getByRole('button', { name: 'Start over' }).click();
+        // The button appears with the first action.
+        for (const button of await page.getByRole('button', { name: 'Start over' }).all()) await button.click();
         presses = 0;
         await work();
         assert.ok(presses <= 5, `${presses} presses`);
@@ -53,13 +54,13 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     await lesson('an acks=1 record is lost although the user hesitates for 20 s', async () => {
       await press('the leader acks=1', 'radio');
       await press('Send a record');
-      await see(told(/G\s+✓ written/));
+      await see(told(/D\s+✓ written/));
       await playFor(page, 20_000);
       assert.ok(await isInViewport(page.getByRole('button', { name: 'Let it copy' })));
       await press('Crash: broker 1');
-      await see(told(/G\s+✓ written, but lost/));
-      assert.equal(await recordOn(page, 1, 6).getAttribute('data-record-mark'), 'lost');
-      await see(rowOf(page, 2).getByText('G lost'));
+      await see(told(/D\s+✓ written, but lost/));
+      assert.equal(await recordOn(page, 1, 3).getAttribute('data-record-mark'), 'lost');
+      await see(rowOf(page, 2).getByText('D lost'));
     });
 
     await lesson('the leader of the second of three partitions crashes', async () => {
@@ -80,8 +81,8 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await see(page.locator('.st-isr', { hasText: 'too few' }));
       await press('Send a record');
       await see(headline(page, 'Refused: too few copies are in sync.'));
-      await see(told(/G\s+tries again/));
-      assert.equal(await recordOn(page, 1, 6).count(), 0);
+      await see(told(/D\s+tries again/));
+      assert.equal(await recordOn(page, 1, 3).count(), 0);
     });
 
     await lesson('a follower that is cut off leaves the ISR, and returns when healed', async () => {
@@ -97,9 +98,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     await lesson('a lost answer makes a duplicate', async () => {
       await press('the leader acks=1', 'radio');
       await press('Lose the answer');
-      await see(told(/G\s+✓ written, twice/));
-      await see(rowOf(page, 1).getByText('G twice'));
-      await see(page.locator('[data-kind="consumer"] .st-list', { hasText: /G\s+again/ }));
+      await see(told(/D\s+✓ written, twice/));
+      await see(rowOf(page, 1).getByText('D twice'));
+      await see(page.locator('[data-kind="consumer"] .st-list', { hasText: /D\s+again/ }));
     });
 
     if (device === 'mouse') {
@@ -108,9 +109,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await press('Send a record');
         await see(page.getByRole('button', { name: 'Let it copy' }));
         await press('Let it copy');
-        await see(headline(page, 'Record G is safe.'));
+        await see(headline(page, 'Record D is safe.'));
         await press('Send a record');
-        await see(headline(page, 'Record H is safe.'));
+        await see(headline(page, 'Record E is safe.'));
         assert.equal(await of(page, 'playing'), 'forwards');
       });
 

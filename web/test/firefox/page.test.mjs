@@ -45,13 +45,13 @@ test('free play: a record becomes safe, the leader is replaced and comes back', 
   await until(() => of('digest'), 'the engine is there');
   assert.equal(await of('playing'), 'forwards');
   await firefox.click(button('Send a record'));
-  await told('Record G is safe.');
+  await told('Record D is safe.');
   await firefox.click(button('Crash: broker 1'));
   await told('Broker 2 leads now.');
   await firefox.click(button('Start it again: broker 1'));
   await told('Broker 1 is in sync again.');
   const copies = await firefox.run(() =>
-    [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('[aria-label^="Offset 6,"]')].map(
+    [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('[aria-label^="Offset 3,"]')].map(
       (record) => {
         const { x, width, bottom } = record.getBoundingClientRect();
         return { x, isInViewport: width >= 40 && bottom < innerHeight };
@@ -125,7 +125,7 @@ test('from the disk: highwater.html, and the one-file script in a plain script t
     await firefox.goto(files.page);
     await until(() => of('digest'), 'the engine is there');
     await firefox.click(button('Send a record'));
-    await told(/^Record G is safe/);
+    await told(/^Record D is safe/);
   });
 
   await t.test('the console', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
 import { recordOf } from '../../src/model/ledger';
 import { copyTitle, fateWord, placeOf, recordName, toldWord } from '../../src/text/ledger';
-import { thousands } from '../../src/text/trouble';
+import { thousands } from '../../src/text/quantity';
 
 const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> = {}): LedgerCopy => ({
   broker,

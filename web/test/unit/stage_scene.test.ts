@@ -8,17 +8,21 @@ import { positionAt, progress } from '../../src/scene/message';
 import { nearest } from '../../src/scene/navigate';
 import { pointAlong, roundedRoute } from '../../src/scene/route';
 import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
+import { stageLayout } from '../../src/scene/stage/layout';
 import { recordLines } from '../../src/scene/stage/record_list';
-import { stageScene } from '../../src/scene/stage/scene';
+import { withResourceSpace, withResources } from '../../src/scene/stage/resources';
+import { contentsOf, stageScene } from '../../src/scene/stage/scene';
 import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
 import { remainingShare } from '../../src/scene/timer';
+import { amount } from '../../src/text/resources';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 
 const desktop = { width: 1232, height: 600, text: 14 };
 const phone = { width: 366, height: 560, text: 14 };
 
-const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) => stageScene(frame(board, more), room);
+const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
+  stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));
 const panel = (board: Board, broker: number, more: Partial<Frame> = {}) =>
   scene(board, more).rows.find((row) => row.broker.id === broker)?.replicas[0];
 
@@ -84,7 +88,23 @@ describe('messages', () => {
     if (!fetch) throw new Error('no fetch');
     expect([5000, 5250, 9000].map((time) => progress(fetch, time, false))).toEqual([0, 0.25, 1]);
     expect(positionAt(fetch, 6000, false).y).toBeLessThan(positionAt(fetch, 5000, false).y);
-    expect([progress(fetch, 5900, true), progress({ ...fetch, held: true }, 5900, false)]).toEqual([0.5, 0.5]);
+    expect([
+      progress(fetch, 5900, true),
+      progress({ ...fetch, view: { ...fetch.view, held: true } }, 5900, false),
+    ]).toEqual([0.5, 0.5]);
+  });
+
+  it('under a bandwidth limit are as far as their bytes, and stand there while nothing is transferred', () => {
+    const [fetch] = scene(boards.pulled).messages;
+    if (!fetch) throw new Error('no message');
+    const transfer = { bytesLeft: 750, rate: 1000, bottleneck: null };
+    const limited = (deliverAt: number | null) => ({
+      ...fetch,
+      boardTime: 1000,
+      view: { ...fetch.view, bytes: 1000, transfer, deliverAt },
+    });
+    expect([1000, 2000, 4000].map((time) => progress(limited(4000), time, false))).toEqual([0.25, 0.5, 1]);
+    expect(progress(limited(null), 3000, false)).toBe(0.25);
   });
 
   it('that are idle are hidden unless asked for, and an error has its name', () => {
@@ -154,7 +174,7 @@ describe('what has no room', () => {
   it('on a phone, the other partitions are slim columns beside the log', () => {
     const { headings, rows, more } = scene(boards.large(3, 3, 0), { openPartition: 'big-1' }, phone);
     expect([headings.map(({ partition }) => partition.name), more]).toEqual([['big-1'], null]);
-    expect(rows.map(({ tiles }) => tiles.map(({ name, tile }) => name + tile.sign).join(' '))).toEqual([
+    expect(rows.map(({ tiles }) => tiles.map(({ lines, tile }) => lines[0] + tile.sign).join(' '))).toEqual([
       'p0★ p2',
       'p0 p2',
       'p0 p2★',
@@ -206,9 +226,9 @@ describe('what has no room', () => {
 describe('the layer of internals', () => {
   const layer = (board: Board, more: Partial<Frame> = {}) => {
     const shown = frame(board, { internals: true, ...more });
-    return [withInternals(stageScene(shown, desktop), shown), shown] as const;
+    return [withInternals(stageScene(shown, stageLayout(desktop, contentsOf(shown)))), shown] as const;
   };
-  const bands = (board: Board) => bandsOf(...layer(board)).filter(({ panel }) => panel.partition.partition === 0);
+  const bands = (board: Board) => bandsOf(layer(board)[0]).filter(({ panel }) => panel.partition.partition === 0);
   const lines = (facts: { name: string; words: string }[]) => facts.map(({ name, words }) => `${name} ${words}`.trim());
 
   it('puts what the leader knows of each follower on the scale of its offsets', () => {
@@ -262,5 +282,45 @@ describe('arrow keys', () => {
       ...'bcc',
     ]);
     expect([nearest(stops, 'a', 'left'), nearest(stops, 'nothing', 'left')]).toEqual([null, null]);
+  });
+});
+
+describe('racks, splits and gauges', () => {
+  const resources = (board: Board, size = desktop) => {
+    const shown = frame(board);
+    return withResources(stageScene(shown, stageLayout(size, withResourceSpace(contentsOf(shown), shown))), shown);
+  };
+
+  it('writes bytes with three digits, in powers of ten', () => {
+    expect([0, 999, 1000, 999_600, 1_048_576, 12_345_678_901].map(amount)).toEqual([
+      '0 B',
+      '999 B',
+      '1 KB',
+      '1 MB',
+      '1.05 MB',
+      '12.3 GB',
+    ]);
+  });
+
+  it('draws a split wherever neighbouring rows are on different sides', () => {
+    const rowsBelow = (sides: [string[], string[]]) => {
+      const { dividers, rows } = resources({ ...boards.start, splits: [{ sides, heal: 'heal' }] });
+      return dividers.map(({ rect }) => rows.find(({ card }) => card.y > rect.y)?.broker.id);
+    };
+    expect(rowsBelow([['b1', 'b2'], ['b3']])).toEqual([3]);
+    expect(rowsBelow([['b1', 'b3'], ['b2']])).toEqual([2, 3]);
+    expect(rowsBelow([['c1'], ['b2']])).toEqual([1]);
+  });
+
+  it('says how far a follower is behind and how long it needs, in fewer words on a phone', () => {
+    const endsAt = boards.start.time + 30_000_000;
+    const rates = { rate: 1_500_000, writeRate: 500_000, throttled: false, bottleneck: null };
+    const backlog = { ...rates, bytes: 30_000_000, outlook: 'catching-up', endsAt } as const;
+    const behind = withReplica(boards.start, 3, { backlog, logBytes: 10_000_000 });
+    const board = { ...behind, partitions: behind.partitions.slice(0, 1) };
+    expect(resources(board).gauges).toMatchObject([
+      { broker: 3, label: '30 MB behind, copies 1.5 MB/s, 30 s left', shares: [0.25] },
+    ]);
+    expect(resources(board, { ...phone, width: 296 }).gauges[0]?.label).toBe('30 MB behind, 1.5 MB/s, 30 s left');
   });
 });

@@ -160,7 +160,7 @@ describe('what the model leaves out', () => {
     ]);
     const points = leftOut.flatMap(({ points }) => points);
     expect(points.length).toBeGreaterThan(40);
-    expect(points[0]?.title).toBe('Segments');
+    expect(points[0]?.title).toBe('The inside of a segment');
     for (const { title, text } of points) {
       expect(title, text).not.toBe('');
       expect(text).toMatch(/\.$/);

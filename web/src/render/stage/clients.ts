@@ -6,35 +6,31 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Acks } from '../../model/intent';
 import { isInternal } from '../../model/partition_name';
-import type { ClientScene } from '../../scene/stage/clients';
+import type { ClientScene, ClientsScene } from '../../scene/stage/clients';
 import type { ListedRecord, RecordLine } from '../../scene/stage/record_list';
 import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box, interactive, type RenderContext } from './parts';
+import { box, type RenderContext } from './parts';
+
+type SendScene = NonNullable<ClientsScene['send']>;
 
 export function clients(scene: StageScene, context: RenderContext): TemplateResult {
   return html`${sender(scene, context)}
     ${scene.results === null ? nothing : sendResults(scene.results, context)}
-    ${repeat(
-      scene.clients,
-      ({ node }) => node,
-      (one) => client(one, context),
-    )}`;
+    ${repeat(scene.clients, ({ node }) => node, client)}`;
 }
 
-function client(
-  { kind, node, name, lines, list = [], rect, highlighted, variant }: ClientScene,
-  { targets }: RenderContext,
-): TemplateResult {
+function client({ kind, node, name, lines, list = [], rect, highlighted, variant }: ClientScene): TemplateResult {
   return html`<div class="st-client" data-kind=${kind} data-look=${variant ?? nothing} ${styled(box(rect))}>
-    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${highlighted} ${interactive({ entity: { kind, node } }, targets, `${kind}|${node}`)}>
+    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${highlighted} .interaction=${{ entity: { kind, node } }}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}${list.map(recordLine)}
     </div>
   </div>`;
 }
 
+/** The send button with its choice of acks. It sends to the picked partition, else to the one in focus, else to the first. */
 function sender({ send: place, headings }: StageScene, context: RenderContext): unknown {
   const { frame } = context;
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
@@ -44,12 +40,7 @@ function sender({ send: place, headings }: StageScene, context: RenderContext): 
   return guard(inputs, () => sendForm(place, partition, names.length > 1, context));
 }
 
-function sendForm(
-  place: NonNullable<StageScene['send']>,
-  partition: string,
-  hasSeveral: boolean,
-  { frame, send }: RenderContext,
-): TemplateResult {
+function sendForm(place: SendScene, partition: string, hasSeveral: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>

@@ -1,6 +1,7 @@
 // Renders the stage's Internals layer. This is the entry point of a script that loads when the layer is first switched on.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { isSelected } from '../../scene/frame';
 import { round } from '../../scene/route';
 import {
   type BandScene,
@@ -13,23 +14,21 @@ import {
 import type { StageScene } from '../../scene/stage/scene';
 import { internalsText as text } from '../../text/internals';
 import { styled } from '../styled';
-import { box, interactive, type RenderContext, type StageVariant } from './parts';
+import { box, type RenderContext, type StageVariant } from './parts';
 import { recycled } from './recycled';
 
 export { default as style } from './internals.css?inline';
 
 /** Wraps a variant of the stage so that it also draws the layer. */
-export function withInternalsLayer({ contents, scene, extras }: StageVariant): StageVariant {
-  return {
-    contents,
-    scene: (frame, available) => withInternals(scene(frame, available), frame),
-    extras: (shown, context) => html`${extras?.(shown, context)}${layer(shown, context)}`,
-  };
-}
+export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
+  contents,
+  scene: (frame, layout) => withInternals(scene(frame, layout)),
+  extras: (shown, context) => html`${extras?.(shown, context)}${layer(shown, context)}`,
+});
 
 function layer(scene: StageScene, context: RenderContext): TemplateResult {
   const traffic = trafficOf(scene, context.frame);
-  return html`${bandsOf(scene, context.frame).map(band)}
+  return html`${bandsOf(scene).map(band)}
     <section class="st-internals" tabindex="0" aria-label=${text.internals}>
       <ul>${recycled(factsOf(scene, context.frame), (one) => line(one, context))}</ul>
       <div>
@@ -42,12 +41,12 @@ function layer(scene: StageScene, context: RenderContext): TemplateResult {
 /** The two lines below a log. They are hidden from screen readers, because the replica's label has the same facts. */
 function band({ panel: { partition, replica }, rect, known, description, reach, offsets }: BandScene): TemplateResult {
   const entity = { kind: 'replica', partition: partition.name, broker: replica.broker } as const;
-  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(box(rect))} ${interactive({ entity, description: `${description}\n${offsets}`.trim() })}>
+  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(box(rect))} .interaction=${{ entity, tooltip: `${description}\n${offsets}`.trim() }}>
     ${reach === null ? nothing : html`<i ${styled(`width:${round(reach)}px`)}></i>`}<span>${known}</span><span>${offsets}</span>
   </div>`;
 }
 
-function line({ key, entity, name, words }: ListEntry, { targets }: RenderContext): TemplateResult {
+function line({ entity, name, words }: ListEntry, { frame }: RenderContext): TemplateResult {
   if (entity === null) return html`<li><span><b>${name}</b> ${words}</span></li>`;
-  return html`<li><span role="button" tabindex="-1" ?data-selected=${targets.isSelected(entity)} ${interactive({ entity }, targets, `internals|${key}`)}><b>${name}</b> ${words}</span></li>`;
+  return html`<li><span role="button" tabindex="-1" ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}><b>${name}</b> ${words}</span></li>`;
 }

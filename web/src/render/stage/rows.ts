@@ -3,6 +3,7 @@
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Entity } from '../../model/entity';
+import { isSelected } from '../../scene/frame';
 import type { Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
 import type { CellName, PanelScene } from '../../scene/stage/replica';
@@ -11,22 +12,17 @@ import type { SpanScene } from '../../scene/stage/spans';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box, interactive, type RenderContext } from './parts';
+import { box, type RenderContext } from './parts';
 import { recordNodes } from './record_nodes';
-import { foldedTile } from './tile';
+import { tile } from './tile';
 
 /** px, as in rows.css. */
 const CELL_MARGIN = 2;
 
 export function rows({ headings, rows, more }: StageScene, context: RenderContext): TemplateResult {
+  const heads = headings.map((one) => heading(one, one === headings.at(-1) ? more : null, context));
   return html`<div role="grid" aria-label=${text.stage}>
-    <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>
-      ${repeat(
-        headings,
-        ({ partition }) => partition.name,
-        (one) => heading(one, one === headings.at(-1) ? more : null, context),
-      )}
-    </div>
+    <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>${heads}</div>
     ${repeat(
       rows,
       ({ broker }) => broker.id,
@@ -35,51 +31,40 @@ export function rows({ headings, rows, more }: StageScene, context: RenderContex
   </div>`;
 }
 
-function heading(
-  { partition, rect, facts, warns }: HeadingScene,
-  more: StageScene['more'],
-  { targets, send }: RenderContext,
-): TemplateResult {
+function heading({ partition, rect, facts, warns }: HeadingScene, more: StageScene['more'], { send }: RenderContext) {
   const { name, topic } = partition;
   return html`<div class="st-heading" role="columnheader" ${styled(box(rect))}>
-    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} ${interactive({ entity: { kind: 'partition', name } }, targets, `partition|${name}`)}><span>${topic}</span>-${partition.partition}</span>
+    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} .interaction=${{ entity: { kind: 'partition', name } }}><span>${topic}</span>-${partition.partition}</span>
     <span class="st-isr" ?data-warns=${warns}>${facts}</span>
     ${more === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(more.next)} @click=${() => send({ want: 'open-partition', partition: more.next })}>${text.morePartitions(more.count)}<span class="unseen"> ${text.showPartition(more.next)}</span></button>`}
   </div>`;
 }
 
-function row(
-  { broker, card, name, panels, replicas, tiles, state, rack, verb, highlighted }: RowScene,
-  context: RenderContext,
-): TemplateResult {
-  const { targets } = context;
+function row(scene: RowScene, context: RenderContext): TemplateResult {
+  const [{ broker, card, name, panels, replicas, tiles, state, verb, highlighted }, { frame }] = [scene, context];
   const entity: Entity = { kind: 'broker', id: broker.id };
-  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} ${interactive({ entity })}>…</button>`;
+  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
   const empty = (column: number, words: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}>${words}</div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${highlighted} ${styled(box(card))}>
-    <div class="st-broker" role="rowheader" aria-selected=${targets.isSelected(entity) || nothing} ${styled(box(name, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} ${interactive({ entity }, targets, `broker|${broker.id}`)}>
+    <div class="st-broker" role="rowheader" aria-selected=${isSelected(frame, entity) || nothing} ${styled(box(name, card))}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} .interaction=${{ entity }}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
-        <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
+        <span class="st-state" title=${state}>${state}</span>
       </span>
       <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? others : nothing}</span>
     </div>
     ${repeat(
       replicas,
       (one, column) => one?.partition.name ?? column,
-      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card, context)),
+      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card)),
     )}
-    ${tiles.map((one) => foldedTile(one, card, targets))}
+    ${tiles.map((one) => tile(one.tile, box(one.rect, card), one.lines.join('\n'), true))}
     ${replicas.length === 0 ? empty(0, text.noTopic) : nothing}
   </div>`;
 }
 
-export function verbButton(
-  verb: RowScene['verb'],
-  node: string,
-  { send }: RenderContext,
-): TemplateResult | typeof nothing {
+export function verbButton(verb: RowScene['verb'], node: string, { send }: RenderContext): unknown {
   if (verb === null) return nothing;
   return html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], node)} @click=${() => send({ want: 'act', line: `${verb} ${node}` })}>${text.verbs[verb]}</button>`;
 }
@@ -87,8 +72,9 @@ export function verbButton(
 const cellText = ({ name, size, offset }: CellName & { offset: number }) =>
   html`<b ${styled(`font-size:${round(size)}px`)}>${name}</b> <small>${offset}</small>`;
 
-function panel(scene: PanelScene, card: Rect, { targets }: RenderContext): TemplateResult {
-  const { partition, replica, grid, panel } = scene;
+/** One replica's log. The visible text is hidden from screen readers, which get the description instead. */
+function panel(scene: PanelScene, card: Rect): TemplateResult {
+  const { frame, partition, replica, grid, panel } = scene;
   const of = { partition: partition.name, broker: replica.broker };
   const entity: Entity = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
@@ -97,16 +83,17 @@ function panel(scene: PanelScene, card: Rect, { targets }: RenderContext): Templ
   const cellAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = (one: PanelScene['records'][number]) => {
-    const { offset, tone, state, doomed, mark, description, nature, word } = one;
+    const { view, offset, tone, state, doomed, word } = one;
+    const facts = boardText.recordSaid(view);
     const entity: Entity = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${description}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.highlighted} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${targets.isSelected(entity)} ${styled(cellAt(grid.x(offset)))} ${interactive({ entity })}>${cellText(one)}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${word ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${one.highlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellAt(grid.x(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(one)}</span>`;
   };
   const span = ({ kind, words, x, width, labelX }: SpanScene) =>
     html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${at(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
       ${labelX === null ? nothing : html`<span class="st-span-label" data-span=${kind} ${styled(at(labelX))}>${words}</span>`}`;
-  return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${targets.isSelected(entity) || nothing}
+  return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${isSelected(frame, entity) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.highlighted} ?data-inline=${grid.isInline}
-    ${styled(`${box(panel, card)};${sizes}`)} ${interactive({ entity }, targets, `replica|${partition.name}|${replica.broker}`)}>
+    ${styled(`${box(panel, card)};${sizes}`)} .interaction=${{ entity }}>
     <span class="st-said" role="img" aria-label=${scene.description}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">

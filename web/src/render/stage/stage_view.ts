@@ -2,17 +2,13 @@
 // otherwise only messages and rings are redrawn.
 
 import { html, render } from 'lit/html.js';
-import { emptyViewport, type Viewport } from '../../engine/viewport';
-import type { Send } from '../../model/intent';
-import { needsExtension } from '../../model/picture';
+import { needsExtension, needsResources } from '../../model/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
-import { heightsFor, type StageSize, smallText } from '../../scene/stage/layout';
+import { heightsFor, type StageContents, type StageSize, smallText, stageLayout } from '../../scene/stage/layout';
 import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
-import { FocusTargets } from '../focus_targets';
-import { Input, type PictureIntents } from '../input';
-import { adoptStyle, createElement, setAttribute, setCustomProperty } from '../nodes';
-import { TOOLTIP_FIELDS } from '../tooltip';
+import { handleInput, type PictureIntents } from '../input';
+import { adoptStyle, createElement } from '../nodes';
 import { clients } from './clients';
 import { linkControls, topicControls } from './controls';
 import { keepClear } from './keep_clear';
@@ -26,7 +22,18 @@ import { arrows, motion } from './traffic';
  */
 const RECORDS_STEP = 8;
 
-const plain: StageVariant = { contents: contentsOf, scene: stageScene };
+/** The scripts that load when a frame first needs them. Each extends the variant made by those before it. */
+const LAYERS = [
+  {
+    name: 'extension',
+    isNeeded: ({ board }: Frame) => needsExtension(board),
+    load: () => import('./extended/extension'),
+  },
+  { name: 'resources', isNeeded: ({ board }: Frame) => needsResources(board), load: () => import('./resources') },
+  { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
+] as const;
+
+type LayerScript = { style: string; extend(inner: StageVariant): StageVariant };
 
 export class StageView {
   readonly #fixed = createElement('div', '');
@@ -34,10 +41,8 @@ export class StageView {
   /** An element whose width is the reader's font size, so that a change of it can be observed. */
   readonly #ruler = createElement('span', 'st-ruler');
   readonly #root = createElement('div', 'st-stage', this.#ruler, this.#fixed, this.#moving);
-  readonly #targets = new FocusTargets();
-  readonly #input: Input;
+  readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
-  readonly #send: Send;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
   #available: StageSize | null = null;
@@ -46,14 +51,13 @@ export class StageView {
   /** The last requested viewport, as JSON. */
   #viewport = '';
   #records = 1;
-  #extended: StageVariant | null = null;
-  #withInternalsLayer: ((variant: StageVariant) => StageVariant) | null = null;
+  /** By name; null while one is loading. */
+  readonly #layers = new Map<string, LayerScript | null>();
 
-  constructor(host: HTMLElement, intents: PictureIntents, send: Send) {
+  constructor(host: HTMLElement, intents: PictureIntents) {
     this.#intents = intents;
-    this.#send = send;
     host.append(this.#root);
-    this.#input = new Input(this.#root, this.#targets, intents, () => this.#frame?.board);
+    this.#redraw = handleInput(this.#root, intents);
     for (const element of [this.#root, this.#ruler]) this.#resized.observe(element);
   }
 
@@ -61,16 +65,17 @@ export class StageView {
     const before = this.#frame;
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
-      const scene = this.#variant(frame).scene(frame, this.#sizeFor(frame));
+      const variant = this.#variant(frame);
+      const scene = variant.scene(frame, this.#layoutFor(variant.contents(frame)));
       this.#scene = null;
       this.#requestViewport(frame, scene);
       // Changing the viewport has already delivered and drawn a newer frame.
       if (this.#frame !== frame) return;
-      this.#draw(frame, scene);
-    } else render(motion(this.#scene, this.#context(frame)), this.#moving);
+      this.#draw(frame, scene, variant);
+    } else render(motion(this.#scene, frame), this.#moving);
     this.#root.toggleAttribute('data-glides', frame.animates);
     this.#root.toggleAttribute('data-rushes', frame.skipsWait);
-    if (this.#scene !== null) keepClear(this.#root, this.#scene, frame, this.#targets);
+    if (this.#scene !== null) keepClear(this.#root, this.#scene, frame);
   }
 
   /** The partitions whose logs are drawn. */
@@ -84,43 +89,24 @@ export class StageView {
     this.#frame = null;
   }
 
-  /**
-   * Chooses the variant for a frame. The quorum, groups, transactions and the Internals layer load on demand; until they arrive,
-   * the plain stage is drawn.
-   */
-  #variant({ board, internals }: Frame): StageVariant {
-    const isExtended = needsExtension(board);
-    if (isExtended && this.#extended === null) void this.#extend();
-    if (internals && this.#withInternalsLayer === null) void this.#fetchLayer();
-    const variant = (isExtended && this.#extended) || plain;
-    return (internals && this.#withInternalsLayer?.(variant)) || variant;
+  /** The plain stage, extended by those layers that the frame needs and that have loaded. */
+  #variant(frame: Frame): StageVariant {
+    let variant: StageVariant = { contents: contentsOf, scene: stageScene };
+    for (const layer of LAYERS.filter(({ isNeeded }) => isNeeded(frame))) {
+      if (!this.#layers.has(layer.name)) void this.#load(layer);
+      variant = this.#layers.get(layer.name)?.extend(variant) ?? variant;
+    }
+    return variant;
   }
 
-  async #extend(): Promise<void> {
-    this.#extended = plain;
-    const loaded = await this.#intents.download('extension', import('./extended/extension'), () => void this.#extend());
-    if (loaded === null) return;
-    this.#extended = loaded.variant;
-    this.#redrawWith(loaded.style);
-  }
-
-  async #fetchLayer(): Promise<void> {
-    this.#withInternalsLayer = (variant) => variant;
-    const loaded = await this.#intents.download('internals', import('./internals'), () => void this.#fetchLayer());
-    if (loaded === null) return;
-    this.#withInternalsLayer = loaded.withInternalsLayer;
-    this.#redrawWith(loaded.style);
-  }
-
-  #redrawWith(style: string): void {
-    if (this.#frame === null || !this.#root.isConnected) return;
-    adoptStyle(this.#root, style);
+  async #load(layer: (typeof LAYERS)[number]): Promise<void> {
+    this.#layers.set(layer.name, null);
+    const script = await this.#intents.download<LayerScript>(layer.name, layer.load(), () => void this.#load(layer));
+    if (script === null || this.#frame === null || !this.#root.isConnected) return;
+    this.#layers.set(layer.name, script);
+    adoptStyle(this.#root, script.style);
     this.#scene = null;
     this.update(this.#frame);
-  }
-
-  #context(frame: Frame) {
-    return { frame, targets: this.#targets, send: this.#send };
   }
 
   /** In the stage's own px, which a transform or zoom of the host page does not change. */
@@ -128,13 +114,13 @@ export class StageView {
     return { width: this.#root.clientWidth, height: this.#root.clientHeight, text: this.#ruler.clientWidth };
   }
 
-  #sizeFor(frame: Frame): StageSize {
-    const { least, preferred } = heightsFor(this.#available ?? this.#measure(), this.#variant(frame).contents(frame));
-    const host = this.#root.parentElement as HTMLElement;
-    setCustomProperty(host, '--least', least);
-    setCustomProperty(host, '--liked', preferred);
+  /** Tells the host which heights the stage wants, and lays it out in the size that it then has. */
+  #layoutFor(contents: StageContents) {
+    const { least, preferred } = heightsFor(this.#available ?? this.#measure(), contents);
+    this.#root.parentElement?.style.setProperty('--least', `${least}`);
+    this.#root.parentElement?.style.setProperty('--liked', `${preferred}`);
     this.#available ??= this.#measure();
-    return this.#available;
+    return stageLayout(this.#available, contents);
   }
 
   #resize(): void {
@@ -149,40 +135,28 @@ export class StageView {
   }
 
   #requestViewport(frame: Frame, { rows, headings }: StageScene): void {
-    const cells = rows.flatMap(({ replicas }) =>
-      replicas.map((one) =>
-        one === null ? 0 : Math.floor((one.panel.width - one.grid.labelWidth) / one.grid.cellWidth),
-      ),
-    );
+    const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
+    const cells = panels.map(({ panel, grid }) => Math.floor((panel.width - grid.labelWidth) / grid.cellWidth));
     // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
     this.#records = Math.ceil(Math.max(this.#records, ...cells) / RECORDS_STEP) * RECORDS_STEP;
-    const viewport: Viewport = {
-      ...emptyViewport,
-      ...viewportOf(frame, [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)]),
-      records: this.#records,
-      idle: true,
-      fields: TOOLTIP_FIELDS,
-    };
+    const drawn = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
+    const viewport = viewportOf(frame, drawn, this.#records);
     if (JSON.stringify(viewport) === this.#viewport) return;
     this.#viewport = JSON.stringify(viewport);
     this.#intents.setViewport(viewport);
   }
 
-  #draw(frame: Frame, scene: StageScene): void {
-    const { layout } = scene;
-    const context = this.#context(frame);
+  #draw(frame: Frame, scene: StageScene, { extras }: StageVariant): void {
+    const [{ layout }, context] = [scene, { frame, send: this.#intents.send }];
     this.#scene = scene;
-    setCustomProperty(this.#root, '--em', layout.em);
-    setCustomProperty(this.#root, '--small-em', smallText(layout.em));
-    setAttribute(this.#root, 'data-shape', layout.shape);
-    setAttribute(this.#root, 'data-lit', scene.highlighted.join(' '));
+    this.#root.style.setProperty('--em', `${layout.em}`);
+    this.#root.style.setProperty('--small-em', `${smallText(layout.em)}`);
+    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlighted.join(' ') });
     this.#root.toggleAttribute('data-flat', layout.flat);
-    this.#input.redraw(frame, () => {
-      render(
-        html`${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${this.#variant(frame).extras?.(scene, context)}${arrows(scene, context)}${linkControls(scene, context)}`,
-        this.#fixed,
-      );
-      render(motion(scene, context), this.#moving);
+    const fixed = html`${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${extras?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
+    this.#redraw(() => {
+      render(fixed, this.#fixed);
+      render(motion(scene, frame), this.#moving);
     });
   }
 }

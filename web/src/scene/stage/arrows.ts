@@ -32,17 +32,17 @@ export interface ArrowScene {
   description: string;
 }
 
+/** What it takes to draw an arrow without its label. */
+export type ArrowLine = Pick<ArrowScene, 'route' | 'phase' | 'link' | 'entity'>;
+
+/** One arrow for each follower whose leader is on the stage and online. */
 export function arrowsOf({ frame, layout, panels }: BaseScene): ArrowScene[] {
   const { board } = frame;
   return panels.flatMap((from) => {
     const fetch = fetchOf(board, from, panels);
     const to = findPanel(panels, fetch?.node, from.partition.name);
     if (fetch === null || to === undefined || to === from || to.replica.role === 'offline') return [];
-    const link = linkState(board, {
-      responder: to.broker.node,
-      requester: from.broker.node,
-      partition: from.partition.name,
-    });
+    const link = linkState(board, to.broker.node, from.broker.node, 'fetch');
     const label = text.fetch(fetch.offset);
     const route = arrowRoute(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em);
     const ends = [from.broker.node, to.broker.node];

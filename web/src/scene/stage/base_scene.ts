@@ -15,6 +15,7 @@ export interface BaseScene {
   cards: ReadonlyMap<string, Rect>;
 }
 
+/** The cell of an offset in a replica's panel. */
 export function cellRect({ panel, grid }: PanelScene, offset: number): Rect {
   return { x: grid.x(offset), y: panel.y + grid.top, width: grid.cellWidth, height: grid.cellHeight };
 }

@@ -61,6 +61,7 @@ interface Extension {
   reword(client: Client): Client;
 }
 
+/** Places the clients around the brokers' `cards`. `partitions` are those on the stage; consumers list only records of these. */
 export function clientsScene(
   frame: Frame,
   layout: StageLayout,
@@ -148,6 +149,7 @@ function fittingBelow(
   return lines.filter((_, index) => fits([name, ...lines.slice(0, index + 1)].join(' · ')));
 }
 
+/** The point on a client's edge where its messages begin and end. */
 export function anchorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout): Point {
   if (rect.y === 0) return { x: rect.x + em, y: bottom(rect) };
   if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
@@ -252,6 +254,7 @@ function producerOf(producer: ProducerView): Client {
   return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records: sentRecords([producer]) };
 }
 
+/** A consumer's text: its next offsets, its committed offsets if the caption is about them, and the records that it has read. */
 function consumerOf(consumer: ConsumerView, frame: Frame, onStage: readonly string[]): Client {
   const { node, partitions } = consumer;
   const records = readRecords(consumer, onStage);

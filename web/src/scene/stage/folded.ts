@@ -8,8 +8,8 @@ import { type TileScene, tileOf } from '../tile';
 export interface FoldedScene {
   tile: TileScene;
   rect: Rect;
-  /** A column has no heading, so each tile says which partition it is. */
-  name: string;
+  /** The partition's name, because the column has no heading; then the role's symbol and the log end offset. */
+  lines: string[];
 }
 
 /** The tiles in one broker's row. `topic` is that of the log beside them. */
@@ -23,6 +23,11 @@ export function foldedIn(
     const replica = partition.replicas.find(({ broker }) => broker === id);
     if (replica === undefined) return [];
     const name = boardText.foldedName(partition.topic === topic ? null : partition.topic, partition.partition);
-    return { tile: tileOf(partition, replica), rect: places[column] as Rect, name };
+    const tile = tileOf(partition, replica);
+    return {
+      tile,
+      rect: places[column] as Rect,
+      lines: [name, tile.role === 'follower' ? '' : tile.sign, `${tile.end}`],
+    };
   });
 }

@@ -2,6 +2,7 @@
 
 import type { BrokerView, PartitionView, ReplicaView } from '../../engine/view';
 import { stageText } from '../../text/stage';
+import type { Frame } from '../frame';
 import { type Rect, right } from '../geometry';
 import { textWidth } from '../text_width';
 import { type StageLayout, smallText } from './layout';
@@ -43,8 +44,10 @@ export interface Grid {
   x(offset: number): number;
 }
 
-/** A replica with its row, its panel's rectangle and its columns. */
+/** A replica with its frame, its row, its panel's rectangle and its columns. `em` is the font size in px. */
 export interface PlacedReplica {
+  frame: Frame;
+  em: number;
   partition: PartitionView;
   replica: ReplicaView;
   broker: BrokerView;
@@ -53,6 +56,7 @@ export interface PlacedReplica {
   grid: Grid;
 }
 
+/** Chooses the cell size and the window of visible offsets for a panel. `focus` names records that must stay visible. */
 export function gridOf(
   partition: PartitionView,
   panel: Rect,

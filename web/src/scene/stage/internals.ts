@@ -13,6 +13,7 @@ import { stageText } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, type Rect } from '../geometry';
 import { describeMessage, messageLabel } from '../message';
+import { BAND } from './layout';
 import { dedupeLabels } from './messages';
 import type { PanelScene } from './replica';
 import type { StageScene } from './scene';
@@ -45,37 +46,35 @@ const MAX_LISTED = 40;
 const joined = (...words: (string | false | null | undefined)[]): string => words.filter(Boolean).join(' · ');
 
 /** Adds metadata lag to the brokers, and labels the messages that neither their records nor their arrow explain. */
-export function withInternals<Scene extends StageScene>(scene: Scene, { board }: Frame): Scene {
+export function withInternals<Scene extends StageScene>(scene: Scene): Scene {
   const rows = scene.rows.map((row) => {
     const { state, metadataBehind } = row.broker;
     const isBehind = state !== 'down' && metadataBehind > 0;
     return { ...row, state: joined(row.state, isBehind && text.metadataBehind(metadataBehind)) };
   });
   const messages = scene.messages.map((sprite) => {
-    const message = board.messages.find(({ key }) => key === sprite.message);
-    if (message === undefined || message.idle || message.kind === 'fetch' || sprite.recordLabels.length > 0)
-      return sprite;
-    const part = message.parts.find(({ partition }) => sprite.key.endsWith(`|${partition}`)) ?? null;
-    return { ...sprite, label: sprite.label || messageLabel(message, part) };
+    const { view, part, recordLabels, label } = sprite;
+    const isExplained = view.idle || view.kind === 'fetch' || recordLabels.length > 0 || label !== '';
+    return isExplained ? sprite : { ...sprite, label: messageLabel(view, part) };
   });
   return { ...scene, rows, messages: dedupeLabels(messages) };
 }
 
-export function bandsOf({ rows }: StageScene, { board }: Frame): BandScene[] {
-  return rows.flatMap(({ card, replicas }) => replicas.flatMap((panel) => (panel ? bandOf(board, panel, card) : [])));
+export function bandsOf({ rows }: StageScene): BandScene[] {
+  return rows.flatMap(({ replicas }) => replicas.flatMap((panel) => (panel ? bandOf(panel) : [])));
 }
 
-function bandOf({ time }: Board, panel: PanelScene, card: Rect): BandScene {
-  const { partition, replica, grid } = panel;
+function bandOf(panel: PanelScene): BandScene {
+  const { frame, em, partition, replica, grid } = panel;
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
-  const late = behindSince === null ? 0 : time - behindSince;
+  const late = behindSince === null ? 0 : frame.board.time - behindSince;
   const counted = partition.replicas.filter(({ counts }) => counts).map(({ broker }) => broker);
   const isHeard = leaderKnows !== null && leaderKnows >= 0;
   const ofLeader = replica.standing === 'leads' ? text.waitsFor(counted.sort((a, b) => a - b)) : '';
   const ofFollower = isHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
   return {
     panel,
-    rect: { ...panel.panel, y: bottom(panel.panel), height: bottom(card) - bottom(panel.panel) },
+    rect: { ...panel.panel, y: bottom(panel.panel), height: BAND * em },
     known: leaderKnows === null ? ofLeader : joined(ofFollower, late >= MIN_LATENESS && text.late(late)),
     description: leaderKnows === null ? ofLeader : text.known(replica.broker, leaderKnows),
     reach: isHeard ? grid.x(leaderKnows) - panel.panel.x : null,
@@ -90,13 +89,14 @@ function bandOf({ time }: Board, panel: PanelScene, card: Rect): BandScene {
   };
 }
 
-const fact = (entity: Entity | null, name: string, words: string): ListEntry => ({
-  key: `${entity?.kind}|${name}`,
+const fact = (entity: Entity | null, name: string, words = '', key = `${entity?.kind}|${name}`) => ({
+  key,
   entity,
   name,
   words,
 });
 
+/** The list below the stage: partitions, metadata, controllers, clients, groups and faulty connections. */
 export function factsOf({ headings }: StageScene, { board, live }: Frame): ListEntry[] {
   const { quorum, controllers, groups = [] } = board;
   return [
@@ -105,12 +105,9 @@ export function factsOf({ headings }: StageScene, { board, live }: Frame): ListE
     ...controllers.map((controller) => {
       const { node, active, state } = controller;
       const member = quorum?.members.find((one) => one.node === node);
-      const words = quorum && member ? roleWords(controller, member, quorum) : null;
-      return fact(
-        { kind: 'controller', node },
-        nodeName(node),
-        words ?? joined(active && text.active, boardText.state[state]),
-      );
+      const words = quorum && member && roleWords(controller, member, quorum);
+      const entity = { kind: 'controller', node } as const;
+      return fact(entity, nodeName(node), words ?? joined(active && text.active, boardText.state[state]));
     }),
     ...board.producers.map(producerFact),
     ...board.consumers.map(consumerFact),
@@ -183,9 +180,7 @@ export function trafficOf({ headings }: StageScene, { board, idleMessages, selec
     const part = partOnStage(message.parts) ?? null;
     const isWanted = (idleMessages || !message.idle) && (part !== null || message.parts.length === 0);
     if (!isWanted && !sameEntity(selected, entity)) return [];
-    return [
-      { key: message.key, entity, name: describeMessage(message, part), words: message.held ? boardText.held : '' },
-    ];
+    return [fact(entity, describeMessage(message, part), message.held ? boardText.held : '', message.key)];
   });
   const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): ListEntry[] => {
     const part = partOnStage(parts);

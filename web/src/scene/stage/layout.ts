@@ -2,7 +2,7 @@
 // stage. Sizes are in em of the stage's text unless marked px.
 
 import { MAX_PARTITIONS } from '../../model/picture';
-import type { Rect } from '../geometry';
+import { type Rect, sum } from '../geometry';
 
 /** The space available to the stage, in px. */
 export interface StageSize {
@@ -25,7 +25,7 @@ export interface StageContents {
   hasBands: boolean;
   /** Lines of marks below a leader's log. */
   markLines?: number;
-  /** The space to reserve for a quorum and groups, given the stage's width in em. */
+  /** The space to reserve for the parts that load on demand, given the stage's width in em. */
   reserve?(shape: Shape, width: number): Partial<Reserved>;
 }
 
@@ -38,6 +38,10 @@ interface Reserved {
   readers: number;
   /** The minimum height of all rows together. */
   body: number;
+  /** The space above each row, for the heading of a rack or a network split. */
+  above: number[];
+  /** The height of the gauges at the bottom of each row. */
+  gauges: number;
 }
 
 /**
@@ -49,6 +53,7 @@ export type Shape = 'wide' | 'medium' | 'narrow';
 export interface RowPlace {
   card: Rect;
   name: Rect;
+  gauges: Rect;
   /** One for each partition on the stage. */
   panels: Rect[];
   /** Slim columns for the partitions that have no room for a log. */
@@ -85,7 +90,7 @@ const MIN_PANEL = 17.5;
 const MIN_PANEL_OF_THREE = 15;
 /** The width of a folded column, and the minimum width of a log beside such columns. */
 const [FOLDED, MIN_BESIDE_FOLDED] = [2.4, 13.5];
-const BAND = 2.6;
+export const BAND = 2.6;
 export const HEADING = 2.1;
 const TOPIC_BAR = 3.2;
 const FREE_PLAY_BROKERS = 3;
@@ -95,7 +100,16 @@ const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'mediu
 
 function reservedOf(contents: StageContents, width: number): Reserved {
   const readers = contents.hasConsumers ? 9.2 : 0;
-  return { head: 0, foot: 0, aside: 0, body: 0, readers, ...contents.reserve?.(shapeOf(width), width) };
+  return {
+    head: 0,
+    foot: 0,
+    aside: 0,
+    body: 0,
+    above: [],
+    gauges: 0,
+    readers,
+    ...contents.reserve?.(shapeOf(width), width),
+  };
 }
 
 /** The height below the brokers for the clients and the send button. */
@@ -120,8 +134,9 @@ function heightFor(width: number, em: number, contents: StageContents, row: numb
   // On a narrow stage a button stands below the broker's name.
   const each =
     Math.max(row + nameLineOf(shape, contents), shape === 'narrow' ? 5.6 : 0) + (contents.hasBands ? BAND : 0);
-  const { head, body, foot } = reservedOf(contents, width / em);
-  return (head + HEADING + Math.max(body, contents.brokers * each) + foot + footOf(shape, contents)) * em;
+  const { head, body, foot, above, gauges } = reservedOf(contents, width / em);
+  const rows = contents.brokers * (each + gauges) + sum(above);
+  return (head + HEADING + Math.max(body, rows) + foot + footOf(shape, contents)) * em;
 }
 
 const MIN_ROW = 4.5;
@@ -149,13 +164,14 @@ function emFor({ width, height, text }: StageSize, contents: StageContents): num
   return Math.max(MIN_TEXT, em);
 }
 
+/** Divides the stage into headings, one row for each broker, and in each row one panel for each partition that fits. */
 export function stageLayout(available: StageSize, contents: StageContents): StageLayout {
   const { width } = available;
   const height = Math.max(available.height, heightsFor(available, contents).least);
   const em = emFor(available, contents);
   const shape = shapeOf(width / em);
   const left = shape === 'wide' ? 14 * smallText(em) : 0;
-  const { foot, aside, readers, ...reserved } = reservedOf(contents, width / em);
+  const { foot, aside, readers, above, gauges, ...reserved } = reservedOf(contents, width / em);
   const bar = heightFor(width, em, contents, MIN_ROW) + topicBarOf(contents) * em <= height ? topicBarOf(contents) : 0;
   const head = reserved.head + bar;
   const right = shape === 'wide' ? aside * em + readers * smallText(em) : 0;
@@ -166,7 +182,7 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     height: height - (head + HEADING + foot + footOf(shape, contents)) * em,
   };
 
-  const share = body.height / Math.max(1, contents.brokers);
+  const share = (body.height - sum(above) * em) / Math.max(1, contents.brokers) - gauges * em;
   const flat = shape !== 'narrow' && share < 6.4 * em;
   const isTight = flat || shape === 'narrow';
   const gap = (isTight ? 0.4 : 0.8) * em;
@@ -190,10 +206,12 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     height: HEADING * em,
   }));
   const rows = Array.from({ length: contents.brokers }, (_, index): RowPlace => {
-    const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
+    const y = body.y + index * (rowHeight + gauges * em + gap) + sum(above.slice(0, index + 1)) * em;
+    const card = { ...body, y, height: rowHeight };
     const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (contents.hasBands ? BAND * em : inset) };
     return {
-      card,
+      card: { ...card, height: rowHeight + gauges * em },
+      gauges: { ...card, y: y + rowHeight, height: gauges * em },
       name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
       panels: headings.map((heading) => ({ ...heading, ...level })),
       folded: Array.from({ length: folded }, (_, column) => ({
@@ -204,21 +222,14 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     };
   });
   const barLeft = shape === 'narrow' ? 0 : left + Math.min(nameWidth, 10.2 * em);
+  const barHeight = (bar - (shape === 'narrow' ? 0 : 0.5)) * em;
   return {
     shape,
     em,
     width,
     height,
     flat,
-    topicBar:
-      bar === 0
-        ? null
-        : {
-            x: barLeft,
-            y: reserved.head * em,
-            width: width - barLeft,
-            height: (bar - (shape === 'narrow' ? 0 : 0.5)) * em,
-          },
+    topicBar: bar === 0 ? null : { x: barLeft, y: reserved.head * em, width: width - barLeft, height: barHeight },
     headings: shape === 'narrow' ? [{ x: 0, y: head * em, width, height: HEADING * em }] : headings,
     aside: aside * em,
     markLines: contents.markLines ?? 0,

@@ -4,8 +4,9 @@ import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiWords, errorOf } from '../../text/api';
 import { boardText } from '../../text/board';
 import { middle, right } from '../geometry';
-import { describeMessage, endpointsOf, type Flight, type Glyph, glyphOf, isResponse } from '../message';
-import { type Route, roundedRoute, trimRoute } from '../route';
+import { endpointsOf, type Flight, glyphOf, isResponse } from '../message';
+import { type Route, roundedRoute, routeVia, trimRoute } from '../route';
+import type { Glyph } from '../symbols';
 import type { ArrowScene } from './arrows';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
 import { MIN_TEXT } from './layout';
@@ -13,25 +14,23 @@ import { cellName, type PanelScene } from './replica';
 
 export interface MessageScene extends Flight {
   key: string;
-  /** The key of the message on the board. `key` also includes the partition. */
-  message: string;
+  /** The message's entry for the partition whose column it is drawn in. */
+  part: MessagePartView | null;
   glyph: Glyph;
   /** The text on each record that it carries. */
   recordLabels: string[];
-  names: string[];
   cell: { width: number; height: number; text: number };
   /** Its records must stay left of this x coordinate. */
   edge: number;
   tone: number;
-  committed: boolean;
   label: string;
   /** Whether its route is drawn as a dotted line, because it does not follow an arrow. */
   hasTrail: boolean;
-  description: string;
 }
 
 const MAX_RECORD_LABELS = 3;
 
+/** The messages to draw. Idle ones are hidden unless the user asks for them, except for followers' fetches. */
 export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): MessageScene[] {
   const { frame } = scene;
   const messages = frame.board.messages.flatMap((message) => {
@@ -49,6 +48,7 @@ export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] 
   return messages.map((sprite, index) => (labels.indexOf(sprite.label) < index ? { ...sprite, label: '' } : sprite));
 }
 
+/** A follower's fetch or its response, drawn once on the arrow of each partition that it covers. */
 function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly ArrowScene[]): MessageScene[] {
   const { requester, responder } = endpointsOf(message);
   const own = arrows.filter(
@@ -60,21 +60,13 @@ function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly 
     .flatMap((part) => {
       const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
       if (from === undefined || to === undefined || !isResponse(message) || message.idle) return [];
-      const route = roundedRoute(
-        [from, to].map((end) => ({ x: end.grid.lane, y: middle(cellRect(end, 0)).y })),
-        0,
-      );
-      return { ...messageScene(scene, message, part, to, route), hasTrail: true };
+      const ends = [from, to].map((end) => ({ x: end.grid.lane, y: middle(cellRect(end, 0)).y }));
+      return messageScene(scene, message, part, to, roundedRoute(ends, 0));
     });
   const onArrows = own.map((arrow): MessageScene => {
     const part = message.parts.find(({ partition }) => partition === arrow.from.partition.name) ?? null;
-    const sprite = messageScene(
-      scene,
-      message,
-      part,
-      arrow.to,
-      trimRoute(arrow.route, scene.layout.em, 1.5 * scene.layout.em),
-    );
+    const route = trimRoute(arrow.route, scene.layout.em, 1.5 * scene.layout.em);
+    const sprite = { ...messageScene(scene, message, part, arrow.to, route), hasTrail: false };
     // The arrow already shows that the connection is cut.
     if (arrow.link === 'cut' && message.held) sprite.label = '';
     if (sprite.recordLabels.length > 0) return { ...sprite, route: arrow.recordRoute };
@@ -83,6 +75,7 @@ function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly 
   return [...onArrows, ...strays];
 }
 
+/** A produce or consumer fetch message, between its client and a cell of the partition's log. */
 function clientMessage(scene: BaseScene, message: MessageView, part: MessagePartView): MessageScene[] {
   const { layout, panels, clients } = scene;
   const { requester, responder } = endpointsOf(message);
@@ -96,31 +89,13 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const y = target.panel.y - 0.4 * layout.em;
   const x = Math.min(right(target.panel) - 1.2 * layout.em, target.grid.lane + 3 * layout.em);
   const side = anchor.x < cell.x ? layout.body.x - 0.4 * layout.em : anchor.x;
-  const corners =
-    layout.shape === 'wide'
-      ? [
-          { x: side, y: anchor.y },
-          { x: side, y },
-          { x: cell.x, y },
-        ]
-      : [
-          { x, y: anchor.y },
-          { x, y: cell.y },
-        ];
+  const [isWide, radius] = [layout.shape === 'wide', 2.5 * layout.em];
+  const route = isWide
+    ? roundedRoute([anchor, { x: side, y: anchor.y }, { x: side, y }, { x: cell.x, y }, cell], radius)
+    : routeVia(anchor, x, cell, radius);
   // A response starts outside the log, so that it is visible in a still picture.
-  const clear = isResponse(message) && layout.shape === 'wide' ? target.grid.cellHeight * 0.9 : 0;
-  return [
-    {
-      ...messageScene(
-        scene,
-        message,
-        part,
-        target,
-        trimRoute(roundedRoute([anchor, ...corners, cell], 2.5 * layout.em), 0, clear),
-      ),
-      hasTrail: true,
-    },
-  ];
+  const clear = isResponse(message) && isWide ? target.grid.cellHeight * 0.9 : 0;
+  return [messageScene(scene, message, part, target, trimRoute(route, 0, clear))];
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */
@@ -136,22 +111,17 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
     const card = cards.get(node);
     return card === undefined ? clients.anchor(node) : { x: card.x + layout.em, y: card.y + layout.em };
   };
-  const [from, to] = [anchorOf(requester), anchorOf(responder)];
   const x = Math.max(0.3 * layout.em, layout.body.x - 0.5 * layout.em);
-  const sprite = messageScene(
-    scene,
-    message,
-    message.parts[0] ?? null,
-    null,
-    roundedRoute([from, { x, y: from.y }, { x, y: to.y }, to], layout.em),
-  );
+  const route = routeVia(anchorOf(requester), x, anchorOf(responder), layout.em);
+  const sprite = messageScene(scene, message, message.parts[0] ?? null, null, route);
   const error = errorOf(message);
   const label = message.idle ? '' : (error ?? apiWords(message.api, isResponse(message)));
-  return [{ ...sprite, hasTrail: true, glyph: error === null ? sprite.glyph : 'error', label }];
+  return [{ ...sprite, glyph: error === null ? sprite.glyph : 'error', label }];
 }
 
+/** A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition. */
 export function messageScene(
-  { layout }: Pick<BaseScene, 'layout'>,
+  { frame, layout }: Pick<BaseScene, 'frame' | 'layout'>,
   message: MessageView,
   part: MessagePartView | null,
   target: PanelScene | null,
@@ -159,7 +129,7 @@ export function messageScene(
 ): MessageScene {
   // Records for a consumer are drawn smaller, to tell them from replication.
   const scale = message.kind === 'consumer-fetch-answer' && layout.shape === 'wide' ? 0.7 : 1;
-  const glyph = glyphOf(message.kind, part);
+  const glyph = glyphOf(message, part);
   const count = glyph === 'records' ? (part?.records ?? 0) : 0;
   // A record has no offset before a leader has appended it.
   const base = message.kind === 'produce' ? null : (part?.baseOffset ?? null);
@@ -172,10 +142,11 @@ export function messageScene(
   const size = target === null ? 0 : cellName(longest, target.grid, layout.em).size;
   return {
     key: `${message.key}|${target?.partition.name}`,
-    message: message.key,
+    view: message,
+    part,
+    boardTime: frame.board.time,
     glyph,
     recordLabels,
-    names: part?.names ?? [],
     cell: {
       width: (target?.grid.cellWidth ?? 0) * (longest.length > 2 ? 1 : scale),
       height: (target?.grid.cellHeight ?? 0) * scale,
@@ -183,14 +154,8 @@ export function messageScene(
     },
     tone: target?.records.find(({ offset }) => offset === base)?.tone ?? target?.tone ?? 0,
     edge: target !== null && message.kind === 'fetch-answer' ? right(target.panel) : layout.width,
-    committed: message.kind === 'consumer-fetch-answer',
     label: part?.error ?? (message.held ? boardText.held : ''),
-    hasTrail: false,
-    description: describeMessage(message, part),
+    hasTrail: true,
     route,
-    isReversed: isResponse(message),
-    held: message.held,
-    sentAt: message.sentAt,
-    deliverAt: message.deliverAt,
   };
 }

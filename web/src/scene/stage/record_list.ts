@@ -4,7 +4,7 @@
 import type { ConsumerView, ProducerView, RecordMark } from '../../engine/view';
 import { stageText as text } from '../../text/stage';
 import { epochTones } from '../../tokens/tokens';
-import { textWidth } from '../text_width';
+import { fillLines, textWidth } from '../text_width';
 import { shortName } from './grid';
 
 export interface ListedRecord {
@@ -60,6 +60,7 @@ function resultText(result: keyof typeof text.told, mark: RecordMark | null, att
   return `${text.told[result]}, ${mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark]}`;
 }
 
+/** The records that a consumer has read from these partitions. */
 export function readRecords({ read = [] }: ConsumerView, partitions: readonly string[]): ListedRecord[] {
   return read
     .filter(({ partition }) => partitions.includes(partition))
@@ -80,24 +81,13 @@ const chipWidth = (name: string, size: number): number =>
  * Arranges records in at most `count` lines. If not all fit, the priority is: records in `named`, warnings and pending records,
  * the newest. A line without records continues the text of the one before.
  */
-export function recordLines(
-  all: readonly ListedRecord[],
-  width: number,
-  count: number,
-  size: number,
-  named: readonly string[] = [],
-): RecordLine[] {
+export function recordLines(all: ListedRecord[], width: number, count: number, size: number, named: string[] = []) {
   const lines = fittingLines(all, width, count, size, named);
   return lines.some(({ gap }) => gap) ? fittingLines(all, width - ELLIPSIS * size, count, size, named) : lines;
 }
 
-function fittingLines(
-  all: readonly ListedRecord[],
-  width: number,
-  count: number,
-  size: number,
-  named: readonly string[],
-): RecordLine[] {
+/** Groups consecutive records with the same text into lines, and keeps the most important groups that fit into `count` lines. */
+function fittingLines(all: ListedRecord[], width: number, count: number, size: number, named: string[]) {
   const lengthWith = (records: ListedRecord[], words: string) =>
     records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), textWidth(words, size));
   // A single line is filled from the newest record, several from the oldest.
@@ -133,12 +123,5 @@ function fittingLines(
 }
 
 /** Breaks words after a space, and the name of an error after an underscore or before a capital. */
-function wrapped(words: string, width: number, size: number): string[] {
-  const lines: string[] = [];
-  for (const part of words.match(/[A-Z][a-z]+|[^_ ]+[_ ]?/g) ?? []) {
-    const joined = `${lines.at(-1)}${part}`;
-    if (lines.length > 0 && textWidth(joined.trim(), size) <= width) lines[lines.length - 1] = joined;
-    else lines.push(part);
-  }
-  return lines;
-}
+const wrapped = (words: string, width: number, size: number) =>
+  fillLines(words.match(/[A-Z][a-z]+|[^_ ]+[_ ]?/g) ?? [], width, size);

@@ -22,24 +22,23 @@ export interface CellName {
   size: number;
 }
 
+/** Shortens a record's name to its cell, and picks the largest font size that fits. */
 export function cellName(full: string, { letters, text, cellWidth, isInline }: Grid, em: number): CellName {
   const name = letters < Math.min(3, full.length) ? '' : shortName(full, letters);
   const fitting = isInline ? 0 : Math.floor((cellWidth - CELL_EDGES) / (MONO * name.length));
   return { name, size: Math.max(smallText(em), Math.min(text, fitting)) };
 }
 
+/** A record's cell. `view` is the record as the engine describes it. */
 export interface RecordScene extends CellName {
+  view: RecordView;
   offset: number;
-  fullName: string | undefined;
-  mark: RecordView['mark'];
   highlighted: boolean;
   tone: number;
   state: RecordState;
   doomed: boolean;
-  nature?: RecordView['nature'];
   /** A word shown below the offset, such as "commit" on a transaction marker. */
   word?: string | undefined;
-  description: string;
 }
 
 /** A note below the cells. It ends at `x` if `ends` is set, and otherwise begins there. */
@@ -72,19 +71,20 @@ export interface PanelScene extends PlacedReplica {
   description: string;
 }
 
-export function panelScene(frame: Frame, placed: PlacedReplica, em: number): PanelScene {
-  const { partition, replica, broker, grid } = placed;
+/** Everything that is drawn in one replica's panel. */
+export function panelScene(placed: PlacedReplica): PanelScene {
+  const { frame, em, partition, replica, broker, grid } = placed;
   const { highWatermark, lastStableOffset } = replica;
   const visibleX = (offset: number | null) => (offset !== null && offset >= grid.first ? grid.x(offset) : null);
   const records = replica.records.filter(({ offset }) => offset >= grid.first);
   const flag = visibleX(highWatermark);
   const stable = visibleX(lastStableOffset) === flag ? null : visibleX(lastStableOffset);
-  const cut = truncatedOffsets(frame, placed).filter((offset) => offset >= grid.first);
-  const tail = tailNote(frame, placed, records, cut);
-  const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
+  const cut = truncatedOffsets(placed).filter((offset) => offset >= grid.first);
+  const tail = tailNote(placed, records, cut);
+  const note = stable === null ? logNote(placed, flag) : noteAt(placed, [text.lastStable], stable);
   // Two notes share the line only where the first ends before the second begins.
   const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
-  const spans = spansOf(frame, placed, notes.length === 0, em);
+  const spans = spansOf(placed, notes.length === 0);
   const fullRole = roleWords(replica, broker);
   // If the role does not fit, the detail after its comma is dropped.
   const hasRoom = textWidth(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
@@ -105,19 +105,17 @@ export function panelScene(frame: Frame, placed: PlacedReplica, em: number): Pan
     tone: Math.max(0, replica.leaderEpoch) % epochTones,
     role,
     indent,
-    marks: fittingMarks({ role, indent, panel: placed.panel }, marks, em),
+    marks: fittingMarks(placed, role, indent, marks),
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
     highlighted: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
       ...cellName(record.name ?? '', grid, em),
+      view: record,
       offset: record.offset,
-      fullName: record.name,
-      mark: record.mark,
       highlighted: frame.focus.includes(`${partition.name}@${record.offset}`),
       tone: record.epoch % epochTones,
       state: recordState(record),
       doomed: isDoomed(partition, record),
-      description: boardText.recordSaid(record),
     })),
     hasEarlier: replica.logStartOffset < Math.min(grid.first, replica.logEndOffset),
     cut: cut.map((offset) => {
@@ -127,8 +125,8 @@ export function panelScene(frame: Frame, placed: PlacedReplica, em: number): Pan
     spans,
     flag,
     stable,
-    notes: grid.hasNotes ? (sequenceNotes(frame, placed, records) ?? notes) : [],
-    description: [describeReplica(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(
+    notes: grid.hasNotes ? (sequenceNotes(placed, records) ?? notes) : [],
+    description: [...describeReplica(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(
       ' ',
     ),
   };
@@ -143,16 +141,14 @@ const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): 
 
 /** Joins as many of `marks` as fit after the role. Earlier ones have priority. */
 export function fittingMarks(
-  line: Pick<PanelScene, 'role' | 'indent' | 'panel'>,
+  { panel, em }: PlacedReplica,
+  role: string,
+  indent: number,
   marks: readonly string[],
-  em: number,
 ): string {
   const size = smallText(em);
-  const available = (line.panel.width - line.indent - 1.4 * size) / 1.05 - textWidth(line.role, size, { bold: true });
-  return marks.reduce(
-    (kept, mark) => (textWidth(`${kept} · ${mark}`, size) <= available ? `${kept} · ${mark}` : kept),
-    '',
-  );
+  const width = (panel.width - indent - 1.4 * size) / 1.05 - textWidth(role, size, { bold: true });
+  return marks.reduce((kept, mark) => (textWidth(`${kept} · ${mark}`, size) <= width ? `${kept} · ${mark}` : kept), '');
 }
 
 function roleWords(replica: ReplicaView, broker: BrokerView): string {
@@ -161,6 +157,7 @@ function roleWords(replica: ReplicaView, broker: BrokerView): string {
   return roleOf(replica, broker);
 }
 
+/** The facts shown after a replica's role. Some appear only while the caption is about them. */
 function marksOf(frame: Frame, replica: ReplicaView): string[] {
   return [
     replica.adding && boardText.adding,
@@ -178,7 +175,7 @@ function marksOf(frame: Frame, replica: ReplicaView): string[] {
 }
 
 /** The longest wording that fits left of `x`; otherwise the shortest, right of it. */
-function noteAt({ panel }: PlacedReplica, wordings: readonly string[], x: number, em: number): Note {
+function noteAt({ panel, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
   const fitting = wordings.find((words) => textWidth(words, smallText(em)) * 1.04 + 0.5 * em < x - panel.x);
   return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
 }
@@ -187,31 +184,25 @@ function noteAt({ panel }: PlacedReplica, wordings: readonly string[], x: number
  * The note below a log: where it ends if that is out of view, else the label of a leader's high watermark, or the offset that the
  * leader knows for a follower.
  */
-function logNote(
-  { board, live, internals }: Frame,
-  placed: PlacedReplica,
-  flag: number | null,
-  em: number,
-): Note | null {
-  const { partition, replica, grid } = placed;
+function logNote(placed: PlacedReplica, flag: number | null): Note | null {
+  const { frame, partition, replica, grid } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
-  const atLeft = (words: string) => noteAt(placed, [words], grid.x(grid.first), em);
-  if (logEndOffset <= grid.first && replica.records.length > 0) return atLeft(text.endsOutOfSight(logEndOffset));
+  if (logEndOffset <= grid.first && replica.records.length > 0)
+    return noteAt(placed, [text.endsOutOfSight(logEndOffset)], grid.x(0));
   if (replica.role === 'leader' && highWatermark !== null) {
     // The label would hide the arrow of a lagging follower below. In that case `panelScene` puts it after the role.
-    const isCrossed = partition.replicas.some(
-      (one) =>
-        one.role === 'follower' && one.logEndOffset < highWatermark && isRowAbove(board, replica.broker, one.broker),
-    );
-    const note = flag === null || isCrossed || !grid.hasNotes ? null : noteAt(placed, text.flag, flag, em);
+    const lagging = partition.replicas.filter((one) => one.role === 'follower' && one.logEndOffset < highWatermark);
+    const isCrossed = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
+    const note = flag === null || isCrossed || !grid.hasNotes ? null : noteAt(placed, text.flag, flag);
     return note?.ends ? note : null;
   }
-  if (live || internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
-  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.x(leaderKnows), em);
+  if (frame.live || frame.internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset)
+    return null;
+  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.x(leaderKnows));
 }
 
 /** While a caption is about sequence numbers, they replace the leader's notes. */
-function sequenceNotes(frame: Frame, { replica, grid }: PlacedReplica, records: readonly RecordView[]): Note[] | null {
+function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonly RecordView[]): Note[] | null {
   if (!replica.named || !hasSign(frame, 'sequences')) return null;
   return records.flatMap(({ offset, sequence }) =>
     sequence === undefined ? [] : { words: text.sequence(sequence), x: grid.x(offset), ends: false, warns: false },
@@ -219,24 +210,15 @@ function sequenceNotes(frame: Frame, { replica, grid }: PlacedReplica, records: 
 }
 
 /** The warning at the end of a log, for records that were truncated, are lost, diverge, or exist only on this offline replica. */
-function tailNote(
-  { board }: Frame,
-  { partition, replica, grid }: PlacedReplica,
-  records: readonly RecordView[],
-  cut: readonly number[],
-): Note | null {
-  const note = (words: string, offset: number) => ({
-    words: grid.hasNotes
-      ? words
-      : `${records.find((one) => one.offset === offset)?.name ?? offsets(offset, 1)} ${words}`,
-    x: grid.x(offset),
-    ends: false,
-    warns: true,
-  });
+function tailNote({ frame, partition, replica, grid }: PlacedReplica, records: RecordView[], cut: number[]) {
+  const note = (words: string, offset: number): Note => {
+    const name = records.find((one) => one.offset === offset)?.name ?? offsets(offset, 1);
+    return { words: grid.hasNotes ? words : `${name} ${words}`, x: grid.x(offset), ends: false, warns: true };
+  };
   const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
   const doomed = records.find((record) => isDoomed(partition, record));
-  const fate = board.rulesOff.length === 0 ? text.diverges : text.differs;
+  const fate = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
   if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : fate, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
@@ -245,7 +227,7 @@ function tailNote(
 }
 
 /** The offsets that this replica has just truncated, as many as fit. */
-function truncatedOffsets({ board, happened }: Frame, { partition, replica, grid, panel }: PlacedReplica): number[] {
+function truncatedOffsets({ frame: { board, happened }, partition, replica, grid, panel }: PlacedReplica): number[] {
   const last = happened.findLast(
     ({ event }) =>
       (event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended') &&

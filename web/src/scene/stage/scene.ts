@@ -8,12 +8,12 @@ import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { brokerState } from '../replica';
-import { lineCount, textWidth } from '../text_width';
+import { fillLines, textWidth } from '../text_width';
 import { type ArrowScene, arrowsOf } from './arrows';
 import { type ClientsScene, clientsScene } from './clients';
 import { type FoldedScene, foldedIn } from './folded';
 import { gridOf } from './grid';
-import { type RowPlace, type StageContents, type StageLayout, type StageSize, smallText, stageLayout } from './layout';
+import { type RowPlace, type StageContents, type StageLayout, smallText } from './layout';
 import { type MessageScene, messageScenes } from './messages';
 import { type PanelScene, panelScene } from './replica';
 import { allPartitions, brokersOnStage, foldedPartitions, partitionsOnStage, viewsOf } from './selection';
@@ -31,7 +31,6 @@ export interface RowScene extends RowPlace {
   broker: BrokerView;
   /** The broker's abnormal conditions; empty if it is healthy. */
   state: string;
-  rack: string;
   /** The action on the broker's button; null if there is no button. */
   verb: keyof typeof text.verbs | null;
   highlighted: boolean;
@@ -65,18 +64,16 @@ export function contentsOf(frame: Frame): StageContents {
   };
 }
 
-export function stageScene(frame: Frame, available: StageSize): StageScene {
-  return composeStage(frame, available, contentsOf(frame), clientsScene);
-}
+export const stageScene = (frame: Frame, layout: StageLayout): StageScene => composeStage(frame, layout, clientsScene);
 
-/** Like `stageScene`, for callers that reserve extra space and place the clients themselves. */
+type PlaceClients<Clients> = (...args: Parameters<typeof clientsScene>) => Clients;
+
+/** Like `stageScene`, for callers that place the clients themselves. */
 export function composeStage<Clients extends ClientsScene>(
   frame: Frame,
-  available: StageSize,
-  contents: StageContents,
-  placeClients: (...args: Parameters<typeof clientsScene>) => Clients,
-): StageScene & Clients {
-  const layout = stageLayout(available, contents);
+  layout: StageLayout,
+  placeClients: PlaceClients<Clients>,
+) {
   const names = partitionsOnStage(frame, layout.headings.length);
   const partitions = viewsOf(frame, names);
   const folded = viewsOf(frame, foldedPartitions(frame, names, layout.rows[0]?.folded.length ?? 0));
@@ -86,11 +83,8 @@ export function composeStage<Clients extends ClientsScene>(
       const replica = partition.replicas.find((one) => one.broker === broker.id);
       const panel = place.panels[column] as Rect;
       if (replica === undefined) return null;
-      return panelScene(
-        frame,
-        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout, frame.focus) },
-        layout.em,
-      );
+      const grid = gridOf(partition, panel, layout, frame.focus);
+      return panelScene({ frame, em: layout.em, partition, replica, broker, row, panel, grid });
     });
     const tiles = foldedIn(broker, folded, place.folded, partitions[0]?.topic);
     return { ...place, ...brokerWords(frame, broker, place.name, layout), broker, replicas, tiles };
@@ -107,9 +101,7 @@ export function composeStage<Clients extends ClientsScene>(
   return {
     ...clients,
     layout,
-    headings: partitions.map((partition, column) =>
-      headingOf(partition, layout.headings[column] as Rect, layout.em, more !== null),
-    ),
+    headings: partitions.map((partition, column) => headingOf(frame, partition, layout, column, more !== null)),
     more,
     rows,
     arrows,
@@ -119,7 +111,8 @@ export function composeStage<Clients extends ClientsScene>(
   };
 }
 
-function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: boolean): HeadingScene {
+function headingOf(frame: Frame, partition: PartitionView, layout: StageLayout, column: number, hasMore: boolean) {
+  const [rect, { em }] = [layout.headings[column] as Rect, layout];
   const members = partition.isr.toSorted((a, b) => a - b);
   const { leader, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
   const wordings = text.isr(members).map((words, index) => {
@@ -131,23 +124,21 @@ function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: bo
   // If no wording fits beside the partition's name, only a warning is shown anyway, and the name is shortened.
   const facts =
     wordings.find((words) => textWidth(words, smallText(em)) < available) ?? (warns ? wordings.at(-1) : '') ?? '';
-  return { partition, rect, facts, warns };
+  // The first screen of free play stays calm: the ISR is listed once the user has acted.
+  const isFirstScreen = frame.live && !warns && !frame.timeline.acts.some(({ byHand }) => byHand);
+  return { partition, rect, facts: isFirstScreen ? '' : facts, warns };
 }
 
 export const verbFor = (state: ProcessState): RowScene['verb'] =>
   state === 'down' ? 'start' : state === 'paused' ? 'resume' : 'crash';
 
-function brokerWords(
-  frame: Frame,
-  broker: BrokerView,
-  place: Rect,
-  layout: StageLayout,
-): Pick<RowScene, 'state' | 'rack' | 'verb' | 'highlighted'> {
+/** The text and the button below a broker's name. */
+function brokerWords(frame: Frame, broker: BrokerView, place: Rect, layout: StageLayout) {
   const { board, live, canAct } = frame;
   // Fetch arrows show the state of connections between brokers. Faults on other connections are described in text.
   const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const ends = board.links
-      .filter((link) => link.state === state)
+      .filter((link) => link.state === state && !link.split)
       .flatMap(({ from, to }) => (from === broker.node ? to : to === broker.node ? from : []));
     const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
     return others.length === 0 || (live && state === 'slow') ? [] : { state, others };
@@ -160,7 +151,6 @@ function brokerWords(
   const state = wordings.find((words) => words !== '' && fitsBelowName(words, place, canAct, layout));
   return {
     state: broker.state === 'down' ? text.down : (state ?? (wordings[2] || wordings[1] || '')),
-    rack: broker.rack !== null && hasSign(frame, 'racks') ? boardText.rack(broker.rack) : '',
     verb: canAct ? verbFor(broker.state) : null,
     highlighted: isHighlighted(frame, broker.node),
   };
@@ -173,5 +163,8 @@ function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolea
     return textWidth(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
   const [across, down] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
   const free = height - down - (hasButton ? Math.max(44, 2.9 * size) : 0);
-  return lineCount(words, width - across, size) <= Math.min(3, Math.floor(free / (1.3 * size)));
+  return (
+    fillLines(words.split(/(?<=[ \u2e80-\uffef])/), width - across, size).length <=
+    Math.min(3, Math.floor(free / (1.3 * size)))
+  );
 }

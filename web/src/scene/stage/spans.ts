@@ -2,7 +2,6 @@
 
 import type { RecordView } from '../../engine/view';
 import { stageText as text } from '../../text/stage';
-import type { Frame } from '../frame';
 import { right } from '../geometry';
 import { consumersOf } from '../replica';
 import { textWidth } from '../text_width';
@@ -43,22 +42,20 @@ function consecutiveRanges(
   });
 }
 
-function rangesOf({ board }: Frame, { partition, replica }: PlacedReplica): OffsetRange[] {
+/** The ranges to mark on a replica: faulty records on the leader, the most lagging consumer, and a follower's missing records. */
+function rangesOf({ frame: { board }, partition, replica }: PlacedReplica): OffsetRange[] {
   const { highWatermark, logEndOffset, behind, records } = replica;
-  const marked = (kind: 'duplicate' | 'reordered') =>
-    consecutiveRanges(
-      kind,
-      records.filter(({ mark }) => mark === kind),
-    );
+  const marked = (kind: RecordView['mark']) => records.filter(({ mark }) => mark === kind);
+  const faulty = { lost: partition.lost ?? [], duplicate: marked('duplicate'), reordered: marked('reordered') };
   const lags = consumersOf(board, partition, replica).flatMap(({ node, position }): OffsetRange[] =>
-    position === null || highWatermark === null || position >= highWatermark || replica.holder !== undefined
+    highWatermark === null || position >= highWatermark || replica.holder !== undefined
       ? []
       : [{ kind: 'lag', words: text.lag(node, highWatermark - position), from: position, to: highWatermark }],
   );
   return [
-    ...(replica.named
-      ? [...consecutiveRanges('lost', partition.lost ?? []), ...marked('duplicate'), ...marked('reordered')]
-      : []),
+    ...(['lost', 'duplicate', 'reordered'] as const).flatMap((kind) =>
+      replica.named ? consecutiveRanges(kind, faulty[kind]) : [],
+    ),
     ...lags.sort((a, b) => a.from - b.from).slice(0, 1),
     ...(behind > 0 && replica.divergesAt === null && replica.role !== 'offline'
       ? [{ kind: 'behind' as const, words: text.behind(behind), from: logEndOffset, to: logEndOffset + behind }]
@@ -67,8 +64,8 @@ function rangesOf({ board }: Frame, { partition, replica }: PlacedReplica): Offs
 }
 
 /** Places the brackets of one replica and their labels. `isBelowFree` says that the line below the cells has no note. */
-export function spansOf(frame: Frame, placed: PlacedReplica, isBelowFree: boolean, em: number): SpanScene[] {
-  const { partition, replica, grid, panel } = placed;
+export function spansOf(placed: PlacedReplica, isBelowFree: boolean): SpanScene[] {
+  const { frame, em, partition, replica, grid, panel } = placed;
   const size = smallText(em);
   // Labels must end left of the fetch arrows that come down from the rows above.
   const above = partition.replicas.filter(
@@ -79,7 +76,7 @@ export function spansOf(frame: Frame, placed: PlacedReplica, isBelowFree: boolea
   const occupied: [number, number][] = [[flag, flag + 0.27 * grid.cellHeight]];
   // The space below a follower's log may hold an arrow to a leader further down, or the controls of free play.
   const isOpenBelow = !frame.live && isRowAbove(frame.board, partition.leader, replica.broker);
-  return rangesOf(frame, placed).map(({ kind, words, from, to }) => {
+  return rangesOf(placed).map(({ kind, words, from, to }) => {
     const x = grid.x(from);
     const width = Math.max(grid.x(to) - x, kind === 'lost' && to > grid.first ? grid.cellWidth : 0);
     const length = textWidth(words, size, { bold: true });

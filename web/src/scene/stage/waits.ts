@@ -61,7 +61,7 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
       entity: { kind: 'parked', key } as const,
       since,
       until,
-      description: boardText.parkedSaid(nodeName(from), owner.broker.id, what),
+      description: `${boardText.parkedSaid(nodeName(from), owner.broker.id, what)}, ${boardText.endsIn(until - board.time)}`,
     };
     // Anywhere but at the end of the log, the label would cover records.
     const isLast = fetches.length === 0 && owner.grid.x(owner.replica.logEndOffset) === cell.x;

@@ -5,7 +5,6 @@ import type { Engine } from '../../engine/engine';
 import { stopOf } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
-import { emptyViewport } from '../../engine/viewport';
 import { actSince } from '../../model/grouping';
 import { hasOverview } from '../../model/picture';
 import type { PlaybackPlan } from '../../model/playback_plan';
@@ -17,12 +16,13 @@ import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import type { Shot } from './picture';
 
+/** A `Mark` is a moment of a run: a step number (`position`) and a time. */
 export interface Interval {
   from: Mark;
   to: Mark;
 }
 
-/** A source of shots: one run, or two side by side. */
+/** A source of shots, which are the moments to draw. It shows one run, or two side by side. */
 export interface Camera {
   /** `from` and `to` are times (µs). */
   interval(from: number, to: number): Interval;
@@ -45,8 +45,7 @@ const MAX_SAMPLES = 100;
 /** The viewport that includes the records of the logs on the stage. It takes a first board to know which logs those are. */
 export function viewportFor(frame: Frame): Viewport {
   const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
-  const open = [...partitionsOnStage(frame), ...named.map(({ name }) => name)];
-  return { ...emptyViewport, ...viewportOf(frame, open), records: RECORDS, idle: true, fields: 6 };
+  return viewportOf(frame, [...partitionsOnStage(frame), ...named.map(({ name }) => name)], RECORDS);
 }
 
 /** Capturing seeks the run's session, so pass a fork if the run is on screen. */
@@ -82,8 +81,7 @@ export class RunCamera implements Camera {
   }
 
   #planUpTo(end: Mark): PlaybackPlan {
-    this.#presenter.visited = end;
-    this.#presenter.replan();
+    this.#presenter.replan(end);
     return this.#presenter.plan as PlaybackPlan;
   }
 

@@ -1,8 +1,7 @@
 // Captures two compared runs side by side for export. Their shared time line has no steps, so the time serves as the position.
 
 import type { Mark } from '../../engine/view';
-import type { Viewport } from '../../engine/viewport';
-import { emptyViewport } from '../../engine/viewport';
+import { emptyViewport, type Viewport } from '../../engine/viewport';
 import type { Comparison } from '../../model/comparison';
 import type { PlaybackSchedule, SchedulePoint } from '../../model/schedule';
 import type { Shown, State } from '../../model/state';
@@ -41,13 +40,14 @@ export class ComparisonCamera implements Camera {
     return [...times].filter((time) => time >= from.time && time <= to.time).map(markAt);
   }
 
+  /** Both runs at one time. A side's board is requested again if its stage needs other logs than the last shot did. */
   shot({ time }: Mark, animates = false): Shot {
     const { comparison, state } = this;
     const { headline, summary, sides } = comparison.report;
     const plain = {
       ...state,
       selected: null,
-      passing: null,
+      skipping: null,
       openedAtSetUp: false,
       openPartition: comparison.partition,
     };

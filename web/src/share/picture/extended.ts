@@ -1,9 +1,10 @@
-// Draws the quorum, the groups and the offset marks of an exported picture. The styles mirror the CSS in render/stage/extended.
+// Draws the quorum, groups, offset marks, racks and gauges of an exported picture. The styles mirror the CSS in render/stage.
 
-import { middle, right } from '../../scene/geometry';
+import { bottom, middle, right, sum } from '../../scene/geometry';
 import type { GroupScene } from '../../scene/stage/extended/groups';
 import type { MarkScene } from '../../scene/stage/extended/marks';
 import type { QuorumScene, VoterScene } from '../../scene/stage/extended/quorum';
+import type { ResourceScene } from '../../scene/stage/resources';
 import { HIGHLIGHT, type Pen, recordStyle } from './pen';
 import { widthOf, wrapLines } from './text';
 
@@ -37,23 +38,13 @@ function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): vo
   for (const { rect, words, tone, state, doomed } of voter.batches) {
     const style = recordStyle(`epoch-${tone}`, state, doomed);
     pen.box(rect, 0.45 * small, style);
-    const rows = words.map((text, row) => ({
-      text,
-      size: small,
-      bold: row > 0,
-      fill: style.ink,
-      maxWidth: rect.width - 4,
-    }));
+    const line = { size: small, fill: style.ink, maxWidth: rect.width - 4 };
+    const rows = words.map((text, row) => ({ ...line, text, bold: row > 0 }));
     pen.stack(rect, rows, 0.15 * small);
     pen.occupied.push(rect);
   }
-  if (flagAfter !== null)
-    pen.flag(
-      right(flagAfter) + 2,
-      flagAfter.y,
-      flagAfter.height,
-      place === 'above' ? 0.4 * em : 0.2 * flagAfter.height,
-    );
+  const rise = place === 'above' ? 0.4 * em : 0.2 * (flagAfter?.height ?? 0);
+  if (flagAfter !== null) pen.flag(right(flagAfter) + 2, flagAfter.y, flagAfter.height, rise);
   if (note === null) return;
   const style = { fill: note.warns ? 'warning' : 'quiet', maxWidth: note.rect.width };
   pen.text(note.words, { x: note.rect.x, y: middle(note.rect).y }, style);
@@ -63,14 +54,10 @@ export function drawGroup(pen: Pen, { card, head, title, lag, status, warns }: G
   const { small } = pen;
   pen.box(card, small, { fill: 'card', stroke: 'wire' });
   const [x, y, maxWidth] = [head.x + 0.8 * small, head.y + 1.1 * small, head.width - 1.1 * small];
-  pen.text(
-    title,
-    { x, y },
-    { fill: 'ink', bold: true, maxWidth, rest: { text: isWide ? '' : ` ${lag}`, fill: 'ink' } },
-  );
-  const rows = isWide
-    ? [lag, ...status.flatMap((words) => wrapLines(words, maxWidth, small, {}, 2))]
-    : [status.join(' · ')];
+  const rest = { text: isWide ? '' : ` ${lag}`, fill: 'ink' };
+  pen.text(title, { x, y }, { fill: 'ink', bold: true, maxWidth, rest });
+  const wrapped = status.flatMap((words) => wrapLines(words, maxWidth, small, {}, 2));
+  const rows = isWide ? [lag, ...wrapped] : [status.join(' · ')];
   for (const [index, words] of rows.slice(0, 3).entries()) {
     const fill = isWide && index === 0 ? 'ink' : warns ? 'warning' : 'quiet';
     pen.text(words, { x, y: y + (1.45 + 1.2 * index) * small }, { fill, maxWidth });
@@ -89,5 +76,28 @@ export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
     const [stroke, isFilled] = [markTones[kind], kind === 'saved' || kind === 'stable'];
     pen.box(rect, 4, { fill: isFilled ? stroke : 'card', stroke, width: 2, dashed: kind === 'pending' });
     pen.text(words, middle(rect), { fill: isFilled ? 'on-epoch' : stroke, anchor: 'middle' });
+  }
+}
+
+export function drawResourceText(pen: Pen, { dividers, gauges }: ResourceScene): void {
+  for (const { rect, area, title, state } of dividers) {
+    const [{ y }, fill] = [middle(rect), area ? 'ink' : 'error'];
+    if (!area) pen.path(`M${rect.x} ${y}h${rect.width}`, { stroke: 'error', width: 2, dashed: true });
+    const style = {
+      fill,
+      bold: true,
+      background: area ? 'panel' : 'paper',
+      rest: { text: ` ${state}`, fill: 'warning' },
+    };
+    pen.text(title, { x: rect.x + pen.em, y }, { ...style, maxWidth: rect.width });
+  }
+  for (const { rect, label, tone, shares } of gauges) {
+    const bar = (share: number, fill: string) =>
+      pen.box({ ...rect, y: bottom(rect) - 7, width: share * rect.width, height: 4 }, 2, { fill });
+    bar(1, 'line');
+    bar(sum(shares), tone);
+    bar(shares[1] ?? 0, 'epoch-2');
+    const style = { fill: tone === 'accent' ? 'ink' : tone, background: 'card', maxWidth: rect.width };
+    pen.text(label, { x: rect.x, y: rect.y + 0.6 * pen.small }, style);
   }
 }

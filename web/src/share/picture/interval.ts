@@ -14,6 +14,7 @@ export const FRAME_MS = 80;
 /** The last frame is held, so that viewers can tell where the loop begins. */
 export const LAST_FRAME_MS = 2000;
 
+/** An animation. `frame` makes the shot (a moment to draw) for each of its `count` frames. */
 export interface Film {
   seconds: number;
   count: number;

@@ -1,11 +1,11 @@
-// Collects the SVG shapes of an exported stage. Sizes follow the style sheets in render/stage.
+// Collects the SVG shapes of an exported picture. Sizes follow the style sheets in render/stage.
 
 import { middle, type Point, type Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
 import { smallText } from '../../scene/stage/layout';
 import { type Attributes, element, type Markup } from './markup';
-import type { Palette } from './palette';
-import { type TextRun, textElement, truncate, widthOf } from './text';
+import { font, type Palette } from './palette';
+import { type FontStyle, truncate, widthOf } from './text';
 
 /** The background of what the caption mentions. */
 export const HIGHLIGHT = 'accent 16% paper';
@@ -15,9 +15,16 @@ export interface Outline {
   stroke?: string | undefined;
   width?: number;
   dashed?: boolean;
+  opacity?: number | null;
 }
 
-export interface TextStyle extends Partial<TextRun> {
+export interface TextStyle extends FontStyle {
+  /** The name of a colour. */
+  fill?: string;
+  size?: number;
+  anchor?: 'middle' | 'end' | null;
+  /** Text that follows on the same line, and is not bold. */
+  rest?: { text: string; fill: string };
   /** In px. Longer text is shortened with an ellipsis. */
   maxWidth?: number;
   /** A background, which hides the lines that pass behind the text. */
@@ -41,14 +48,15 @@ export class Pen {
 
   constructor(
     readonly colour: Palette,
-    readonly em: number,
+    readonly em = 16,
   ) {
     this.small = smallText(em);
   }
 
-  paint({ fill, stroke, width = 1, dashed }: Outline): Attributes {
+  paint({ fill, stroke, width = 1, dashed, opacity = null }: Outline): Attributes {
     return {
       fill: fill === undefined ? 'none' : this.colour(fill),
+      'fill-opacity': opacity,
       stroke: stroke === undefined ? null : this.colour(stroke),
       'stroke-width': stroke === undefined ? null : round(width),
       'stroke-dasharray': dashed ? '5 4' : null,
@@ -69,14 +77,20 @@ export class Pen {
   }
 
   circle({ x, y }: Point, radius: number, style: Outline, more: Attributes = {}): void {
-    this.shapes.push(
-      element('circle', { cx: round(x), cy: round(y), r: round(radius), ...this.paint(style), ...more }),
-    );
+    const place = { cx: round(x), cy: round(y), r: round(radius) };
+    this.shapes.push(element('circle', { ...place, ...this.paint(style), ...more }));
   }
 
-  /** Returns the box of the text. `y` is its middle. */
-  text(words: string, { x, y }: Point, { maxWidth = Infinity, background, ...style }: TextStyle = {}): Rect {
-    const { size = this.small, anchor } = style;
+  /** Puts whatever `draw` adds under an SVG transform. */
+  group(transform: string, draw: () => void): void {
+    const start = this.shapes.length;
+    draw();
+    this.shapes.push(element('g', { transform }, ...this.shapes.splice(start)));
+  }
+
+  /** Writes one line whose vertical centre is `y`, and returns its box. */
+  text(words: string, { x, y }: Point, style: TextStyle = {}): Rect {
+    const { size = this.small, fill = 'quiet', maxWidth = Infinity, anchor = null, background } = style;
     const text = truncate(words, maxWidth, size, style);
     const first = widthOf(text, size, style);
     const rest = style.rest && text === words ? truncate(style.rest.text, maxWidth - first, size) : '';
@@ -86,8 +100,13 @@ export class Pen {
     if (width === 0) return box;
     if (background !== undefined)
       this.box({ ...box, x: left - 0.3 * size, width: width + 0.6 * size }, 0.4 * size, { fill: background });
-    const word = { x, y, fill: 'quiet', size, ...style, text, rest: { fill: 'quiet', ...style.rest, text: rest } };
-    this.shapes.push(textElement(word, this.colour));
+    const face = { 'font-weight': style.bold ? 700 : null, 'font-family': style.mono ? font('mono') : null };
+    const place = { x: round(x), y: round(y + 0.35 * size), 'font-size': round(size), 'text-anchor': anchor };
+    // Some programs drop an ordinary space at the beginning of a span.
+    const span =
+      rest &&
+      element('tspan', { fill: this.colour(style.rest?.fill ?? fill), 'font-weight': 400 }, rest.replace(/^ /, '\xa0'));
+    this.shapes.push(element('text', { ...place, ...face, fill: this.colour(fill) }, text, span));
     this.occupied.push(box);
     return box;
   }
@@ -118,11 +137,8 @@ export class Pen {
     const light = isRunning ? { fill: 'good', stroke: 'good' } : { stroke: 'warning' };
     this.circle({ ...at, x: at.x + 0.33 * size }, 0.26 * size, { ...light, width: 0.14 * size });
     this.occupied.push({ x: at.x, y: at.y - size / 2, width: size, height: size });
-    this.text(
-      name,
-      { ...at, x: at.x + 0.95 * size },
-      { fill: 'ink', bold: true, size, maxWidth: maxWidth - 0.95 * size },
-    );
+    const indent = 0.95 * size;
+    this.text(name, { ...at, x: at.x + indent }, { fill: 'ink', bold: true, size, maxWidth: maxWidth - indent });
   }
 
   /** The high watermark's flag, at a cell whose top is `top`. It extends `rise` px above the cell. */

@@ -3,15 +3,13 @@
 
 import type { Caption } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
-import { round } from '../../scene/route';
-import type { StageScene } from '../../scene/stage/scene';
-import { boardText } from '../../text/board';
 import { pictureWords } from '../../text/picture';
-import { element, type Markup } from './markup';
-import { overviewDrawing } from './overview';
-import { font, type Palette, palette, type Theme } from './palette';
-import { stageDrawing, stageHeight, stageWidth } from './stage';
-import { type TextRun, textElement, truncate, wrapLines } from './text';
+import { element } from './markup';
+import { drawOverview } from './overview';
+import { font, palette, type Theme } from './palette';
+import { Pen, translation } from './pen';
+import { drawStage, stageHeight, stageWidth } from './stage';
+import { truncate, wrapLines } from './text';
 
 type Heading = Pick<Caption, 'headline' | 'text'> & { warns?: boolean };
 
@@ -53,101 +51,79 @@ export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
   const most = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
   const count = shots[0]?.panes.length ?? 1;
   const width = wantedWidth ?? (count > 1 ? PANE_BESIDE_ANOTHER : most(panes, ({ frame }) => stageWidth(frame)));
-  const colour = palette('light');
+  // The parts are drawn with a spare pen, to learn their heights.
+  const pen = new Pen(palette('light'));
   const overviews = [...new Set(panes.flatMap(({ frame, hasOverview }) => (hasOverview ? frame.board : [])))];
   return {
     width,
-    caption: most(shots, ({ caption }) => paragraph(caption, totalWidth(width, count), CAPTION).height),
-    label: most(panes, ({ label }) => paragraph(label ?? null, width, LABEL).height),
-    overview: most(overviews, (board) => overviewDrawing(board, width, colour).height + 16),
+    caption: most(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION)),
+    label: most(panes, ({ label }) => drawHeading(pen, label, width, LABEL)),
+    overview: most(overviews, (board) => drawOverview(pen, board, width) + 16),
     stage: most(panes, ({ frame }) => stageHeight(frame, width)),
   };
 }
 
 /** Renders the shots one below the other. */
 export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
-  const colour = palette(theme);
+  const pen = new Pen(palette(theme));
   const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
   const each = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT;
   const height = shots.length * each;
-  const drawings = shots.map((shot) => shotDrawing(shot, sizes, colour));
+  const description: string[] = [];
+  pen.box({ x: 0, y: 0, width, height }, 0, { fill: 'paper' });
+  for (const [index, shot] of shots.entries()) {
+    if (index > 0) pen.box({ x: 0, y: index * each, width, height: 1 }, 0, { fill: 'wire' });
+    pen.group(translation({ x: MARGIN, y: index * each + MARGIN }), () => drawShot(pen, shot, sizes, description));
+  }
   const [{ story, caption, panes }] = shots as [Shot];
   const size = { viewBox: `0 0 ${width} ${height}`, width, height };
   const svg = element(
     'svg',
     { xmlns: 'http://www.w3.org/2000/svg', ...size, role: 'img', 'font-family': font('font') },
     element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null)),
-    element('desc', {}, drawings.flatMap(({ description }) => description).join(' ')),
-    element('rect', { width, height, fill: colour('paper') }),
-    ...drawings.flatMap(({ shapes }, index) => [
-      ...(index === 0 ? [] : [element('rect', { y: index * each, width, height: 1, fill: colour('wire') })]),
-      placed(MARGIN, index * each + MARGIN, shapes),
-    ]),
+    element('desc', {}, description.join(' ')),
+    ...pen.shapes,
   );
   return { svg: svg.text, width, height };
 }
 
-const placed = (x: number, y: number, shapes: Markup[]) =>
-  element('g', { transform: `translate(${x} ${round(y)})` }, ...shapes);
-
-function shotDrawing({ story, caption, panes, note = '' }: Shot, sizes: Sizes, colour: Palette) {
+/** Also appends the shot's sentences for screen readers to `description`. */
+function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: Sizes, description: string[]): void {
   const width = totalWidth(sizes.width, panes.length);
-  const texts = (words: TextRun[]) => words.map((word) => textElement(word, colour));
-  const sentences = (words?: Heading | null) => (words ? [`${words.headline} ${words.text}`] : []);
-  const description = sentences(caption);
-  const drawn = panes.map(({ frame, hasOverview, label }, column) => {
-    const { board } = frame;
-    const stage = stageDrawing(frame, colour, sizes.width, sizes.stage);
-    const many = hasOverview ? [pictureWords.many(board.partitionCount, board.brokers.length)] : [];
-    description.push(...sentences(label), ...many, ...describeStage(stage.scene));
-    return placed(column * (sizes.width + GAP), sizes.caption, [
-      ...texts(paragraph(label ?? null, sizes.width, LABEL).words),
-      ...(hasOverview ? [placed(0, sizes.label, overviewDrawing(board, sizes.width, colour).shapes)] : []),
-      placed(0, sizes.label + sizes.overview, stage.shapes),
-    ]);
-  });
+  drawHeading(pen, caption, width, CAPTION);
+  if (caption) description.push(caption.headline, caption.text);
+  for (const [column, { frame, hasOverview, label }] of panes.entries()) {
+    const at = (y: number) => translation({ x: column * (sizes.width + GAP), y: sizes.caption + y });
+    pen.group(at(0), () => drawHeading(pen, label, sizes.width, LABEL));
+    if (label) description.push(label.headline, label.text);
+    if (hasOverview) {
+      pen.group(at(sizes.label), () => drawOverview(pen, frame.board, sizes.width));
+      description.push(pictureWords.many(frame.board.partitionCount, frame.board.brokers.length));
+    }
+    pen.group(at(sizes.label + sizes.overview), () =>
+      description.push(...drawStage(pen, frame, sizes.width, sizes.stage)),
+    );
+  }
   const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT / 2;
   const foot = pictureWords.foot(truncate(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
-  const words: TextRun[] = [
-    ...paragraph(caption, width, CAPTION).words,
-    { x: width, y, anchor: 'end', fill: 'quiet', size: 13, text: foot },
-    ...(note === '' ? [] : [{ x: 0, y, fill: 'accent', size: 14, text: note }]),
-  ];
-  return { shapes: [...texts(words), ...drawn], description };
+  pen.text(foot, { x: width, y }, { anchor: 'end', size: 13 });
+  pen.text(note, { x: 0, y }, { fill: 'accent', size: 14 });
 }
 
-function paragraph(
-  description: Heading | null,
-  width: number,
-  sizes: typeof CAPTION,
-): { words: TextRun[]; height: number } {
-  if (description === null) return { words: [], height: 0 };
-  const words: TextRun[] = [];
+/** Returns the height that it takes. */
+function drawHeading(pen: Pen, heading: Heading | null | undefined, width: number, sizes: typeof CAPTION): number {
+  if (!heading) return 0;
   let y = 0;
   for (const part of ['headline', 'text'] as const) {
     const [size, bold] = [sizes[part], part === 'headline'];
-    for (const text of wrapLines(description[part], Math.min(width, 70 * size), size, { bold })) {
-      words.push({
-        x: 0,
-        y: y + 0.67 * size,
+    for (const text of wrapLines(heading[part], Math.min(width, 70 * size), size, { bold })) {
+      pen.text(
         text,
-        size,
-        bold,
-        fill: bold ? 'ink' : description.warns ? 'error' : 'quiet',
-      });
+        { x: 0, y: y + 0.67 * size },
+        { size, bold, fill: bold ? 'ink' : heading.warns ? 'error' : 'quiet' },
+      );
       y += 1.35 * size;
     }
   }
-  return { words, height: y + 0.7 * sizes.text };
-}
-
-/** The description for screen readers: every unhealthy broker, every partition and every replica. */
-function describeStage({ headings, rows }: StageScene): string[] {
-  return [
-    ...rows.flatMap(({ broker, state }) => (state === '' ? [] : `${boardText.broker(broker.id)}: ${state}.`)),
-    ...headings.flatMap(({ partition, facts }, column) => [
-      `${partition.name}: ${facts}.`,
-      ...rows.flatMap(({ replicas }) => replicas[column]?.description ?? []),
-    ]),
-  ];
+  return y + 0.7 * sizes.text;
 }

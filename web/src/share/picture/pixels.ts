@@ -85,7 +85,7 @@ function colourTable(theme: Theme): Rgb[] {
   const tones = Array.from({ length: epochTones }, (_, tone) => `epoch-${tone}`);
   const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error', 'good', ...tones];
   const names = [
-    ...['paper', 'card', 'raised', 'line', 'hatch', 'on-epoch', HIGHLIGHT, ...inks],
+    ...['paper', 'card', 'raised', 'panel', 'line', 'hatch', 'on-epoch', HIGHLIGHT, ...inks],
     ...tones.flatMap((tone) => [`${tone} 8% card`, `${tone} 14% paper`, `${tone} 20% paper`, `${tone} 40% paper`]),
     ...inks.flatMap((ink) => [25, 40, 55, 70, 85].map((percent) => `${ink} ${percent}% card`)),
   ];

@@ -7,49 +7,42 @@ import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replic
 import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText } from '../../text/stage';
-import { element } from './markup';
-import { foldedShapes } from './overview';
+import { drawTile } from './overview';
 import { HIGHLIGHT, inset, type Pen, recordStyle } from './pen';
 import { widthOf, wrapLines } from './text';
 
-export function drawHeading(
-  pen: Pen,
-  { partition, rect, facts, warns }: HeadingScene,
-  { highlighted }: StageScene,
-): void {
+export function drawHeading(pen: Pen, { partition, rect, facts, warns }: HeadingScene, isHighlighted: boolean): void {
   const { small } = pen;
   const at = { x: rect.x + 0.8 * small, y: middle(rect).y };
   const maxWidth = Math.max(4 * small, rect.width - widthOf(facts, small) - 1.7 * small);
   const { width } = pen.text(partition.name, at, { fill: 'ink', mono: true, bold: true, maxWidth });
-  const style = { fill: warns ? 'warning' : 'quiet', background: highlighted.includes('isr') ? HIGHLIGHT : undefined };
+  const style = { fill: warns ? 'warning' : 'quiet', background: isHighlighted ? HIGHLIGHT : undefined };
   pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...style, maxWidth: rect.width - width - small });
 }
 
-export function drawRow(
-  pen: Pen,
-  { broker, card, name, panels, replicas, tiles, state, rack, highlighted }: RowScene,
-): void {
+export function drawRow(pen: Pen, row: RowScene): void {
+  const { broker, card, name, panels, replicas, tiles, state, highlighted } = row;
   const { em, small } = pen;
   const title = boardText.broker(broker.id);
   const isDown = broker.state === 'down';
   pen.box(card, em, isDown ? { stroke: 'wire', width: 1.5, dashed: true } : { fill: 'card', stroke: 'line' });
   const [x, maxWidth, step] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
   const most = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / step)));
-  const below = wrapLines(`${rack} ${state}`, maxWidth, small, {}, most);
+  const below = wrapLines(state, maxWidth, small, {}, most);
   const y = middle(name).y - (below.length * step) / 2;
   const height = 1.6 * em + below.length * step;
   const width = below.length === 0 ? Math.min(maxWidth, widthOf(title, em, { bold: true }) + 1.75 * em) : maxWidth;
   if (highlighted) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: HIGHLIGHT });
   pen.processName(title, { x, y }, broker.state === 'running', em, maxWidth);
   for (const [index, words] of below.entries())
-    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * step }, { fill: state === '' ? 'quiet' : 'warning' });
+    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * step }, { fill: 'warning' });
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
     const absent = panel === null ? boardText.noReplica : stageText.noTopic;
     if (panel) drawLog(pen, panel);
     else pen.text(absent, middle(rect), { anchor: 'middle' });
   }
-  pen.shapes.push(...tiles.flatMap((tile) => foldedShapes(tile, pen.colour)));
+  for (const { tile, rect, lines } of tiles) drawTile(pen, tile, rect, lines);
 }
 
 function backgroundOf({ replica: { standing }, tone }: PanelScene): string {
@@ -70,11 +63,10 @@ function drawLog(pen: Pen, scene: PanelScene): void {
   for (const [index, record] of scene.cut.entries()) {
     const first = cellRect(scene, scene.cut[0]?.offset ?? 0);
     const cell = inset({ ...first, x: first.x + index * grid.cellWidth }, 0.075 * grid.cellWidth);
-    const begin = pen.shapes.length;
-    drawRecord(pen, scene, { ...record, doomed: true }, cell);
-    pen.path(`M${cell.x + 6} ${middle(cell).y}h${cell.width - 12}`, { stroke: 'error', width: 1.5 });
-    const transform = `rotate(12 ${round(middle(cell).x)} ${round(middle(cell).y)})`;
-    pen.shapes.push(element('g', { transform }, ...pen.shapes.splice(begin)));
+    pen.group(`rotate(12 ${round(middle(cell).x)} ${round(middle(cell).y)})`, () => {
+      drawRecord(pen, scene, { ...record, doomed: true }, cell);
+      pen.path(`M${cell.x + 6} ${middle(cell).y}h${cell.width - 12}`, { stroke: 'error', width: 1.5 });
+    });
   }
   if (scene.hasEarlier) pen.text('…', { x: grid.x(grid.first), y: top + height / 2 }, { anchor: 'end', size: 11 });
   if (stable !== null)
@@ -84,8 +76,10 @@ function drawLog(pen: Pen, scene: PanelScene): void {
 
 type DrawnRecord = CellName & Partial<RecordScene> & { offset: number };
 
+/** Draws one record's cell: its outline by state and transaction, and its name and offset. */
 function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: Rect): void {
-  const { name, size, offset, nature, mark } = record;
+  const { name, size, offset } = record;
+  const { nature, mark } = record.view ?? {};
   const isMarker = nature?.endsWith('marker');
   const tone = `epoch-${isMarker ? 4 : (record.tone ?? 0)}`;
   const style = recordStyle(tone, record.state ?? '', record.doomed);
@@ -95,11 +89,8 @@ function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: R
   if (record.highlighted) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
   pen.box(rect, radius, { ...style, stroke: edge ?? style.stroke });
   if (edge !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
-  if (nature === 'aborted')
-    pen.path(`M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`, {
-      stroke: 'error 55% card',
-      width: 2,
-    });
+  const slash = `M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`;
+  if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', width: 2 });
   pen.occupied.push(rect);
   const digits = { fill: style.ink, mono: true, bold: true };
   const named = [
@@ -119,14 +110,9 @@ export function drawLogText(pen: Pen, scene: PanelScene, { highlighted }: StageS
   const [background, below] = [backgroundOf(scene), top + height + 0.65 * small];
   const quiet = warns ? 'warning' : 'quiet';
   const y = panel.y + Math.min(Math.max(0.2 * small, grid.top - 2.8 * small), 0.6 * small) + 0.6 * small;
-  pen.text(
-    scene.role,
-    { x: panel.x + 0.85 * small + scene.indent, y },
-    {
-      ...{ bold: true, fill: leads ? `epoch-${scene.tone}` : quiet, rest: { text: scene.marks, fill: quiet } },
-      ...{ background: scene.highlighted ? HIGHLIGHT : background, maxWidth: panel.width - 1.2 * small - scene.indent },
-    },
-  );
+  const [x, maxWidth] = [panel.x + 0.85 * small + scene.indent, panel.width - 1.2 * small - scene.indent];
+  const role = { bold: true, fill: leads ? `epoch-${scene.tone}` : quiet, rest: { text: scene.marks, fill: quiet } };
+  pen.text(scene.role, { x, y }, { ...role, maxWidth, background: scene.highlighted ? HIGHLIGHT : background });
   for (const { kind, words, x, width, labelX } of scene.spans) {
     const fill = kind === 'lag' ? 'ink' : kind === 'behind' ? 'warning' : 'error';
     const [from, side] = kind === 'behind' ? [top + 0.88 * height, 0.12 * height] : [top, -4];
@@ -135,7 +121,7 @@ export function drawLogText(pen: Pen, scene: PanelScene, { highlighted }: StageS
     if (labelX !== null) pen.text(words, at, { fill, bold: kind !== 'behind' });
   }
   for (const { words, x, ends, warns } of scene.notes) {
-    const style = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : 'start' } as const;
+    const style = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : null } as const;
     const isHighlighted = leads && highlighted.includes('high-watermark');
     pen.text(
       words,

@@ -6,11 +6,13 @@ import { needsExtension } from '../../model/picture';
 import type { Frame } from '../../scene/frame';
 import { svgPath } from '../../scene/route';
 import { extendedContents, extendedScene } from '../../scene/stage/extended/scene';
-import { heightsFor, type StageContents } from '../../scene/stage/layout';
+import { freeSpace, priorityOf } from '../../scene/stage/free_space';
+import { heightsFor, type StageContents, stageLayout } from '../../scene/stage/layout';
+import { withResourceSpace, withResources } from '../../scene/stage/resources';
 import { contentsOf, stageScene } from '../../scene/stage/scene';
+import { boardText } from '../../text/board';
 import { drawClient } from './clients';
-import { drawGroup, drawMarks, drawQuorum } from './extended';
-import type { Palette } from './palette';
+import { drawGroup, drawMarks, drawQuorum, drawResourceText } from './extended';
 import { Pen } from './pen';
 import { drawHeading, drawLogText, drawRow } from './rows';
 import { drawArrow, drawArrowLabel, drawMessage, drawWait } from './traffic';
@@ -37,7 +39,7 @@ function withoutControls(frame: Frame): Frame {
 
 function contentsIn(shown: Frame): StageContents {
   const frame = withoutControls(shown);
-  return needsExtension(frame.board) ? extendedContents(frame) : contentsOf(frame);
+  return withResourceSpace(needsExtension(frame.board) ? extendedContents(frame) : contentsOf(frame), frame);
 }
 
 /** A width in px at which the clients fit beside the brokers, as on a laptop. */
@@ -47,18 +49,20 @@ export const stageWidth = (frame: Frame): number =>
 export const stageHeight = (frame: Frame, width: number): number =>
   heightsFor({ width, height: 0, text: TEXT }, contentsIn(frame)).preferred;
 
-export function stageDrawing(shown: Frame, colour: Palette, width: number, height: number) {
-  const [frame, available] = [withoutControls(shown), { width, height, text: TEXT }];
-  const extended = needsExtension(frame.board) ? extendedScene(frame, available) : null;
-  const scene = extended ?? stageScene(frame, available);
-  const { layout, rows, arrows } = scene;
+/** Returns sentences for screen readers about every unhealthy broker, partition, replica, rack and gauge. */
+export function drawStage({ colour, shapes }: Pen, shown: Frame, width: number, height: number): string[] {
+  const [frame, layout] = [withoutControls(shown), stageLayout({ width, height, text: TEXT }, contentsIn(shown))];
+  const extended = needsExtension(frame.board) ? extendedScene(frame, layout) : null;
+  const scene = withResources(extended ?? stageScene(frame, layout), frame);
+  const { headings, rows, arrows } = scene;
   const pen = new Pen(colour, layout.em);
   const [isWide, highlightFetches] = [layout.shape === 'wide', scene.highlighted.includes('fetches')];
   // While a wait is shortened, routine traffic would only flicker.
-  const messages = scene.messages.filter(({ held }) => held || !frame.skipsWait);
+  const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
   const waits = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
 
-  for (const heading of scene.headings) drawHeading(pen, heading, scene);
+  for (const { area } of scene.dividers) if (area) pen.box(area, pen.em, { fill: 'panel' });
+  for (const heading of headings) drawHeading(pen, heading, scene.highlighted.includes('isr'));
   for (const row of rows) drawRow(pen, row);
   if (extended?.quorum) drawQuorum(pen, extended.quorum);
   for (const wire of extended?.wires ?? []) drawArrow(pen, wire);
@@ -72,8 +76,17 @@ export function stageDrawing(shown: Frame, colour: Palette, width: number, heigh
   drawMarks(pen, extended?.marks ?? []);
   for (const client of scene.clients) drawClient(pen, client, isWide);
   for (const wait of waits) drawWait(pen, wait, frame.time, highlightFetches);
-  // Messages with records matter most, so they are placed first.
-  for (const sprite of messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length))
-    drawMessage(pen, sprite, frame.time, layout, !frame.animates);
-  return { scene, shapes: pen.shapes };
+  drawResourceText(pen, scene);
+  const space = frame.animates ? null : freeSpace(layout, pen.occupied);
+  for (const sprite of messages.toSorted((a, b) => priorityOf(b) - priorityOf(a)))
+    drawMessage(pen, sprite, frame.time, space);
+  shapes.push(...pen.shapes);
+  return [
+    ...rows.flatMap(({ broker, state }) => (state === '' ? [] : `${boardText.broker(broker.id)}: ${state}.`)),
+    ...headings.flatMap(({ partition, facts }, column) => [
+      `${partition.name}: ${facts}.`,
+      ...rows.flatMap(({ replicas }) => replicas[column]?.description ?? []),
+    ]),
+    ...[...scene.dividers, ...scene.gauges].map(({ description }) => `${description}.`),
+  ];
 }

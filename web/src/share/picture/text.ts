@@ -1,27 +1,11 @@
-// Measures, wraps and writes the text of an exported picture. An SVG is shown with the reader's fonts, so text is measured in
+// Measures and wraps the text of an exported picture. An SVG is shown with the reader's fonts, so text is measured in
 // DejaVu Sans, which is the widest of the usual fonts and the one that the command line uses.
 
-import { round } from '../../scene/route';
 import advances from './advances.json';
-import { element, type Markup } from './markup';
-import { font, type Palette } from './palette';
 
 export interface FontStyle {
   bold?: boolean;
   mono?: boolean;
-}
-
-export interface TextRun extends FontStyle {
-  x: number;
-  /** The vertical centre of the line. */
-  y: number;
-  text: string;
-  /** Name of a colour. */
-  fill: string;
-  size: number;
-  anchor?: 'start' | 'middle' | 'end';
-  /** Follows the text in the same line, and is not bold. */
-  rest?: { text: string; fill: string };
 }
 
 /** Chinese, Japanese and Korean characters, and emoji. */
@@ -74,24 +58,4 @@ export function wrapLines(text: string, width: number, size: number, fontStyle: 
     if (all.length > most) return [...all.slice(0, most - 1), truncate(`${all[most - 1]} …`, width, size, fontStyle)];
   }
   return all;
-}
-
-export function textElement({ x, y, text, fill, size, bold, mono, anchor, rest }: TextRun, colour: Palette): Markup {
-  return element(
-    'text',
-    {
-      x: round(x),
-      y: round(y + 0.35 * size),
-      fill: colour(fill),
-      'font-size': round(size),
-      'font-weight': bold ? 700 : null,
-      'font-family': mono ? font('mono') : null,
-      'text-anchor': anchor === undefined || anchor === 'start' ? null : anchor,
-    },
-    text,
-    // Some programs drop an ordinary blank at the beginning of a span.
-    rest?.text
-      ? element('tspan', { fill: colour(rest.fill), 'font-weight': 400 }, rest.text.replace(/^ /, '\xa0'))
-      : '',
-  );
 }

@@ -11,9 +11,9 @@ import quorumStyle from './quorum.css?inline';
 
 export const style = quorumStyle + groupsStyle;
 
-export const variant: StageVariant = {
+export const extend = (): StageVariant => ({
   contents: extendedContents,
   scene: extendedScene,
   extras: (scene: ExtendedScene, context) =>
     html`${quorum(scene, context)}${groups(scene, context)}${transactionButtons(scene, context)}${marks(scene, context)}`,
-};
+});

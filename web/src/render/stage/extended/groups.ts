@@ -4,21 +4,22 @@
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';
 import type { Entity } from '../../../model/entity';
+import { isSelected } from '../../../scene/frame';
 import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { styled } from '../../styled';
-import { box, interactive, type RenderContext } from '../parts';
-import { why } from './why';
+import { box, type RenderContext } from '../parts';
+import { why } from './quorum';
 
 export function groups(scene: ExtendedScene, context: RenderContext): unknown {
-  const { targets, send, frame } = context;
+  const { send, frame } = context;
   const group = ({ group: { name }, card, head, title, lag, question, status, warns, add }: GroupScene) => {
     const entity: Entity = { kind: 'group', name };
     return html`<div class="st-group" role="group" aria-label=${title} ${styled(box(card))}>
       <div class="st-group-head" ${styled(box(head, card))}>
-        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${targets.isSelected(entity)} ${interactive({ entity }, targets, `group|${name}`)}>${title}</b>
+        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>${title}</b>
         <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
         <span class="st-group-status" ?data-warns=${warns}>${status.map((words) => html`<span>${words}</span> `)}</span>
       </div>
@@ -28,11 +29,11 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
   return repeat(scene.groups, (one) => one.group.name, group);
 }
 
-export function marks(scene: ExtendedScene, { targets, send }: RenderContext): unknown {
-  const mark = ({ key, kind, words, description, rect, stem, question }: MarkScene) =>
+export function marks(scene: ExtendedScene, { send }: RenderContext): unknown {
+  const mark = ({ kind, words, description, rect, stem, question }: MarkScene) =>
     html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(box(stem))}></span>`}
       <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind} ${styled(box(rect))}
-        ${interactive({ onActivate: () => send({ want: 'ask', question }) }, targets, `mark|${key}`)}>${words}</span>`;
+        .interaction=${{ onActivate: () => send({ want: 'ask', question }) }}>${words}</span>`;
   return repeat(scene.marks, ({ key }) => key, mark);
 }
 

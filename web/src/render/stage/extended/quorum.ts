@@ -2,21 +2,23 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Question } from '../../../engine/question';
 import type { Entity } from '../../../model/entity';
+import { isSelected } from '../../../scene/frame';
 import { right } from '../../../scene/geometry';
 import type { BatchScene, VoterScene } from '../../../scene/stage/extended/quorum';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { quorumText as text } from '../../../text/quorum_stage';
+import { stageText } from '../../../text/stage';
 import { styled } from '../../styled';
-import { box, interactive, type RenderContext } from '../parts';
+import { box, type RenderContext } from '../parts';
 import { verbButton } from '../rows';
 import { arrow } from '../traffic';
-import { why } from './why';
 
-export function quorum(
-  { quorum, wires, layout }: ExtendedScene,
-  context: RenderContext,
-): TemplateResult | typeof nothing {
+export const why = (question: Question, label: string, { send }: RenderContext) =>
+  html`<button type="button" class="st-why" aria-label=${label} @click=${() => send({ want: 'ask', question })}>${stageText.why}</button>`;
+
+export function quorum({ quorum, wires, layout }: ExtendedScene, context: RenderContext): unknown {
   if (quorum === null) return nothing;
   const { rect, title, facts, warns } = quorum.heading;
   return html`<div class="st-quorum" role="group" aria-label=${text.controllers} data-place=${quorum.place}>
@@ -24,11 +26,7 @@ export function quorum(
       <b>${title}</b> <span class="st-quorum-state" ?data-warns=${warns}>${facts}</span>
       ${warns && context.frame.canAct ? why({ kind: 'quorum' }, text.whyState, context) : nothing}
     </div>
-    ${repeat(
-      quorum.voters,
-      ({ member }) => member.node,
-      (one) => voter(one, context),
-    )}
+    ${quorum.voters.map((one) => voter(one, context))}
     <svg class="st-lines" aria-hidden="true">${wires.map((wire) => arrow(wire, layout.em / 18))}</svg>
   </div>`;
 }
@@ -36,16 +34,16 @@ export function quorum(
 function voter(scene: VoterScene, context: RenderContext): TemplateResult {
   const { controller, card, flagAfter, note } = scene;
   const { node } = controller;
-  const { targets, frame, send } = context;
+  const { frame, send } = context;
   const entity: Entity = { kind: 'controller', node };
   const batch = ({ rect, words, tone, state, doomed, description }: BatchScene) =>
     html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} ${styled(box(rect, card))}
-      ${interactive({ description, onActivate: () => send({ want: 'select', entity }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
+      .interaction=${{ tooltip: description, onActivate: () => send({ want: 'select', entity }) }}><span>${words[0]}</span><b>${words[1]}</b></span>`;
   return html`<div class="st-row st-voter epoch-${scene.tone}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
     ?data-active=${scene.isWorking} ?data-lit=${scene.highlighted} ${styled(box(card))}>
     <div class="st-voter-head" ${styled(box(scene.head, card))}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.description}
-        ?data-selected=${targets.isSelected(entity)} ${interactive({ entity }, targets, `controller|${node}`)}>
+        ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>
         <span class="st-name">${scene.name}</span>
         <span class="st-voter-role" ?data-warns=${scene.warns}>${scene.role}</span>
       </span>

@@ -25,6 +25,7 @@ const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Ve
 /** The height of a producer's buttons in em. */
 const BUTTONS = 3.4;
 
+/** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
 export function extendedClients(
   frame: Frame,
   layout: StageLayout,

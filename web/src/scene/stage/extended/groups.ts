@@ -38,6 +38,7 @@ const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
 
 export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
 
+/** The space that so many groups need: a column on a wide stage, and otherwise cards below the brokers. */
 export function reserveForGroups(count: number, shape: Shape) {
   if (count === 0) return {};
   return shape === 'wide' ? { readers: GROUP_WIDTH } : { foot: count * (CARD_BELOW + 0.4) };
@@ -78,6 +79,7 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
 
 type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'add'>;
 
+/** A tall card with its members one below the other, and a button to add one if there is space. */
 function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number): Places {
   const head = { ...available, height: HEAD * em };
   const inner = (y: number, height: number) => ({
@@ -108,6 +110,7 @@ function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number
   };
 }
 
+/** A flat card with its members side by side. */
 function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Places {
   const head = { ...card, height: HEAD_BELOW * em };
   const count = Math.min(group.members.length, Math.floor(card.width / (8 * em)));
@@ -121,6 +124,7 @@ function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Pla
   return { card, head, members, add: null };
 }
 
+/** The first `count` members as clients. `placeOf` gives the rectangle of each. */
 function membersOf(frame: Frame, group: GroupView, count: number, placeOf: (index: number) => Rect): ClientScene[] {
   return group.members.slice(0, Math.max(0, count)).map((member, index) => {
     const { node } = member;

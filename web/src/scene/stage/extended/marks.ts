@@ -2,7 +2,6 @@
 // offsets; above it is the producer that holds back the last stable offset.
 
 import type { Question } from '../../../engine/question';
-import type { Board } from '../../../engine/view';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { stageText } from '../../../text/stage';
 import { bottom, type Rect, right } from '../../geometry';
@@ -36,36 +35,18 @@ const MARK_LINE = 1.75;
  * The marks below a log. If there are too few lines, consumers outside any group are left out, because their cards show their
  * position.
  */
-function requestedMarks(board: Board, { partition, replica }: PanelScene, lines: number): MarkRequest[] {
-  const positions = consumersOf(board, partition, replica).flatMap(({ node, position: at }): MarkRequest[] =>
-    at === null
-      ? []
-      : [
-          {
-            key: node,
-            kind: 'position',
-            at,
-            wordings: groupText.position(node, at),
-            question: { kind: 'consumer', node },
-          },
-        ],
-  );
+function requestedMarks({ frame: { board }, partition, replica }: PanelScene, lines: number): MarkRequest[] {
+  const positions = consumersOf(board, partition, replica).map(({ node, position: at }): MarkRequest => {
+    const question = { kind: 'consumer', node } as const;
+    return { key: node, kind: 'position', at, question, wordings: groupText.position(node, at) };
+  });
   const groups = replica.named ? (board.groups ?? []) : [];
   const saved = groups.flatMap(({ name, offsets }) => {
-    const of = offsets.find((one) => one.partition === partition.name);
+    const committed = offsets.find((one) => one.partition === partition.name);
     const question: Question = { kind: 'lag', group: name, partition: partition.name };
     return (['saved', 'pending'] as const).flatMap((kind): MarkRequest[] => {
-      const at = of?.[kind] ?? null;
-      if (at === null) return [];
-      return [
-        {
-          key: name,
-          kind,
-          at,
-          question,
-          wordings: kind === 'saved' ? groupText.saved(name, at) : groupText.pending(at),
-        },
-      ];
+      const at = committed?.[kind] ?? null;
+      return at === null ? [] : [{ key: name, kind, at, question, wordings: groupText[kind](at, name) }];
     });
   });
   const isMember = ({ key }: MarkRequest) => groups.some(({ members }) => members.some(({ node }) => node === key));
@@ -77,12 +58,8 @@ function requestedMarks(board: Board, { partition, replica }: PanelScene, lines:
  * The possible places for a label on one line, best first. Left of its offset is best, because the followers' arrows are on the
  * right.
  */
-function placesFor(
-  { key, kind, question, at, wordings }: MarkRequest,
-  { grid, panel, partition }: PanelScene,
-  y: number,
-  size: number,
-): MarkScene[] {
+function placesFor(request: MarkRequest, { grid, panel, partition, em }: PanelScene, y: number): MarkScene[] {
+  const [{ key, kind, question, at, wordings }, size] = [request, smallText(em)];
   const x = grid.x(at);
   const isInSight = at >= grid.first;
   const [top, height] = [panel.y + grid.top, (MARK_LINE - 0.2) * size];
@@ -113,8 +90,8 @@ function placesFor(
 const overlap = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - 2 && b.x < right(a) - 2;
 
 /** Places the marks of one panel. A mark that does not fit is appended to the replica's role instead. */
-export function placeMarks(board: Board, scene: PanelScene, em: number): { panel: PanelScene; marks: MarkScene[] } {
-  const { panel, grid, replica, partition } = scene;
+export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkScene[] } {
+  const { em, panel, grid, replica, partition } = scene;
   const size = smallText(em);
   const line = MARK_LINE * size;
   const first = panel.y + grid.top + grid.cellHeight + 0.3 * size;
@@ -125,7 +102,7 @@ export function placeMarks(board: Board, scene: PanelScene, em: number): { panel
   const marks: MarkScene[] = [];
   const unplaced: string[] = [];
   const put = (request: MarkRequest, ys: number[]) => {
-    const places = ys.flatMap((y) => placesFor(request, scene, y, size));
+    const places = ys.flatMap((y) => placesFor(request, scene, y));
     const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.x(request.at) - size;
     const free = [...places.filter(isLeft), ...places].find(
       ({ rect }) => !marks.some((other) => overlap(other.rect, rect)),
@@ -134,7 +111,7 @@ export function placeMarks(board: Board, scene: PanelScene, em: number): { panel
     else marks.push(free);
   };
   // From left to right and downwards, so that no stem crosses a label.
-  const below = requestedMarks(board, scene, lines.length).sort((a, b) => a.at - b.at);
+  const below = requestedMarks(scene, lines.length).sort((a, b) => a.at - b.at);
   below.forEach((request, index) => {
     if (below.length <= lines.length) put(request, lines.slice(index));
     else put({ ...request, wordings: request.wordings.slice(-1) }, lines);
@@ -155,17 +132,9 @@ export function placeMarks(board: Board, scene: PanelScene, em: number): { panel
     ...(namesFlag ? [stageText.flagAt(highWatermark)] : []),
   ];
   const kept = scene.marks.split(' · ').filter((words) => words !== '' && words !== stageText.lastStable);
-  return {
-    marks,
-    panel: {
-      ...scene,
-      // A follower's own last stable offset matters only to those who read from it.
-      stable: replica.role === 'leader' || below.length > 0 ? scene.stable : null,
-      notes:
-        marks.length > 0
-          ? []
-          : scene.notes.filter(({ words }) => replica.role === 'leader' || words !== stageText.lastStable),
-      marks: fittingMarks(scene, [...moved, ...kept], em),
-    },
-  };
+  // A follower's own last stable offset matters only to those who read from it.
+  const stable = replica.role === 'leader' || below.length > 0 ? scene.stable : null;
+  const notes = scene.notes.filter(({ words }) => replica.role === 'leader' || words !== stageText.lastStable);
+  const afterRole = fittingMarks(scene, scene.role, scene.indent, [...moved, ...kept]);
+  return { marks, panel: { ...scene, stable, notes: marks.length > 0 ? [] : notes, marks: afterRole } };
 }

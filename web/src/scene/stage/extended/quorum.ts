@@ -85,6 +85,7 @@ export function reserveForQuorum(count: number, isOpen: boolean, shape: Shape, s
   return { aside: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, spare - 4.5)), body: count * MIN_CARD };
 }
 
+/** Chooses where the controllers go, and lays out their heading and cards. `rows` are the brokers' rows. */
 export function quorumScene(
   frame: Frame,
   quorum: QuorumView,
@@ -128,6 +129,7 @@ export function quorumScene(
   };
 }
 
+/** One controller's card: its name and role, the newest batches of its metadata log, and a note below them. */
 function voterScene(
   frame: Frame,
   quorum: QuorumView,
@@ -195,9 +197,7 @@ const toneOf = (epoch: number) => (epoch + epochTones - 1) % epochTones;
 function unreached(board: Board, requester: string): string[] {
   return board.controllers
     .map(({ node }) => node)
-    .filter(
-      (responder) => responder !== requester && linkState(board, { responder, requester, partition: null }) === 'cut',
-    );
+    .filter((responder) => responder !== requester && linkState(board, responder, requester) === 'cut');
 }
 
 /** The controllers that reach no other. */
@@ -206,6 +206,7 @@ export function isolated(board: Board): string[] {
   return nodes.filter((node) => nodes.length > 1 && unreached(board, node).length === nodes.length - 1);
 }
 
+/** Says from which controllers this one is cut off; empty if from none. */
 function cutOff(board: Board, node: string): string {
   const alone = isolated(board);
   const lost = unreached(board, node).filter((other) => !alone.includes(other));

@@ -1,20 +1,23 @@
 // The scene of a cluster with a controller quorum, groups or transactions. It reserves space in the plain scene and fills it.
 
 import { isInternal } from '../../../model/partition_name';
+import { gistWord, transactionText } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';
-import type { StageContents, StageSize } from '../layout';
+import { textWidth } from '../../text_width';
+import type { ArrowLine } from '../arrows';
+import { type StageContents, type StageLayout, smallText } from '../layout';
+import type { PanelScene } from '../replica';
 import { composeStage, contentsOf, type StageScene } from '../scene';
-import { withCellWords } from './cells';
 import { type ExtendedClients, extendedClients } from './clients';
 import { GROUP_WIDTH, groupsOnStage, reserveForGroups } from './groups';
 import { type MarkScene, placeMarks } from './marks';
 import { isAboutQuorum, isolated, type QuorumScene, quorumScene, reserveForQuorum } from './quorum';
-import { coordinationMessages, isCoordination, type WireScene, wiresOf } from './traffic';
+import { coordinationMessages, isCoordination, wiresOf } from './traffic';
 
 export interface ExtendedScene extends StageScene, ExtendedClients {
   quorum: QuorumScene | null;
-  wires: WireScene[];
+  wires: ArrowLine[];
   marks: MarkScene[];
 }
 
@@ -61,21 +64,27 @@ function withoutCoordination(frame: Frame): Frame {
   return { ...frame, board: { ...board, messages, links } };
 }
 
-export function extendedScene(frame: Frame, available: StageSize): ExtendedScene {
-  const { board } = frame;
-  const plain = composeStage(
-    withoutCoordination(withNamedTopics(frame)),
-    available,
-    extendedContents(frame),
-    extendedClients,
-  );
-  const { em } = plain.layout;
-  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, plain.layout, plain.rows);
+/** Adds a word below each record's offset: the kind of a marker or coordinator record, or "open" in an open transaction. */
+function withCellWords(panel: PanelScene): PanelScene {
+  const [{ cellWidth, cellHeight }, size] = [panel.grid, smallText(panel.em)];
+  const records = panel.records.map((record) => {
+    const [{ nature, gist }, lines] = [record.view, record.name === '' ? 2.5 : 4];
+    const words = [gist ? gistWord(gist) : [], nature ? transactionText.cell[nature] : []].flat();
+    return {
+      ...record,
+      word: words.find((word) => cellHeight > lines * size && textWidth(word, size) < cellWidth - 8),
+    };
+  });
+  return { ...panel, records };
+}
+
+export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {
+  const [{ board }, { em }] = [frame, layout];
+  const plain = composeStage(withoutCoordination(withNamedTopics(frame)), layout, extendedClients);
+  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, layout, plain.rows);
   const marks: MarkScene[] = [];
   const rows = plain.rows.map((row) => {
-    const replicas = row.replicas.map((panel) =>
-      panel === null ? null : placeMarks(board, withCellWords(panel, em), em),
-    );
+    const replicas = row.replicas.map((panel) => panel && placeMarks(withCellWords(panel)));
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
     // A combined broker and controller share one card.
     const half =

@@ -6,20 +6,16 @@ import { gistOf, isForCoordinator } from '../../../text/coordination';
 import type { Frame } from '../../frame';
 import { middle, type Point, right } from '../../geometry';
 import { endpointsOf, isResponse, linkState } from '../../message';
-import { type Route, roundedRoute, trimRoute } from '../../route';
-import type { ArrowScene } from '../arrows';
+import { type Route, routeVia, trimRoute } from '../../route';
+import type { ArrowLine } from '../arrows';
 import { dedupeLabels, type MessageScene, messageScene } from '../messages';
 import type { StageScene } from '../scene';
 import type { QuorumScene, VoterScene } from './quorum';
 
-export type WireScene = Pick<ArrowScene, 'key' | 'route' | 'phase' | 'link' | 'thing'>;
-
 /** Whether a message is drawn here, and not by the plain stage. */
 export function isCoordination({ quorum }: Board, message: MessageView): boolean {
-  return (
-    isForCoordinator(message) ||
-    (quorum?.members.some(({ node }) => node === message.from || node === message.to) ?? false)
-  );
+  const ends = [message.from, message.to];
+  return isForCoordinator(message) || (quorum?.members ?? []).some(({ node }) => ends.includes(node));
 }
 
 const voterOf = (quorum: QuorumScene | null, node: string | null) =>
@@ -28,24 +24,17 @@ const voterOf = (quorum: QuorumScene | null, node: string | null) =>
 /** A route between two controllers. It runs along the right side of the cards, so that it crosses no log. */
 function voterRoute({ lane }: QuorumScene, from: VoterScene, to: VoterScene, em: number): Route {
   const anchor = ({ card }: VoterScene) => ({ x: right(card) + 2, y: middle(card).y });
-  return roundedRoute([anchor(from), { ...anchor(from), x: lane }, { ...anchor(to), x: lane }, anchor(to)], 0.7 * em);
+  return routeVia(anchor(from), lane, anchor(to), 0.7 * em);
 }
 
-export function wiresOf(board: Board, quorum: QuorumScene | null, em: number): WireScene[] {
+export function wiresOf(board: Board, quorum: QuorumScene | null, em: number): ArrowLine[] {
   if (quorum === null || quorum.place === 'quiet') return [];
-  return quorum.voters.flatMap((from): WireScene[] => {
+  return quorum.voters.flatMap((from): ArrowLine[] => {
     const to = voterOf(quorum, from.member.follows);
     if (to === undefined) return [];
-    const [requester, responder] = [from.member.node, to.member.node];
-    return [
-      {
-        key: requester,
-        route: voterRoute(quorum, from, to, em),
-        phase: to.controller.active ? 'waiting' : 'resting',
-        link: linkState(board, { requester, responder, partition: null }),
-        entity: { kind: 'connection', from: requester, to: responder },
-      },
-    ];
+    const entity = { kind: 'connection', from: from.member.node, to: to.member.node } as const;
+    const [route, link] = [voterRoute(quorum, from, to, em), linkState(board, entity.from, entity.to)];
+    return [{ route, link, entity, phase: to.controller.active ? 'waiting' : 'resting' }];
   });
 }
 
@@ -53,11 +42,11 @@ export function coordinationMessages(frame: Frame, scene: StageScene, quorum: Qu
   const { board, idleMessages } = frame;
   const messages = board.messages.flatMap((message): MessageScene[] => {
     // A message on a cut connection is hidden like an idle one, because it would stay in the picture until the cut ends.
-    const isRoutine = message.idle || linkState(board, { ...endpointsOf(message), partition: null }) === 'cut';
+    const isRoutine = message.idle || linkState(board, message.from, message.to) === 'cut';
     const route =
       isCoordination(board, message) && (idleMessages || !isRoutine) ? routeOf(message, scene, quorum) : null;
     if (route === null) return [];
-    const sprite = messageScene(scene, message, null, null, route);
+    const sprite = messageScene({ ...scene, frame }, message, null, null, route);
     const { words, refuses } = gistOf(message);
     const answer = refuses ? 'error' : message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
     const glyph = message.idle ? 'pulse' : isResponse(message) ? answer : 'request';
@@ -70,11 +59,8 @@ export function coordinationMessages(frame: Frame, scene: StageScene, quorum: Qu
 }
 
 /** Null if either end is not on the stage, or if a broker sends the message to itself. */
-function routeOf(
-  message: MessageView,
-  { rows, clients, anchor, layout }: StageScene,
-  quorum: QuorumScene | null,
-): Route | null {
+function routeOf(message: MessageView, scene: StageScene, quorum: QuorumScene | null): Route | null {
+  const { rows, clients, anchor, layout } = scene;
   const { requester, responder } = endpointsOf(message);
   const { body, em, shape } = layout;
   const [from, to] = [voterOf(quorum, requester), voterOf(quorum, responder)];
@@ -91,7 +77,6 @@ function routeOf(
     return clients.some((client) => client.node === node) ? anchor(node) : null;
   };
   const [start, end] = [endOf(requester), endOf(responder)];
-  return start === null || end === null || requester === responder
-    ? null
-    : trimRoute(roundedRoute([start, { x, y: start.y }, { x, y: end.y }, end], em), 0.8 * em, 0.8 * em);
+  if (start === null || end === null || requester === responder) return null;
+  return trimRoute(routeVia(start, x, end, em), 0.8 * em, 0.8 * em);
 }

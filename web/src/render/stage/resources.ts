@@ -1,0 +1,30 @@
+// Renders racks, network splits and gauges. This is the entry point of a script that loads when a board first has one of them.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { sum } from '../../scene/geometry';
+import { type ResourceScene, withResourceSpace, withResources } from '../../scene/stage/resources';
+import { styled } from '../styled';
+import { divider } from './divider';
+import dividerStyle from './divider.css?inline';
+import { box, type RenderContext, type StageVariant } from './parts';
+import gaugeStyle from './resources.css?inline';
+
+export const style = dividerStyle + gaugeStyle;
+
+export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
+  contents: (frame) => withResourceSpace(contents(frame), frame),
+  scene: (frame, layout) => withResources(scene(frame, layout), frame),
+  extras: (shown: ResourceScene, context) => html`${extras?.(shown, context)}
+    ${shown.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(box(area))}></div>` : nothing))}
+    ${shown.dividers.map((one) => divider(one, box(one.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
+});
+
+function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderContext): TemplateResult {
+  const { broker, rect, label, description, shares, tone, question } = scene;
+  const onActivate = question && frame.canAct ? () => send({ want: 'ask', question }) : undefined;
+  const bar = `background-size:${100 * (shares[1] ?? 0)}% 100%,${100 * sum(shares)}% 100%`;
+  return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${tone} data-of-broker=${broker}
+    ${styled(box(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
+    <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(bar)}></i>
+  </div>`;
+}

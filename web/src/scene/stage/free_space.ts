@@ -1,0 +1,56 @@
+// Finds places for messages and their labels in a still picture, so that they cover nothing. The page and the export share it.
+
+import { around, bottom, distance, middle, overlap, type Point, type Rect, right } from '../geometry';
+import { pointAlong } from '../route';
+import type { StageLayout } from './layout';
+import type { MessageScene } from './messages';
+
+/** The number of candidate places along a route. */
+const PLACES = 60;
+/** px between a message and its label. */
+const GAP = 4;
+
+/** Each method that finds a place adds it to `occupied`, and returns undefined if there is none. */
+export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) {
+  const isOnStage = (rect: Rect) => rect.x >= 0 && rect.y >= 0 && right(rect) <= width && bottom(rect) <= height;
+  const isFree = (rect: Rect) => isOnStage(rect) && !occupied.some((other) => overlap(rect, other));
+  const claim = (box: Rect, centres: () => Point[]): Rect | undefined => {
+    const boxAt = (centre: Point) => around(centre, box.width, box.height);
+    const free = isFree(box) ? box : centres().map(boxAt).find(isFree);
+    if (free) occupied.push(free);
+    return free;
+  };
+  return {
+    /** The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside the route. */
+    placeMessage({ route, recordLabels }: MessageScene, box: Rect, shrink: () => Rect) {
+      const here = middle(box);
+      const places = () =>
+        Array.from({ length: PLACES + 1 }, (_, i) => pointAlong(route, i / PLACES)).sort(
+          (a, b) => distance(a, here) - distance(b, here),
+        );
+      // Full-size records far from their true position would look like a second log, so they are shrunk instead.
+      const isNear = (place: Point) => recordLabels.length === 0 || distance(place, here) < 1.5 * em;
+      const beside = (by: number) =>
+        [here, ...places()].flatMap(({ x, y }) => [
+          { x: x + by * em, y },
+          { x, y: y + by * em },
+        ]);
+      return (
+        claim(box, () => places().filter(isNear)) ?? claim(shrink(), () => [0, 0.5, -0.5, 1, -1, 2, -2].flatMap(beside))
+      );
+    },
+    /** A free place for a label next to its message. */
+    placeLabel(label: Rect, message: Rect) {
+      const { x, y } = middle(message);
+      const [across, down] = [(message.width + label.width) / 2 + GAP, (message.height + label.height) / 2];
+      const row = (dy: number) => [across, -across, 0].map((dx) => ({ x: x + dx, y: y + dy }));
+      return claim(label, () => [0, -down, down].flatMap(row));
+    },
+  };
+}
+
+export type FreeSpace = ReturnType<typeof freeSpace>;
+
+/** Messages with records or an error matter most, so they are placed first. */
+export const priorityOf = ({ recordLabels, glyph }: MessageScene) =>
+  Number(recordLabels.length > 0 || glyph === 'error');
