@@ -117,8 +117,12 @@ why-throttle-is-shared = { $out_of_sync ->
     [one] It shares the rate with { $out_of_sync } other replica that is catching up.
    *[other] It shares the rate with { $out_of_sync } other replicas that are catching up.
 }
-why-transfer = { $api } from { NODE($from) } to { NODE($to) } is being transferred: { $left } of { $total } are left, which takes
-    { DURATION($ends_in) } at the current { $rate }.
+why-transfer = { $api ->
+    [Fetch] A Fetch response from { NODE($from) } to { NODE($to) } is being transferred:
+   *[other] A { $api } request from { NODE($from) } to { NODE($to) } is being transferred:
+} { $left } of { $total } are left, which takes { DURATION($ends_in) } at the current { $rate }.
+why-transfer-of-backlog = It carries the backlog of { AND($catching_up) }. { CAPITAL_NODE($to) } has one fetch at a time to this
+    leader, so all its partitions wait for it.
 why-shared-with = { COUNT($others) ->
     [0] Nothing else uses it at this instant.
    *[other] It is shared with { AND($others) }.

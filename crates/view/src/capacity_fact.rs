@@ -39,6 +39,8 @@ pub enum CapacityFact {
         bytes_left: u64,
         rate: u64,
         ends_in: i64,
+        /// The partitions in this Fetch response whose ISR the receiver is not in.
+        catching_up: Vec<String>,
     },
     /// A network or disk is the bottleneck.
     Saturated {

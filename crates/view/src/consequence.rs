@@ -30,6 +30,7 @@ const MOMENTS: usize = 5000;
 /// The number of batches per producer that are checked for losses.
 const NEWEST_BATCHES: usize = 512;
 
+/// One change that followed an act.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Consequence {
     /// The position after the step in which it happened.
@@ -188,6 +189,7 @@ fn lost_in(world: &World, history: &History) -> Losses {
     losses
 }
 
+/// The positions after `after` whose steps may have a consequence.
 fn notable_steps(history: &History, after: Position) -> Set<Position> {
     use MomentKind::*;
     let (track, now) = (history.track(), history.position());
@@ -225,6 +227,7 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         .collect()
 }
 
+/// The consequences of one step. `world` is the state after it.
 fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
     let step = StepSummary::new(observed, world);
     let mut all = Vec::new();

@@ -11,6 +11,7 @@ use crate::read_message::{messages, messages_on};
 use crate::time::Clock;
 use crate::viewport::{Viewport, VisiblePartitions};
 
+/// One message, and how its flight ended.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 pub struct MessageTrace {

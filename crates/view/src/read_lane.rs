@@ -57,6 +57,7 @@ impl Columns {
     }
 }
 
+/// Reduces the changes of leader and ISR to at most one per column.
 fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
     let mut result: Vec<(ColumnPoint, &LeaderPoint)> = Vec::new();
     for point in since_begin(points, |point| clock.time(point.at)) {
@@ -104,6 +105,7 @@ fn with_empty(trace: &TrackLane) -> Vec<OffsetPoint> {
     empty.into_iter().chain(trace.offsets.iter().copied()).collect()
 }
 
+/// Reduces the offsets to one point per column: the lowest high watermark and the highest log end offset in it.
 fn offsets(points: &[OffsetPoint], columns: &Columns, clock: Clock) -> Vec<LaneOffsets> {
     let mut result: Vec<(ColumnPoint, LaneOffsets)> = Vec::new();
     let mut latest = None;
@@ -148,6 +150,7 @@ fn push_final_offsets(
     }
 }
 
+/// The marks of client activity in some partitions. Neighbours of the same kind are merged.
 fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -> Vec<ClientMark> {
     let index_of = |id: &TopicPartition| {
         let index = partitions.iter().find(|index| track.partitions().get(**index as usize) == Some(id));

@@ -31,6 +31,7 @@ struct Series<'a> {
     first_letter: u64,
 }
 
+/// How an act sends records: by `send()` calls, in a raw Produce request, or as a stream at a rate.
 #[derive(Debug)]
 enum Source<'a> {
     Send(&'a [RecordToSend]),
@@ -38,6 +39,7 @@ enum Source<'a> {
     Feed(&'a Feed),
 }
 
+/// Looks up the names of records.
 #[derive(Debug)]
 pub struct Names<'a> {
     world: &'a World,

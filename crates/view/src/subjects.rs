@@ -106,6 +106,7 @@ fn spaced(text: &str) -> String {
     words(text).fold(" ".to_string(), |spaced, word| spaced + word + " ")
 }
 
+/// Whether a text matches a pattern of `KEYWORDS`.
 fn has(text: &str, pattern: &str) -> bool {
     match pattern.strip_prefix('<') {
         Some(start) => spaced(text).contains(&format!(" {}", start.replace('>', " "))),

@@ -28,6 +28,7 @@ pub struct Difference {
     pub events: Vec<Message>,
 }
 
+/// An event, with its message reduced to the arguments that are compared.
 struct Entry {
     happened: TimedEvent,
     identity: Message,
@@ -53,6 +54,7 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
     })
 }
 
+/// The earliest event before `horizon` that has no counterpart in the other run within `tolerance`.
 fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Difference> {
     let unmatched = |side: usize| {
         let known = entries[side].iter().take_while(move |entry| entry.happened.time < horizon);

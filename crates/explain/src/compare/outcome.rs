@@ -20,6 +20,7 @@ const HARMS: [&str; 7] = ["lost", "read", "duplicated", "reordered", "failed", "
 /// More records than this are counted and not named.
 const MAX_NAMES: usize = 3;
 
+/// The summary of one run.
 #[derive(Default)]
 pub struct Outcome {
     /// For each of `HARMS`: how many records, and the names of the first.
@@ -60,7 +61,8 @@ impl Outcome {
             let unsent = (HARMS.map(|harm| harm == "unanswered"), None, None);
             for (record, n) in sender.records.iter().zip(0..) {
                 let id = RecordId { producer: *producer, n };
-                let (harms, told, partition) = record.batch.and_then(|at| batches.get(at as usize)).unwrap_or(&unsent);
+                let (harms, result, partition) =
+                    record.batch.and_then(|at| batches.get(at as usize)).unwrap_or(&unsent);
                 for ((count, named), _) in outcome.harms.iter_mut().zip(harms).filter(|(_, applies)| **applies) {
                     *count += 1;
                     named.extend((named.len() < MAX_NAMES).then(|| names.of(id)));
@@ -68,13 +70,13 @@ impl Outcome {
                         outcome.harmed_partition = partition.map(|id| name::partition(world.cluster.metadata(), id));
                     }
                 }
-                let answered = told.map_or(world.cluster.now, |told| told.at);
+                let answered = result.map_or(world.cluster.now, |result| result.at);
                 if answered.0 > begin {
                     let wait = answered.since(record.sent_at).0;
                     outcome.waits.push(wait);
-                    outcome.acknowledged += u32::from(told.is_some_and(|told| is_success(told.outcome)));
+                    outcome.acknowledged += u32::from(result.is_some_and(|result| is_success(result.outcome)));
                     if slowest.is_none_or(|(longest, ..)| wait > longest) {
-                        slowest = Some((wait, id, told.is_none()));
+                        slowest = Some((wait, id, result.is_none()));
                     }
                 }
             }
@@ -134,9 +136,9 @@ impl Outcome {
 
 /// Which of `HARMS` apply to the records of a batch.
 fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; HARMS.len()] {
-    let (fate, told) = (ledger.fate(batch), batch.result.map(|told| told.outcome));
-    let is_acknowledged = told.is_some_and(is_success);
-    let is_unanswered = matches!(told, None | Some(Told::Unknown));
+    let (fate, result) = (ledger.fate(batch), batch.result.map(|result| result.outcome));
+    let is_acknowledged = result.is_some_and(is_success);
+    let is_unanswered = matches!(result, None | Some(Told::Unknown));
     let was_read = || {
         let readers = |place| Some(ledger.readers(batch.partition?, place, place.base_offset));
         appends(batch).filter_map(readers).any(|readers| !readers.is_empty())
@@ -152,8 +154,8 @@ fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; 
     ]
 }
 
-fn is_success(told: Told) -> bool {
-    matches!(told, Told::Acknowledged { .. })
+fn is_success(result: Told) -> bool {
+    matches!(result, Told::Acknowledged { .. })
 }
 
 /// By the controller's records: a crashed leader counts as leading until its session ends.

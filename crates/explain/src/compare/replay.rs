@@ -32,6 +32,7 @@ const TAIL: u64 = 50 * SECOND;
 const LONGEST_TAIL: u64 = 130 * SECOND;
 const TAIL_WORK: u64 = 30_000;
 
+/// Plays the first run's lines on a second cluster, and collects those that work.
 struct Replay<'a> {
     first: &'a Runner,
     rewriter: Rewriter<'a>,
@@ -72,6 +73,7 @@ pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Me
 }
 
 impl<'a> Replay<'a> {
+    /// Plays the counterpart of one line of the first run.
     fn follow(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
         let Change { setting, value } = self.rewriter.change;
         match &done.line.command {
@@ -99,6 +101,7 @@ impl<'a> Replay<'a> {
         }
     }
 
+    /// Lets as much time pass as the line took in the first run.
     fn wait(&mut self, done: &ExecutedLine) -> Result<(), StoryError> {
         let due = self.own_time(done.to.time);
         let deadline = match done.line.command {

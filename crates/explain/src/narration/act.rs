@@ -22,10 +22,12 @@ use super::situation::{Situation, last_operation};
 use crate::message::acks_arg;
 use crate::{Arg, Message, Subject, ToArg, amount};
 
-fn say(headline: Message, text: Message) -> Caption {
+/// A caption of the lowest rank, which any consequence of the act replaces.
+fn caption_of(headline: Message, text: Message) -> Caption {
     Caption::new(Rank::Act, headline, text, &[])
 }
 
+/// Describes the act, or the refusal of its request.
 pub fn caption(situation: &Situation<'_>) -> Caption {
     if let Some(caption) = throttle_not_set(situation) {
         return caption;
@@ -175,9 +177,9 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         _ => return None,
     };
     Some(match (is_broker, is_client) {
-        (true, _) => say(headline, of_broker).with_signs(signs),
-        (_, true) => say(headline, message!("narration-client-text")),
-        _ => say(headline, message!("narration-controller-text")).with_signs(&[Controller]),
+        (true, _) => caption_of(headline, of_broker).with_signs(signs),
+        (_, true) => caption_of(headline, message!("narration-client-text")),
+        _ => caption_of(headline, message!("narration-controller-text")).with_signs(&[Controller]),
     })
 }
 
@@ -225,14 +227,18 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let link =
         link(&situation.act.line, &situation.processes, &|ends| rack::with_racks(situation, ends, false).to_arg())?;
     Some(match command {
-        Command::Cut(_) => say(message!("narration-cut", link), message!("narration-cut-text")),
-        Command::Heal(_) => say(message!("narration-heal", link), message!("narration-goes-on")),
-        Command::Slow { by, .. } => say(message!("narration-slow", link, by), message!("narration-slow-text", by)),
-        Command::Release(_) => say(message!("narration-release", link), message!("narration-goes-on")),
-        Command::Step { count, .. } => say(message!("narration-step", link, count), message!("narration-step-text")),
-        Command::Lose(_) => say(message!("narration-lose", link), message!("narration-reset-text")),
-        Command::Reset(_) => say(message!("narration-reset", link), message!("narration-reset-text")),
-        _ => say(message!("narration-hold", link), message!("narration-hold-text")),
+        Command::Cut(_) => caption_of(message!("narration-cut", link), message!("narration-cut-text")),
+        Command::Heal(_) => caption_of(message!("narration-heal", link), message!("narration-goes-on")),
+        Command::Slow { by, .. } => {
+            caption_of(message!("narration-slow", link, by), message!("narration-slow-text", by))
+        }
+        Command::Release(_) => caption_of(message!("narration-release", link), message!("narration-goes-on")),
+        Command::Step { count, .. } => {
+            caption_of(message!("narration-step", link, count), message!("narration-step-text"))
+        }
+        Command::Lose(_) => caption_of(message!("narration-lose", link), message!("narration-reset-text")),
+        Command::Reset(_) => caption_of(message!("narration-reset", link), message!("narration-reset-text")),
+        _ => caption_of(message!("narration-hold", link), message!("narration-hold-text")),
     })
 }
 
@@ -242,34 +248,39 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     Some(match command {
         Command::Producer { config, .. } => {
             let text = message!("narration-add-producer-text", linger = config.linger.0 * 1000);
-            say(message!("narration-add-producer", node, acks = acks_of(config.acks)), text)
+            caption_of(message!("narration-add-producer", node, acks = acks_of(config.acks)), text)
         }
         Command::Consumer { .. } => {
-            say(message!("narration-add-consumer", node), message!("narration-add-consumer-text"))
+            caption_of(message!("narration-add-consumer", node), message!("narration-add-consumer-text"))
         }
         Command::Produce(produce) => {
             let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
             let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
             let (topic, count, every) = (&produce.topic, produce.records.count, produce.every);
-            say(message!("narration-produce", topic, count, every, acks), message!("narration-produce-text", acks))
+            caption_of(
+                message!("narration-produce", topic, count, every, acks),
+                message!("narration-produce-text", acks),
+            )
         }
         Command::Rate { every, .. } => {
-            say(message!("narration-rate", node, every), message!("narration-rate-text", every))
+            caption_of(message!("narration-rate", node, every), message!("narration-rate-text", every))
         }
-        Command::Consume { partition, .. } => {
-            say(message!("narration-consume", node, name = partition.to_string()), message!("narration-consume-text"))
-        }
+        Command::Consume { partition, .. } => caption_of(
+            message!("narration-consume", node, name = partition.to_string()),
+            message!("narration-consume-text"),
+        ),
         Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
-            say(message!("narration-commit", node), message!("narration-commit-text")).with_signs(&[SavedOffsets])
+            caption_of(message!("narration-commit", node), message!("narration-commit-text"))
+                .with_signs(&[SavedOffsets])
         }
         Command::Group(GroupCommand::ResetOffsets(reset)) => {
-            say(message!("narration-reset-offsets", group = reset.group), message!("narration-empty-group-text"))
+            caption_of(message!("narration-reset-offsets", group = reset.group), message!("narration-empty-group-text"))
         }
         Command::Group(GroupCommand::Delete { group }) => {
-            say(message!("narration-delete-group", group), message!("narration-empty-group-text"))
+            caption_of(message!("narration-delete-group", group), message!("narration-empty-group-text"))
         }
         Command::Txn(TxnCommand::AbortHanging { .. } | TxnCommand::ForceTerminate { .. }) => {
-            say(message!("narration-abort-by-tool"), message!("narration-abort-by-tool-text"))
+            caption_of(message!("narration-abort-by-tool"), message!("narration-abort-by-tool-text"))
         }
         _ => return None,
     })
@@ -280,17 +291,17 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     Some(match request {
         Request::CreateTopics(request) => {
             let topic = &*request.topics.first()?.name;
-            say(message!("narration-topic", topic, done), message!("narration-topic-text", done))
+            caption_of(message!("narration-topic", topic, done), message!("narration-topic-text", done))
         }
         Request::CreatePartitions(request) => {
             let headline = message!("narration-add-partitions", topic = &*request.topic, count = request.count, done);
-            say(headline, message!("narration-add-partitions-text"))
+            caption_of(headline, message!("narration-add-partitions-text"))
         }
-        Request::DeleteTopics(request) => say(
+        Request::DeleteTopics(request) => caption_of(
             message!("narration-delete-topic", topic = &*request.topic, done),
             message!("narration-delete-topic-text"),
         ),
-        Request::UnregisterBroker(request) => say(
+        Request::UnregisterBroker(request) => caption_of(
             message!("narration-unregister", broker = request.broker.0, done),
             message!("narration-unregister-text"),
         ),
@@ -302,13 +313,13 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             } else {
                 message!("narration-elect-text", unclean)
             };
-            say(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
+            caption_of(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
         }
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
             let settings =
                 request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
             let (settings, nodes) = (Vec::from_iter(settings), rack::targets(situation, false));
-            say(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
+            caption_of(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
@@ -321,18 +332,21 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             match affected.find(|partition| done && is_min_isr && partition.under_min_isr) {
                 Some(partition) => Caption {
                     partition: Some(partition.name.clone()),
-                    ..say(headline, under_min_isr_sentence(partition))
+                    ..caption_of(headline, under_min_isr_sentence(partition))
                 }
                 .with_signs(&[Isr]),
-                None if is_min_isr => say(headline, message!("narration-min-isr-text")),
-                None => say(headline, message!("narration-config-text")),
+                None if is_min_isr => caption_of(headline, message!("narration-min-isr-text")),
+                None => caption_of(headline, message!("narration-config-text")),
             }
         }
         Request::AlterPartitionReassignments(request) => match &request.partitions[..] {
             [one] => {
                 let name = one.partition.to_string();
                 let Some(target) = &one.replicas else {
-                    return Some(say(message!("narration-cancel-move", name), message!("narration-cancel-move-text")));
+                    return Some(caption_of(
+                        message!("narration-cancel-move", name),
+                        message!("narration-cancel-move-text"),
+                    ));
                 };
                 let brokers = name::numbers(target);
                 let has_moved = done
@@ -346,13 +360,14 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
                         message!("narration-moved-text"),
                         &[],
                     ),
-                    false => say(message!("narration-move", name, brokers), message!("narration-move-text")),
+                    false => caption_of(message!("narration-move", name, brokers), message!("narration-move-text")),
                 }
             }
-            all if all.iter().all(|one| one.replicas.is_none()) => {
-                say(message!("narration-cancel-several", count = all.len()), message!("narration-cancel-move-text"))
-            }
-            all => say(message!("narration-move-several", count = all.len()), message!("narration-move-text")),
+            all if all.iter().all(|one| one.replicas.is_none()) => caption_of(
+                message!("narration-cancel-several", count = all.len()),
+                message!("narration-cancel-move-text"),
+            ),
+            all => caption_of(message!("narration-move-several", count = all.len()), message!("narration-move-text")),
         },
         _ => return None,
     })
@@ -365,40 +380,45 @@ pub fn setting(name: &str, value: &str) -> Message {
 fn of_cluster(situation: &Situation<'_>) -> Caption {
     let node = rack::targets(situation, matches!(situation.command(), Command::HoldReplica { .. }));
     match situation.command() {
-        Command::AddBroker { .. } => say(message!("narration-add-broker", node), message!("narration-add-broker-text")),
+        Command::AddBroker { .. } => {
+            caption_of(message!("narration-add-broker", node), message!("narration-add-broker-text"))
+        }
         Command::Quorum(QuorumCommand::AddController { .. }) => {
-            say(message!("narration-add-broker", node), message!("narration-add-controller-text"))
+            caption_of(message!("narration-add-broker", node), message!("narration-add-controller-text"))
         }
         Command::Quorum(QuorumCommand::ChangeVoter { add, .. }) => {
-            say(message!("narration-change-voter", node, add), message!("narration-change-voter-text"))
+            caption_of(message!("narration-change-voter", node, add), message!("narration-change-voter-text"))
         }
         Command::Quorum(QuorumCommand::Alias { name, .. }) => {
-            say(message!("narration-alias", node, name), message!("narration-alias-text"))
+            caption_of(message!("narration-alias", node, name), message!("narration-alias-text"))
         }
         Command::HoldReplica { partition, held, .. } => {
             let name = partition.as_ref().map(ToString::to_string);
-            say(message!("narration-hold-replica", node, name, held), message!("narration-hold-replica-text", held))
+            caption_of(
+                message!("narration-hold-replica", node, name, held),
+                message!("narration-hold-replica-text", held),
+            )
         }
         Command::Retention { partition, below, .. } => {
             let headline = message!("narration-retention", node, name = partition.to_string(), below);
-            say(headline, message!("narration-retention-text"))
+            caption_of(headline, message!("narration-retention-text"))
         }
         Command::Configure { settings, .. } => {
             let settings = Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value)));
-            say(message!("narration-configure", node, settings), message!("narration-configure-text"))
+            caption_of(message!("narration-configure", node, settings), message!("narration-configure-text"))
         }
         Command::Rule { rule, on } => {
-            say(message!("narration-rule", rule = rule.name(), on), message!("narration-rule-text", on))
+            caption_of(message!("narration-rule", rule = rule.name(), on), message!("narration-rule-text", on))
         }
-        Command::Request { .. } => say(message!("narration-request", node), message!("narration-request-text")),
+        Command::Request { .. } => caption_of(message!("narration-request", node), message!("narration-request-text")),
         Command::VerifyReassignment { preserve_throttles, .. } => {
-            say(message!("narration-verify"), message!("narration-verify-text", preserve_throttles))
+            caption_of(message!("narration-verify"), message!("narration-verify-text", preserve_throttles))
         }
         Command::KafkaTool => {
             let program = situation.act.line.tool.as_ref().map(|tool| tool.program());
-            say(message!("narration-tool", program), message!("narration-tool-text"))
+            caption_of(message!("narration-tool", program), message!("narration-tool-text"))
         }
         // Lines that only a story has, and those of groups and transactions, which have captions of their own.
-        _ => say(message!("narration-other"), message!("narration-other-text")),
+        _ => caption_of(message!("narration-other"), message!("narration-other-text")),
     }
 }

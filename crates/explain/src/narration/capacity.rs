@@ -2,8 +2,9 @@
 
 use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
+use simulation::bandwidth::TransferStatus;
 use view::backlog::transfer_bottleneck;
-use view::board::Outlook;
+use view::board::{Outlook, ReplicaRole};
 use view::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
@@ -38,7 +39,11 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let can_cause = match situation.command() {
-        Produce(produce) => produce.every.is_some() || produce.records.count > 1,
+        // A single record can wait behind another partition's backlog.
+        Produce(produce) if produce.every.is_none() && produce.records.count == 1 => {
+            caption.text.iter().any(|sentence| sentence.id == "narration-transfer")
+        }
+        Produce(_) => true,
         Admin(_) | Start(_) | Resume(_) | Heal(_) | HoldReplica { .. } | Rate { .. } => true,
         Bandwidth { .. } | Capacity { .. } | VerifyReassignment { .. } | KafkaTool => true,
         _ => false,
@@ -48,7 +53,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     }
     let replicas = situation.user_partitions().flat_map(|it| it.replicas.iter().map(move |replica| (it, replica)));
     let backlogs = replicas.filter_map(|(partition, replica)| {
-        let backlog = replica.backlog.as_ref().filter(|_| !situation.is_down(replica.broker))?;
+        let backlog = replica.backlog.as_ref().filter(|_| replica.role == ReplicaRole::Follower)?;
         Some((&partition.name, replica.broker, backlog, backlog.bottleneck?))
     });
     if let Some((partition, broker, backlog, limit)) = backlogs.max_by_key(|(_, _, backlog, _)| backlog.bytes) {
@@ -67,10 +72,11 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     });
 }
 
-/// What limits the records that are now being transferred from one process to another, if anything does.
+/// What limits the records that are now being transferred from one process to another, if that takes at least 50 ms.
 pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<Message> {
     let cluster = situation.cluster();
-    let transfer = cluster.transfers().into_iter().find(|it| (it.from, it.to) == (from, to))?;
+    let is_slow = |it: &TransferStatus| it.bytes.saturating_mul(20) >= it.rate;
+    let transfer = cluster.transfers().into_iter().find(|it| (it.from, it.to) == (from, to) && is_slow(it))?;
     let [from, to] = [from, to].map(|node| view::name::node(cluster, node));
     Some(message!("narration-transfer", from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, &transfer)?)))
 }

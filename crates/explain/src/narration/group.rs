@@ -20,10 +20,10 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         Some((group, group.members.iter().find(|member| situation.processes.contains(&member.node))?))
     })?;
     let (name, node) = (&group.name, &member.node);
-    let say = |headline, text, signs: &[_]| Some(Caption::new(Rank::Client, headline, text, signs));
+    let caption_of = |headline, text, signs: &[_]| Some(Caption::new(Rank::Client, headline, text, signs));
     let Some(coordinator) = group.coordinator else {
         let text = message!("narration-no-coordinator-text", stored_in = group.stored_in);
-        let mut caption = say(message!("narration-no-coordinator", name), text, &[])?;
+        let mut caption = caption_of(message!("narration-no-coordinator", name), text, &[])?;
         caption.subjects.topics.push(OFFSETS_TOPIC.into());
         return Some(caption);
     };
@@ -33,16 +33,24 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         None => (!member.polling).then_some("not-polling"),
     };
     if let Some(silence) = silence.filter(|_| member.listed) {
-        say(message!("narration-silent-member", node, silence), message!("narration-silent-member-text", silence), &[])
+        caption_of(
+            message!("narration-silent-member", node, silence),
+            message!("narration-silent-member-text", silence),
+            &[],
+        )
     } else if group.state.is_some_and(|state| !matches!(state, "Stable" | "Empty")) {
-        say(message!("narration-rebalance", name), message!("narration-rebalance-text", protocol = group.protocol), &[])
+        caption_of(
+            message!("narration-rebalance", name),
+            message!("narration-rebalance-text", protocol = group.protocol),
+            &[],
+        )
     } else if !member.listed {
         let text = message!("narration-no-member-text", coordinator);
-        say(message!("narration-no-member", node, name, joins), text, &[SavedOffsets])
+        caption_of(message!("narration-no-member", node, name, joins), text, &[SavedOffsets])
     } else if member.owns.is_empty() {
-        say(message!("narration-spare-member", node), message!("narration-spare-member-text"), &[])
+        caption_of(message!("narration-spare-member", node), message!("narration-spare-member-text"), &[])
     } else {
         let headline = message!("narration-member-reads", node, name, owns = member.owns, many = member.owns.len() > 3);
-        say(headline, message!("narration-member-reads-text"), &[SavedOffsets])
+        caption_of(headline, message!("narration-member-reads-text"), &[SavedOffsets])
     }
 }

@@ -28,6 +28,7 @@ pub fn caption(situation: &Situation<'_>, partition: &PartitionView) -> Option<C
     Some(caption)
 }
 
+/// Chooses the caption by the partition's most important change: no leader, a dead leader, an election, or the ISR.
 fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
     let named = Vec::from_iter(partition.replicas.iter().filter(|replica| situation.names_broker(replica.broker)));
     let (is_crash, is_start) = match situation.command() {
@@ -51,7 +52,7 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     }
     let started = named.iter().find(|replica| !partition.isr.contains(&replica.broker)).or(named.first());
     match started.filter(|_| is_start) {
-        Some(replica) => returned(situation, partition, replica, leader.broker),
+        Some(replica) => restarted_replica(situation, partition, replica, leader.broker),
         None => membership(situation, partition, leader, &named),
     }
 }
@@ -189,7 +190,7 @@ fn membership(
 }
 
 /// The caption for a replica whose broker the act has started.
-fn returned(
+fn restarted_replica(
     situation: &Situation<'_>,
     partition: &PartitionView,
     replica: &ReplicaView,

@@ -30,7 +30,11 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
         let matters = names_controller || is_fault || matches!(situation.command(), Command::Admin(_));
         return matters.then(|| Caption::new(Rank::NoController, headline, text, &[]));
     };
-    if !(names_controller && is_fault) && situation.consequences.iter().all(|one| one.kind != Kind::ControllerElected) {
+    // The caption of a split already says which side has the active controller.
+    let is_split = matches!(situation.command(), Command::Split(_));
+    if !(names_controller && is_fault && !is_split)
+        && situation.consequences.iter().all(|one| one.kind != Kind::ControllerElected)
+    {
         return None;
     }
     let epoch = quorum.members.iter().find(|member| member.node == *node)?.epoch;

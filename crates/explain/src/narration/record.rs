@@ -109,7 +109,7 @@ impl SentRecord {
         })
     }
 
-    pub fn told(&self) -> Option<Told> {
+    pub fn result(&self) -> Option<Told> {
         Some(self.batch.as_ref()?.result?.outcome)
     }
 
@@ -127,7 +127,7 @@ impl SentRecord {
     /// The network is set to drop the next message to its producer.
     fn loses_answer(&self, situation: &Situation<'_>) -> bool {
         let mut conditions = situation.cluster().network.conditions().iter();
-        self.told().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
+        self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
     }
 
     fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
@@ -222,52 +222,58 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     Some(caption)
 }
 
+/// The caption for the record's current fate and result.
 fn of_fate(
     situation: &Situation<'_>,
     record: &SentRecord,
     partition: Option<&PartitionView>,
     is_at_risk: bool,
 ) -> Caption {
-    let say = |headline, text, signs: &[_]| Caption::new(Rank::Client, headline, text, signs);
+    let caption_of = |headline, text, signs: &[_]| Caption::new(Rank::Client, headline, text, signs);
     let (acks, name) = (record.acks(), &record.name);
     let leader = partition.and_then(|partition| partition.leader);
-    match (record.fate, record.told(), partition) {
+    match (record.fate, record.result(), partition) {
         (Fate::Committed | Fate::Uncommitted, ..) if record.copies_at_leader > 1 => {
             let headline = message!("narration-duplicate", name, count = record.copies_at_leader);
-            say(headline, message!("narration-duplicate-why"), &[])
+            caption_of(headline, message!("narration-duplicate-why"), &[])
         }
         (Fate::Committed, Some(Told::Acknowledged { .. }), _)
             if record.is_resent && record.refusals(situation).is_empty() =>
         {
-            say(message!("narration-written-once", name), message!("narration-written-once-why"), &[])
+            caption_of(message!("narration-written-once", name), message!("narration-written-once-why"), &[])
         }
         (Fate::Committed, None, _) if record.is_resent => {
-            say(message!("narration-resent", name), message!("narration-resent-why"), &[Producer])
+            caption_of(message!("narration-resent", name), message!("narration-resent-why"), &[Producer])
         }
         (Fate::Committed, _, Some(partition)) => {
             let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
-            say(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
+            caption_of(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
         }
         (_, Some(Told::Failed(SendError::Timeout { .. })), _) => {
-            say(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
+            caption_of(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
         }
         (_, Some(Told::Failed(error)), _) => {
-            say(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
+            caption_of(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
         }
-        (Fate::Undecided, ..) => say(message!("narration-undecided", name), message!("narration-undecided-why"), &[]),
-        (_, told, Some(_)) if leader.is_none_or(|leader| situation.is_down(leader)) => {
-            let text =
-                if told.is_none() { message!("narration-keeps-trying") } else { message!("narration-sent-once", acks) };
-            say(message!("narration-no-leader-for-record"), text, &[])
+        (Fate::Undecided, ..) => {
+            caption_of(message!("narration-undecided", name), message!("narration-undecided-why"), &[])
+        }
+        (_, result, Some(_)) if leader.is_none_or(|leader| situation.is_down(leader)) => {
+            let text = if result.is_none() {
+                message!("narration-keeps-trying")
+            } else {
+                message!("narration-sent-once", acks)
+            };
+            caption_of(message!("narration-no-leader-for-record"), text, &[])
         }
         (_, None, Some(partition)) if record.is_refused(situation) => {
             let text = message!("narration-refused-why", needed = partition.effective_min_insync_replicas);
-            say(message!("narration-refused"), text, &[Isr])
+            caption_of(message!("narration-refused"), text, &[Isr])
         }
         (Fate::Uncommitted, _, Some(partition)) => uncommitted(situation, record, partition, is_at_risk),
         _ if !record.holders.is_empty() => {
             let headline = message!("narration-holders", brokers = record.holders, name);
-            say(headline, message!("narration-not-at-leader"), &[])
+            caption_of(headline, message!("narration-not-at-leader"), &[])
         }
         _ => {
             let obstacle =
@@ -283,7 +289,7 @@ fn of_fate(
                 }
                 None => message!("narration-turned-away"),
             };
-            say(message!("narration-sets-out"), text, &[])
+            caption_of(message!("narration-sets-out"), text, &[])
         }
     }
 }
@@ -291,37 +297,39 @@ fn of_fate(
 /// The leader has the record, and has not committed it.
 fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
     let headline = message!("narration-holders", brokers = record.holders, name = record.name);
-    let say = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);
+    let caption_of = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);
     if partition.under_min_isr {
-        return say(message!("narration-stands-still"));
+        return caption_of(message!("narration-stands-still"));
     }
     let counted = partition.replicas.iter().filter(|replica| replica.counts && replica.leader_knows <= record.offset);
     let brokers = Vec::from_iter(counted.clone().map(|it| it.broker).filter(|broker| situation.is_down(*broker)));
     if !brokers.is_empty() {
-        return say(message!("narration-counts-on", brokers));
+        return caption_of(message!("narration-counts-on", brokers));
     }
     if is_at_risk {
-        return say(message!("narration-at-risk", acks = record.acks()));
+        return caption_of(message!("narration-at-risk", acks = record.acks()));
     }
     let appended = record.batch.as_ref().and_then(|batch| ledger::appends(batch).next_back());
     let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE);
     let leader = BrokerId(partition.leader.unwrap_or_default());
     let to_follower = |id| capacity::transfer(situation, NodeId::Broker(leader), NodeId::Broker(BrokerId(id)));
     if let Some(transfer) = counted.clone().find_map(|replica| to_follower(replica.broker)) {
-        return say(transfer);
+        return caption_of(transfer);
     }
     let held_up =
         counted.map(|replica| replica.broker).filter(|broker| partition.isr.contains(broker)).find_map(|broker| {
             let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;
             let is_held = situation.partition_id(partition).is_some_and(|id| slot.disk.held_back.contains(&id));
             let known = obstacle(situation, &leader.to_string(), broker, "fetch").or(is_held.then_some("held-back"));
-            Some((broker, known.or(is_late.then_some("late"))?))
+            // Under a bandwidth limit, a follower that has the record was delayed by the transfer, which is over.
+            let has_arrived = record.holders.contains(&broker) && situation.cluster().has_bandwidth_limits();
+            Some((broker, known.or((is_late && !has_arrived).then_some("late"))?))
         });
     if let (Some((broker, obstacle)), Some(slot)) = (held_up, situation.cluster().slot(NodeId::Broker(leader))) {
         let limit = slot.config.broker().replica_lag_time_max.0 * 1000;
-        return say(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
+        return caption_of(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
     }
-    say(match record.told() {
+    caption_of(match record.result() {
         None if record.loses_answer(situation) => message!("narration-answer-gets-lost"),
         None if record.batch.as_ref().is_some_and(|it| it.attempts > 1) && record.refusals(situation).is_empty() => {
             message!("narration-resent-why")
@@ -361,7 +369,7 @@ pub fn progress_sentence(situation: &Situation<'_>, partition: &PartitionView) -
         Fate::Undecided => message!("narration-undecided", name),
         Fate::Committed => message!("narration-safe-now", name),
         Fate::Uncommitted => message!("narration-not-safe-yet", name),
-        Fate::Waiting if record.told().is_none() => message!("narration-still-has-it"),
+        Fate::Waiting if record.result().is_none() => message!("narration-still-has-it"),
         Fate::Waiting | Fate::Lost | Fate::NotStored => return None,
     })
 }

@@ -20,6 +20,7 @@ use super::record::SentRecord;
 /// Of a large cluster, the partitions that are considered for the caption for each reason.
 const CANDIDATES: usize = 4;
 
+/// Who reads the narration, which decides whose acts are narrated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Audience {
     /// Only the user's acts are narrated, and only until the story's next caption.
@@ -28,6 +29,7 @@ pub enum Audience {
     CommandLine,
 }
 
+/// The state at one position, and what has happened since the last narrated act.
 pub struct Situation<'a> {
     pub session: &'a Session,
     /// The narrated acts so far, the current one last.

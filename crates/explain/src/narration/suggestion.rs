@@ -47,6 +47,7 @@ pub enum Action {
     Stories,
 }
 
+/// Whether a trial run has reached what a suggestion promises, given a step and the world after it.
 type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;
 
 /// Suggests crashing the leader while it has the only copy of an acknowledged record.
@@ -54,7 +55,7 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed && record.fate == Fate::Uncommitted)?;
     let (batch, partition) = (record.batch.as_ref()?, situation.partition(record.partition.as_ref()?)?);
     let (leader, id) = (partition.leader?, batch.partition?);
-    let is_done = matches!(record.told()?, simulation::ground_truth::Outcome::Acknowledged { .. });
+    let is_done = matches!(record.result()?, simulation::ground_truth::Outcome::Acknowledged { .. });
     if !is_done || record.holders != [leader] || partition.isr.len() < 2 {
         return None;
     }
@@ -67,6 +68,7 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
 }
 
+/// The first suggestion that applies and works, in order of urgency.
 pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
     let unhealthy = situation.user_partitions().find(|partition| partition.leader.is_none() || partition.under_min_isr);
     let sent_to = || situation.partition(situation.record.as_ref()?.partition.as_ref()?);
@@ -184,6 +186,7 @@ fn batch_of(world: &World, record: RecordId) -> Option<BatchTruth> {
     Some(world.truth.record(record)?.1?.into_owned())
 }
 
+/// Suggests a story line, if it reaches the goal on a clone.
 fn line(situation: &Situation<'_>, words: Message, line: String, goal: Goal<'_>) -> Option<Suggestion> {
     reaches(world_after(situation, &line)?, goal).then_some(Suggestion {
         words,
@@ -222,6 +225,7 @@ fn world_after(situation: &Situation<'_>, line: &str) -> Option<World> {
     Some(session.history().world().clone())
 }
 
+/// Runs a clone until it reaches the goal or a limit.
 fn reaches(mut world: World, goal: Goal<'_>) -> bool {
     let until = world.cluster.now.0 + TRIAL_TIME;
     for _ in 0..TRIAL_STEPS {

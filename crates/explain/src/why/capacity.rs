@@ -30,9 +30,13 @@ pub fn message(fact: &CapacityFact) -> Message {
             all.extend((*out_of_sync > 0).then(|| message!("why-throttle-is-shared", out_of_sync)));
             sentences(&all)
         }
-        CapacityFact::Transfer { api, from, to, bytes: total, bytes_left, rate: current, ends_in } => {
+        CapacityFact::Transfer { api, from, to, bytes: total, bytes_left, rate: current, ends_in, catching_up } => {
             let (total, left, rate) = (bytes(*total), bytes(*bytes_left), rate(*current));
-            message!("why-transfer", api, from, to, total, left, rate, ends_in)
+            let transfer = message!("why-transfer", api, from, to, total, left, rate, ends_in);
+            match catching_up.is_empty() {
+                true => transfer,
+                false => sentences(&[transfer, message!("why-transfer-of-backlog", to, catching_up)]),
+            }
         }
         CapacityFact::Saturated { resource, others } => {
             let user = |ResourceUser { kind, from, to, rate: used }: &ResourceUser| {

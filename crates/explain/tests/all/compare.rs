@@ -12,29 +12,30 @@ const NO_HARM: &str = "No record is lost or stored twice.";
 
 thread_local!(static CATALOG: Catalog = Catalog::english());
 
-fn say(message: &Message) -> String {
+fn english(message: &Message) -> String {
     CATALOG.with(|catalog| catalog.format(message))
 }
 
 fn report(text: &str, change: &str) -> WhatIfReport {
     let result = what_if(text, change);
-    result.report.unwrap_or_else(|| panic!("{change}: {}", say(&result.problem.unwrap())))
+    result.report.unwrap_or_else(|| panic!("{change}: {}", english(&result.problem.unwrap())))
 }
 
 fn problem(text: &str, change: &str) -> String {
-    say(&what_if(text, change).problem.expect("there is a problem"))
+    english(&what_if(text, change).problem.expect("there is a problem"))
 }
 
 fn outcomes(report: &WhatIfReport) -> [String; 2] {
-    [0, 1].map(|side| say(&report.sides[side].outcome))
+    [0, 1].map(|side| english(&report.sides[side].outcome))
 }
 
 fn notes(report: &WhatIfReport) -> Vec<String> {
-    report.notes.iter().map(say).collect()
+    report.notes.iter().map(english).collect()
 }
 
 fn fact(report: &WhatIfReport, label: &str) -> [String; 2] {
-    [0, 1].map(|side| say(&report.sides[side].facts.iter().find(|(name, _)| say(name) == label).expect(label).1))
+    [0, 1]
+        .map(|side| english(&report.sides[side].facts.iter().find(|(name, _)| english(name) == label).expect(label).1))
 }
 
 fn shipped(name: &str) -> &'static str {
@@ -75,8 +76,8 @@ produce t warm from=app\nrun 1s\nbegin\nhold b1>b2:fetch\nhold b1>b3:fetch\nrun 
 produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
     let lost = "Record D is lost, although its send succeeded.";
     let report = check(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
-    assert_eq!(say(&report.headline), "The same acts. One change decides what is lost.");
-    assert_eq!([0, 1].map(|side| say(&report.sides[side].label)), ["acks=1", "acks=all"]);
+    assert_eq!(english(&report.headline), "The same acts. One change decides what is lost.");
+    assert_eq!([0, 1].map(|side| english(&report.sides[side].label)), ["acks=1", "acks=all"]);
     // linger.ms is 5 ms; the new leader is named when the session of 9 s has ended.
     assert!((1_005_000..1_007_000).contains(&report.difference_time.unwrap()));
     let [at_once, later] = fact(&report, "First difference");
@@ -131,7 +132,7 @@ fn without_a_rule_its_invariant_breaks() {
     let changes = ["duplicates-are-recognised=on", "duplicates-are-recognised=off"];
     let broken = format!("{TWICE} The invariant I-23 was violated.");
     let report = check(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
-    assert!(say(&report.summary).ends_with("is not Kafka."));
+    assert!(english(&report.summary).ends_with("is not Kafka."));
 }
 
 #[test]
@@ -143,19 +144,19 @@ kafka-configs.sh --alter --topic t --add-config min.insync.replicas=1
 kafka-reassign-partitions.sh --execute --reassignment-json-file '{\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[3,2]}]}'
 run 5s";
     let acks = report(story, "acks=all");
-    assert_eq!([0, 1].map(|side| say(&acks.sides[side].label)), ["acks=0, 1 and all", "acks=all"]);
+    assert_eq!([0, 1].map(|side| english(&acks.sides[side].label)), ["acks=0, 1 and all", "acks=all"]);
     assert_eq!(notes(&acks), [""; 0]);
     let mut second = SessionView::open(&acks.sides[1].story).unwrap();
     second.seek(u64::MAX);
     assert_eq!(Vec::from_iter(second.ledger(9).rows.into_iter().map(|row| row.acks)), ["all"; 4]);
 
     let min_isr = report(story, "min.insync.replicas=2");
-    assert_eq!(say(&min_isr.sides[1].label), "min.insync.replicas=2");
+    assert_eq!(english(&min_isr.sides[1].label), "min.insync.replicas=2");
     assert_eq!(
         notes(&min_isr)[0],
         "“config topic t min.insync.replicas=3” is played as “config topic t min.insync.replicas=2”."
     );
-    assert_eq!(say(&report(story, "copies=1").sides[1].label), "1 copy");
+    assert_eq!(english(&report(story, "copies=1").sides[1].label), "1 copy");
 }
 
 #[test]
@@ -228,7 +229,7 @@ produce t D\nrun 2s";
     let crash = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nsettle\nbegin\ncrash b1\nrun 12s";
     assert_eq!(report(crash, "enable.idempotence=false").difference_time, None);
     let report = report(story, "copies=2");
-    assert_eq!(say(&report.headline), "The same outcome, but one producer waits longer.");
+    assert_eq!(english(&report.headline), "The same outcome, but one producer waits longer.");
     let [slow, quick] = fact(&report, "First difference");
     assert!(slow.contains(" ms later: ") && slow.ends_with(&quick), "{slow} / {quick}");
 }
@@ -285,13 +286,13 @@ fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
             let result = what_if(story.text, &change);
             let Some(report) = result.report else {
                 assert_eq!(result.problem.as_ref().unwrap().id, "compare-impossible", "{} {change}", story.name);
-                println!("{} {change}: {}", story.name, say(&result.problem.unwrap()));
+                println!("{} {change}: {}", story.name, english(&result.problem.unwrap()));
                 continue;
             };
             let is_claim = |line: &str| ["say ", "expect ", "show ", "ask "].iter().any(|word| line.starts_with(word));
             assert!(!report.sides[1].story.lines().any(is_claim), "{} {change}", story.name);
-            let facts = report.sides.iter().flat_map(|side| &side.facts).map(|(_, value)| say(value));
-            let words = [say(&report.headline), say(&report.summary)].into_iter().chain(outcomes(&report));
+            let facts = report.sides.iter().flat_map(|side| &side.facts).map(|(_, value)| english(value));
+            let words = [english(&report.headline), english(&report.summary)].into_iter().chain(outcomes(&report));
             let words = Vec::from_iter(words.chain(facts).chain(notes(&report)));
             println!("{} {change}: {}", story.name, words.join(" | "));
         }

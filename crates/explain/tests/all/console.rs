@@ -1,3 +1,5 @@
+//! The meanings of the fields in a tool's output.
+
 use explain::Catalog;
 use explain::console::{describe, spans};
 

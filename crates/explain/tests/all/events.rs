@@ -1,3 +1,5 @@
+//! The English sentences of the event log.
+
 use explain::event::{log, message};
 use explain::{Catalog, Subject};
 use view::event::{Event, OutOfSyncView, TimedEvent};

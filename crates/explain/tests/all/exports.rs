@@ -1,3 +1,5 @@
+//! The text export and the sequence diagram.
+
 use explain::{Catalog, export};
 use view::session_view::{SessionView, story_text};
 

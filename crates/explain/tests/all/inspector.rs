@@ -1,3 +1,5 @@
+//! The inspector's notes and questions, and that every protocol field, timer and metric has a description.
+
 use explain::inspector::{Selection, inspect};
 use explain::{Catalog, Message, ToArg};
 use view::session_view::SessionView;

@@ -1,3 +1,5 @@
+//! The English sentences of the ledger: its totals, a record's history, and causes of loss.
+
 use explain::Catalog;
 use explain::ledger::{explain, summary};
 use explain::loss::{cause, remedies};
@@ -48,7 +50,7 @@ fn a_committed_record_is_in_the_page_cache_of_every_replica() {
 
 #[test]
 fn the_totals_say_how_many_lost_records_were_acknowledged() {
-    let say = |lost, lost_though_promised| {
+    let english = |lost, lost_though_promised| {
         Catalog::english().format(&summary(&LedgerCounts {
             sent: 3 + lost,
             committed: 3,
@@ -57,18 +59,18 @@ fn the_totals_say_how_many_lost_records_were_acknowledged() {
             ..Default::default()
         }))
     };
-    assert_eq!(say(0, 0), "3 records: 3 committed");
-    assert_eq!(say(2, 2), "5 records: 3 committed, 2 lost");
-    assert_eq!(say(2, 1), "5 records: 3 committed, 2 lost, 1 of them acknowledged");
-    assert_eq!(say(1, 0), "4 records: 3 committed, 1 lost, none of them acknowledged");
+    assert_eq!(english(0, 0), "3 records: 3 committed");
+    assert_eq!(english(2, 2), "5 records: 3 committed, 2 lost");
+    assert_eq!(english(2, 1), "5 records: 3 committed, 2 lost, 1 of them acknowledged");
+    assert_eq!(english(1, 0), "4 records: 3 committed, 1 lost, none of them acknowledged");
 }
 
 #[test]
 fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
-    let say = |loss| Catalog::english().format(&cause(&loss));
-    assert_eq!(say(LossCause::DiskLost { brokers: vec![1], leader: None, epoch: None }), "Broker 1 lost its disk.");
+    let english = |loss| Catalog::english().format(&cause(&loss));
+    assert_eq!(english(LossCause::DiskLost { brokers: vec![1], leader: None, epoch: None }), "Broker 1 lost its disk.");
     assert_eq!(
-        say(LossCause::Unflushed { brokers: vec![1, 2, 3], leader: Some(1), epoch: Some(2) }),
+        english(LossCause::Unflushed { brokers: vec![1, 2, 3], leader: Some(1), epoch: Some(2) }),
         "Brokers 1, 2 and 3 lost power while it was in the page cache only. Then broker 1 was elected in epoch 2, without it."
     );
 }

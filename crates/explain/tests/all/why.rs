@@ -1,10 +1,12 @@
+//! The English sentences and headings of answers to "why?".
+
 use explain::Catalog;
 use explain::why::{answer, ask};
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session_view::SessionView;
 use view::why::{Because, Question, ReplicaPosition};
 
-fn say(because: Because) -> String {
+fn english(because: Because) -> String {
     Catalog::english().format(&answer(&Question::Quorum, &[because.into()]).chain[0].message)
 }
 
@@ -27,7 +29,7 @@ fn the_heading_fits_the_answer() {
 fn a_position_that_the_leader_does_not_know_is_not_a_number() {
     let counted =
         [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| ReplicaPosition { broker, log_end_offset }).into();
-    let said = say(Because::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
+    let said = english(Because::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
     assert!(said.ends_with("among those it counts (1, 2, 3): 45, 45, not known."), "{said}");
 }
 
@@ -35,21 +37,21 @@ fn a_position_that_the_leader_does_not_know_is_not_a_number() {
 fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
     let cause = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(
-        say(Because::Lost { cause, committed: false, ago: 1_000_000 }),
+        english(Because::Lost { cause, committed: false, ago: 1_000_000 }),
         "Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it. That was 1 s ago."
     );
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
-        say(Because::KeptWith { ways, promised: true })
+        english(Because::KeptWith { ways, promised: true })
             .starts_with("This would have changed it: acks=all – the producer")
     );
-    assert!(say(Because::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
+    assert!(english(Because::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
 }
 
 #[test]
 fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
     let leaves = |to, under_min_isr| {
-        say(Because::WillLeaveIsr {
+        english(Because::WillLeaveIsr {
             broker: 3,
             partition: "t-0".into(),
             lag_ends_in: 0,

@@ -167,6 +167,10 @@ impl WhyContext<'_> {
         let Some((broker, _)) = self.broker(id) else {
             return self.process_obstacle(node).map(one).unwrap_or_default();
         };
+        // It applies its first metadata only after its logs are recovered.
+        if let Some(recovery) = self.recovery(id) {
+            return one(recovery);
+        }
         let metadata_offset = broker.metadata.image.end_offset;
         if metadata_offset >= self.image.end_offset && broker.metadata.published {
             return one(Because::MetadataUpToDate { broker: id.0, metadata_offset });

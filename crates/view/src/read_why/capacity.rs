@@ -3,10 +3,11 @@
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::why::DeletionCause;
 use replication::broker::quota::Side;
-use replication::message::Connection;
+use replication::message::{Body, Connection, Envelope, Response};
 use simulation::act::Direction;
 use simulation::bandwidth::{Resource, TransferStatus};
 use simulation::history::History;
+use simulation::network::Content;
 use simulation::observe::{Change, MomentKind};
 
 use super::follower::fetch_connection;
@@ -130,8 +131,21 @@ impl WhyContext<'_> {
             bytes_left: status.bytes_left,
             rate: status.rate,
             ends_in: time_left.0 as i64,
+            catching_up: self.catch_up_partitions(&status).unwrap_or_default(),
         };
         Some([fact(transfer), self.bottleneck(bottleneck, connection, None)].concat())
+    }
+
+    /// The partitions for which a Fetch response has records, and whose ISR its receiver is not in.
+    fn catch_up_partitions(self, status: &TransferStatus) -> Option<Vec<String>> {
+        let (network, follower) = (&self.cluster.network, status.to.broker()?);
+        let packet = network.link(network.find(status.connection)?).lane(status.direction).packets.front()?;
+        let Content::Message(Envelope { body: Body::Response(Response::Fetch(fetch)), .. }) = &packet.content else {
+            return None;
+        };
+        let with_records = fetch.partitions.iter().filter(|it| !it.records.is_empty()).map(|it| it.partition);
+        let is_out = |id: &TopicPartition| self.image.partitions.get(id).is_some_and(|it| !it.isr.contains(&follower));
+        Some(with_records.filter(is_out).map(|id| self.partition_name(id)).collect())
     }
 
     /// A limit, with who else uses it besides the `own` connection (for a throttle: besides its `partition`).

@@ -46,6 +46,7 @@ use crate::name;
 use crate::read_board::{as_broker, hosted_partition, process_state};
 use crate::why::{Because, Branch, Cause, ElectionReason, Question};
 
+/// Facts in order, each explaining the one before it.
 type Chain = Vec<Cause>;
 
 /// The chain of causes at the history's current position. Empty if the question's subject does not exist.

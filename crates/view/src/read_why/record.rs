@@ -95,7 +95,7 @@ impl<'a> WhyContext<'a> {
         let batch = batch.as_deref();
         let producer = producer.to_string();
         let acks = batch.and_then(|batch| batch.acks);
-        let Some(told) = batch.and_then(|batch| batch.result) else {
+        let Some(result) = batch.and_then(|batch| batch.result) else {
             // A record that is in no batch yet gets the producer's configured acks.
             let acks = ledger::acks(ledger.world, id.producer, batch);
             let mut chain = one(Because::NotToldYet {
@@ -106,9 +106,9 @@ impl<'a> WhyContext<'a> {
             chain.extend(self.pending_result(id)?);
             return Some(chain);
         };
-        let after = told.at.since(record.sent_at).0 as i64;
+        let after = result.at.since(record.sent_at).0 as i64;
         let partition = batch.and_then(|batch| batch.partition).map(|id| self.partition_name(id));
-        Some(match told.outcome {
+        Some(match result.outcome {
             Outcome::Acknowledged { base_offset } => {
                 let first = batch.map_or(id.n, |batch| batch.first.n);
                 one(Because::Acknowledged {

@@ -7,10 +7,12 @@ use replication::base::time::{Micros, SimTime};
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, ClientKind, Links, Operation};
+use simulation::bandwidth::Device;
 use simulation::history::History;
 use simulation::workload::{TOPIC, Workload, WorkloadConfig};
 
 use super::{LookupCache, why};
+use crate::capacity_fact::CapacityFact;
 use crate::read_board::board;
 use crate::time::Clock;
 use crate::viewport::Viewport;
@@ -70,6 +72,9 @@ fn is_root(because: &Because) -> bool {
             because,
             NotElectedReason::NotRegistered | NotElectedReason::Fenced | NotElectedReason::ShuttingDown
         ),
+        Capacity { fact } => {
+            !matches!(fact, CapacityFact::Backlog { .. } | CapacityFact::Transfer { .. } | CapacityFact::Moving { .. })
+        }
         _ => false,
     }
 }
@@ -103,6 +108,8 @@ impl Dice {
 
 pub(super) const BROKERS: i32 = 4;
 const PARTITIONS: i32 = 3;
+/// The runs from this seed on have large records, limited bandwidth, and one small disk.
+pub(super) const FIRST_LIMITED_SEED: u64 = 21;
 /// Producers with acks=all, 1 and 0, and an idempotent one.
 const PRODUCERS: [ClientId; 4] = [ClientId(1), ClientId(3), ClientId(4), ClientId(5)];
 
@@ -111,6 +118,8 @@ pub(super) struct Run {
     pub(super) history: History,
     dice: Dice,
     sent: [u32; 4],
+    /// The size of each value, if the run has limits.
+    size: Option<u32>,
 }
 
 impl Run {
@@ -131,7 +140,18 @@ impl Run {
             let config = ProducerConfig { acks, enable_idempotence, ..ProducerConfig::default() };
             workload.operate(Operation::AddClient { name: name.into(), kind: ClientKind::Producer(config) });
         }
-        Run { history: workload.history, dice: Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1), sent: [0; 4] }
+        let size = (seed >= FIRST_LIMITED_SEED).then_some(100_000);
+        if size.is_some() {
+            for (id, device) in [(1, None), (2, Some(Device::Disk)), (3, Some(Device::Network))] {
+                workload.operate(Operation::Bandwidth {
+                    broker: BrokerId(id),
+                    device,
+                    rate: Some(150_000 * id as u64),
+                });
+            }
+            workload.operate(Operation::Capacity { broker: BrokerId(2), bytes: Some(2_000_000) });
+        }
+        Run { size, history: workload.history, dice: Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1), sent: [0; 4] }
     }
 
     fn operate(&mut self, operation: Operation) {
@@ -145,9 +165,11 @@ impl Run {
         let producer = PRODUCERS[place];
         let first = self.sent[place];
         self.sent[place] += count;
+        let plain = || Payload::new(None, Some("v"));
+        let payload = self.size.map_or_else(plain, |size| plain().with_value_size(size));
         let record = |n| RecordToSend {
             id: RecordId { producer, n },
-            payload: Payload::new(None, Some("v")).into(),
+            payload: payload.clone().into(),
             partition: Some(partition),
         };
         let records = (first..first + count).map(record).collect();
@@ -217,11 +239,14 @@ impl Run {
         for partition in &board.partitions {
             let name = || partition.name.clone();
             questions.push(Question::Leadership { partition: name() });
+            questions.push(Question::Reassignment { partition: name() });
+            questions.push(Question::Retention { partition: name() });
             questions.push(Question::HighWatermark { partition: name(), broker: None });
             for broker in 1..=BROKERS {
                 questions.push(Question::Membership { partition: name(), broker });
             }
             for replica in &partition.replicas {
+                questions.push(Question::Backlog { partition: name(), broker: replica.broker });
                 let broker = Some(replica.broker);
                 questions.push(Question::HighWatermark { partition: name(), broker });
             }
@@ -257,9 +282,9 @@ impl Run {
     }
 }
 
-/// The final states of twenty runs.
+/// The final state of each run.
 fn states() -> impl Iterator<Item = Run> {
-    (1..=20).map(|seed| {
+    (1..FIRST_LIMITED_SEED + 4).map(|seed| {
         let mut run = Run::start(seed);
         run.run_turns(20 + (seed as u32 * 7) % 60);
         run
@@ -271,8 +296,9 @@ fn everything_that_can_be_asked_in_a_random_state_has_an_answer_that_ends_in_a_r
     let mut asked = 0;
     let mut unanswered = Vec::new();
     for (seed, mut run) in (1..).zip(states()) {
+        let mut cache = LookupCache::default();
         for question in run.questions() {
-            let chain = why(&mut run.history, &mut LookupCache::default(), &question);
+            let chain = why(&mut run.history, &mut cache, &question);
             asked += 1;
             if !ends_in_roots(&chain) {
                 unanswered.push(format!("{seed} {question:?}: {}", chain_text(&chain)));

@@ -167,6 +167,18 @@ fn a_slow_produce_is_traced_to_the_network_that_it_shares_with_a_move() {
     assert_eq!((bandwidth.network_out.unwrap().replication, bandwidth.disk), (MB, None));
 }
 
+/// Broker 2 follows `t-0` and copies `v-0`, both from broker 1, in the same fetches.
+#[test]
+fn a_slow_produce_is_traced_to_a_backlog_in_the_same_fetch() {
+    let lines = "topic v assignment=1\nproduce v value=v size=500KB count=10\nrun 1s\nbandwidth b1 1MB/s only=network\n\
+        reassign v-0 replicas=1,2\nrun 2s\nproduce t small\nrun 3s";
+    let facts = why_at(&mut with_log(1, lines), 3_500_000, Question::Producer { node: "producer".into() });
+    assert!(
+        matches!(&facts[..], [CapacityFact::Transfer { catching_up, .. }, _] if catching_up == &["v-0"]),
+        "{facts:?}"
+    );
+}
+
 #[test]
 fn a_large_message_travels_until_its_last_byte_has_arrived() {
     let mut session =

@@ -105,7 +105,7 @@ impl Checker<'_> {
             let partitions = words(message, "partitions");
             let mut partitions = partitions.iter().map(Some).chain(partitions.is_empty().then_some(None));
             let happened_in = |partition: Option<&String>| {
-                self.facts.iter().any(|fact| tells(message, fact) && fact.partition.as_ref() == partition)
+                self.facts.iter().any(|fact| reports(message, fact) && fact.partition.as_ref() == partition)
             };
             if !partitions.all(happened_in) {
                 problems.push(format!("did not happen: {message:?}"));
@@ -114,7 +114,7 @@ impl Checker<'_> {
         for fact in &self.facts {
             let names =
                 |message: &Message| fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it));
-            if !told.iter().any(|message| tells(message, fact) && names(message)) && !self.is_unused(fact) {
+            if !told.iter().any(|message| reports(message, fact) && names(message)) && !self.is_unused(fact) {
                 problems.push(format!("untold: {fact:?}"));
             }
         }
@@ -170,7 +170,7 @@ impl Checker<'_> {
             return Some("the headline does not tell of the leader".into());
         }
         let has_lagged = self
-            .here("left-isr")
+            .facts_in_partition("left-isr")
             .any(|fact| fact.reasons == ["lagged"] && !self.is_in_isr(fact.node.as_ref().unwrap()));
         let is_told = self.narration.text.iter().any(|message| short_id(message) == "lagged");
         (has_lagged && matches!(ids[0], "safe" | "left-isr") && !is_told)
@@ -185,7 +185,7 @@ impl Checker<'_> {
     }
 
     /// The facts of a kind in the caption's partition.
-    fn here(&self, kind: &'static str) -> impl Iterator<Item = &&Fact> {
+    fn facts_in_partition(&self, kind: &'static str) -> impl Iterator<Item = &&Fact> {
         self.facts.iter().filter(move |fact| fact.kind == kind && fact.partition == self.narration.partition)
     }
 
@@ -235,9 +235,11 @@ impl Checker<'_> {
         let brokers = Vec::from_iter(words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
         let (id, record) = (|| Some(self.partition()?.0), || Some(self.partition()?.1));
         let leader = || record()?.leader;
-        let happened = |kind, broker: BrokerId| self.here(kind).any(|fact| fact.node == Some(broker.to_string()));
-        let elected_as =
-            |reason: &str| self.here("elected").last().is_some_and(|fact| fact.reasons.iter().any(|it| it == reason));
+        let happened =
+            |kind, broker: BrokerId| self.facts_in_partition(kind).any(|fact| fact.node == Some(broker.to_string()));
+        let elected_as = |reason: &str| {
+            self.facts_in_partition("elected").last().is_some_and(|fact| fact.reasons.iter().any(|it| it == reason))
+        };
         let is_controller_running = cluster.controllers().any(|id| {
             let slot = cluster.slot(NodeId::Controller(id)).unwrap();
             slot.node().is_some()
@@ -298,14 +300,14 @@ impl Checker<'_> {
             "counts-on" => brokers.iter().all(|it| self.is_down(*it)) && self.row()?.fate == Fate::Uncommitted,
             "left-isr" => brokers.iter().all(|it| happened("left-isr", *it) && !self.is_in_isr(&it.to_string())),
             "lagged" => brokers.iter().all(|broker| {
-                self.here("left-isr")
+                self.facts_in_partition("left-isr")
                     .any(|it| it.node == Some(broker.to_string()) && it.reasons.contains(&"lagged".into()))
             }),
             "joined-isr" => brokers.iter().all(|it| happened("joined-isr", *it) && self.is_in_isr(&it.to_string())),
             "all-in-sync" => record()?.isr.len() == record()?.replicas.len(),
             "any-could-lead" => record()?.isr.iter().all(|it| !self.is_down(*it)),
             "keeps-leading" | "catches-up" => {
-                number(message, "leader")? == i64::from(leader()?.0) && self.here("elected").count() == 0
+                number(message, "leader")? == i64::from(leader()?.0) && self.facts_in_partition("elected").count() == 0
             }
             "back" => is_back()?,
             "back-as-follower" => is_back()? && leader() != broker() && !record()?.isr.contains(&broker()?),
@@ -329,8 +331,10 @@ impl Checker<'_> {
 
     /// "What only it had": the first record that it cut was never on another broker.
     fn is_alone_if_said(&self, message: &Message, broker: BrokerId) -> bool {
-        let first =
-            self.here("truncated").find(|fact| fact.node == Some(broker.to_string())).and_then(|fact| fact.offsets);
+        let first = self
+            .facts_in_partition("truncated")
+            .find(|fact| fact.node == Some(broker.to_string()))
+            .and_then(|fact| fact.offsets);
         let mut cut = self.ledger.rows.iter().filter(|row| {
             row.partition == self.narration.partition
                 && row.places.len() == 1
@@ -339,7 +343,7 @@ impl Checker<'_> {
         });
         word(message, "alone").as_deref() == Some("false")
             || cut.clone().count() == 0
-            || cut.any(|row| had_it(row) == [broker.0].into())
+            || cut.any(|row| past_and_present_holders(row) == [broker.0].into())
     }
 
     /// The ledger's row of the user's record.
@@ -377,9 +381,9 @@ impl Checker<'_> {
             let (broker, replica) = cluster.acting_leader(self.partition()?.0)?;
             Some(self.copies()?.iter().any(|(holder, at)| *holder == broker && *at < replica.high_watermark.0))
         };
-        let is_told_success =
+        let has_succeeded =
             || Some(matches!(told()?, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. }));
-        let is_untold = || Some(*told()? == ProducerResult::Nothing);
+        let has_no_result = || Some(*told()? == ProducerResult::Nothing);
         let is_named = || Some(self.row()?.name == word(message, "name")?);
         let at_leader = || Some(self.copies()?.iter().filter(|(broker, _)| Some(*broker) == leader()).count());
         let is_idempotent = || match &cluster.slot(self.process(&self.row()?.producer)?)?.config.process {
@@ -411,19 +415,19 @@ impl Checker<'_> {
                     && !holders()?.is_empty()
             }
             "no-leader-for-record" => self.partition()?.1.leader.is_none_or(|leader| self.is_down(leader)),
-            "refused" => refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && is_untold()?,
+            "refused" => refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && has_no_result()?,
             "turned-away" => refused(None),
             "send-failed" => matches!(told()?, ProducerResult::Failed { .. }),
             "gave-up" => matches!(told()?, ProducerResult::TimedOut { .. }),
-            "keeps-trying" => is_untold()?,
-            "still-has-it" => is_untold()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
+            "keeps-trying" => has_no_result()?,
+            "still-has-it" => has_no_result()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             "waits-for" => self.row()?.places.iter().all(|place| !place.holds),
-            "waits-for-followers" => is_untold()? && self.row()?.acks == "all",
-            "answers-at-once" => is_untold()? && self.row()?.acks == "1",
-            "sent-once" => is_told_success()?,
+            "waits-for-followers" => has_no_result()? && self.row()?.acks == "all",
+            "answers-at-once" => has_no_result()? && self.row()?.acks == "1",
+            "sent-once" => has_succeeded()?,
             "duplicate" => at_leader()? as i64 == number(message, "count")? && is_named()?,
             "duplicate-why" => self.row()?.attempts > 1 && !is_idempotent()?,
-            "resent" => is_committed()? && is_untold()? && is_named()?,
+            "resent" => is_committed()? && has_no_result()? && is_named()?,
             "answer-gets-lost" => {
                 let producer = self.process(&self.row()?.producer)?;
                 cluster.network.conditions().iter().any(|(path, it)| it.lose && path.to == producer)
@@ -431,7 +435,7 @@ impl Checker<'_> {
             "resent-why" => self.row()?.attempts > 1,
             "written-once" => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
             "written-once-why" => is_idempotent()?,
-            "at-risk" | "done-without-copy" => is_told_success()? && holders()? == [leader()?].into(),
+            "at-risk" | "done-without-copy" => has_succeeded()? && holders()? == [leader()?].into(),
             "leader-obstacle" | "follower-obstacle" => {
                 let broker = BrokerId(number(message, "broker")? as i32);
                 let (node, slot) = (NodeId::Broker(broker), cluster.slot(NodeId::Broker(broker))?);
@@ -472,7 +476,9 @@ impl Checker<'_> {
         Some(Verdict::Is(match short_id(message) {
             "record-lost" => here.len() == 1 && Some(&here[0].name) == word(message, "name").as_ref(),
             "records-lost" => here.len() as i64 == number(message, "records")?,
-            "only-it-had" => here.iter().any(|row| had_it(row) == [number(message, "broker").unwrap() as i32].into()),
+            "only-it-had" => here
+                .iter()
+                .any(|row| past_and_present_holders(row) == [number(message, "broker").unwrap() as i32].into()),
             "never-finds-out" => here.iter().any(|row| {
                 Some(&row.acks) == word(message, "acks").as_ref()
                     && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
@@ -599,7 +605,7 @@ impl Checker<'_> {
             let topic = image.topic_ids.get(&*word(message, "topic")?)?;
             Some(image.partitions.keys().filter(|id| id.topic == *topic).count() as i64)
         };
-        let is_so = match short_id(message) {
+        let is_true = match short_id(message) {
             "moved" => {
                 let record = self.cluster().registration(self.id_of(&word(message, "name")?)?)?;
                 Vec::from_iter(record.replicas.iter().map(|id| id.0.to_string())) == words(message, "brokers")
@@ -611,7 +617,7 @@ impl Checker<'_> {
             _ => true,
         };
         Some(Verdict::Is(
-            (commands.is_empty() || commands.contains(&self.command)) && is_named && is_so && !self.is_unanswered,
+            (commands.is_empty() || commands.contains(&self.command)) && is_named && is_true && !self.is_unanswered,
         ))
     }
 }
@@ -623,7 +629,7 @@ pub enum Verdict {
 }
 
 /// Whether a sentence of the list of changes tells this fact, in whichever partition.
-fn tells(message: &Message, fact: &Fact) -> bool {
+fn reports(message: &Message, fact: &Fact) -> bool {
     let reason = word(message, "why").or_else(|| word(message, "error"));
     short_id(message).strip_prefix("change-") == Some(fact.kind)
         && word(message, "node") == fact.node
@@ -633,7 +639,7 @@ fn tells(message: &Message, fact: &Fact) -> bool {
 }
 
 /// The brokers that have or had a record.
-fn had_it(row: &LedgerRow) -> BTreeSet<i32> {
+fn past_and_present_holders(row: &LedgerRow) -> BTreeSet<i32> {
     let holders = row.copies.iter().filter(|copy| copy.offset.is_some()).map(|copy| copy.broker);
     holders.chain(row.removed.iter().map(|removed| removed.broker)).collect()
 }

@@ -1,4 +1,5 @@
-//! The first minutes of free play, and cases that were once told wrongly. Leaders, ISRs and times are Kafka's defaults.
+//! The narration and suggestions of the first minutes of free play, and regression tests of single sentences. Leaders,
+//! ISRs and times follow from Kafka's defaults.
 
 use explain::narration::{Action, Audience, Narration, Suggestion, narrate, suggest};
 use view::session_view::SessionView;
@@ -7,6 +8,7 @@ use super::{ENGLISH, english, narration_at};
 
 const FREE_PLAY: &str = include_str!("../../../../../web/src/model/free_play.story");
 
+/// Plays free play as a user would. A caption is written as `headline | text`.
 struct User {
     view: SessionView,
     position: u64,
@@ -20,8 +22,8 @@ impl User {
         User { position: view.session().begin().position, view, captions: Vec::new() }
     }
 
-    /// Acts, and watches for so many seconds or until playback pauses.
-    fn does(&mut self, line: &str, seconds: u64) -> &mut User {
+    /// Runs story lines, then collects the captions for `seconds` of model time, or until playback would pause.
+    fn acts(&mut self, line: &str, seconds: u64) -> &mut User {
         let from = self.view.act(self.position, line).unwrap().position;
         let to = self.view.run_on(seconds * 1_000_000).end.position;
         self.captions.clear();
@@ -51,24 +53,26 @@ impl User {
         self.narration().urgent.or_else(|| suggest(&mut self.view)).expect("something is suggested")
     }
 
-    fn follows(&mut self, words: &str, seconds: u64) -> &mut User {
+    /// Checks the words of the current suggestion, and runs it like `acts`.
+    fn takes_suggestion(&mut self, words: &str, seconds: u64) -> &mut User {
         let suggestion = self.suggestion();
         assert_eq!(ENGLISH.format(&suggestion.words), words);
         match suggestion.action {
-            Action::Line { line } => self.does(&line, seconds),
-            Action::Send { acks: "1", .. } => self.does("produce orders value=v from=producer-acks-1", seconds),
-            _ => self.does("produce orders value=v", seconds),
+            Action::Line { line } => self.acts(&line, seconds),
+            Action::Send { acks: "1", .. } => self.acts("produce orders value=v from=producer-acks-1", seconds),
+            _ => self.acts("produce orders value=v", seconds),
         }
     }
 
     #[track_caller]
-    fn saw(&mut self, captions: &[&str]) -> &mut User {
+    fn assert_captions(&mut self, captions: &[&str]) -> &mut User {
         assert_eq!(self.captions, captions);
         self
     }
 
+    /// Checks how the last caption begins.
     #[track_caller]
-    fn ends_with(&mut self, start: &str) -> &mut User {
+    fn assert_last_caption(&mut self, start: &str) -> &mut User {
         assert!(self.captions.last().unwrap().starts_with(start), "{:#?}", self.captions);
         self
     }
@@ -81,61 +85,62 @@ const CRASHED_LEADER: &str = "You crashed the leader. No new one is named yet. |
 fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     let mut user = User::new();
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
-    user.does("produce orders value=v", 3).saw(&[
+    user.acts("produce orders value=v", 3).assert_captions(&[
         "Your record is on its way to the leader. | With acks=all the producer waits for every copy in sync.",
         "Only broker 1 has record D. | With acks=all the producer waits until the followers have fetched it.",
         "Brokers 1 and 2 have record D. | A follower tells the leader that it has a record by fetching the next one.",
         "Brokers 1, 2 and 3 have record D. | A follower tells the leader that it has a record by fetching the next one.",
         "Record D is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
     ]);
-    user.follows("crash the leader", 12).saw(&[
+    user.takes_suggestion("crash the leader", 12).assert_captions(&[
         CRASHED_LEADER,
         "Broker 2 leads now. | Followers, producers and consumers turn to it.",
         "Broker 2 leads now. | It has every record that was safe, so nothing is lost. Followers and clients turn to it.",
     ]);
-    user.follows("start broker 1 again", 5).saw(&[
+    user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
         "Broker 1 is back. | It registers with the controller, once its old session has ended.",
         "Broker 1 is back, as a follower. | Broker 2 leads. A copy counts as in sync once its fetch shows that it has caught up.",
         "Broker 1 is in sync again. | Broker 2 keeps leading.",
     ]);
-    user.follows("risk a record with acks=1", 5).ends_with(
+    user.takes_suggestion("risk a record with acks=1", 5).assert_last_caption(
         "Only broker 2 has record E. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
     );
-    user.follows("crash the leader now", 12).ends_with(
+    user.takes_suggestion("crash the leader now", 12).assert_last_caption(
         "Broker 1 leads now. Record E is lost. | Only broker 2 had it. The producer reported success (acks=1), and never finds out.",
     );
-    user.follows("start broker 2 again", 5)
-        .ends_with("Broker 2 is in sync again. | What only it had is gone for good.");
+    user.takes_suggestion("start broker 2 again", 5)
+        .assert_last_caption("Broker 2 is in sync again. | What only it had is gone for good.");
     assert!(user.captions.iter().any(|caption| caption.starts_with("Broker 2 cuts off what only it had.")));
     assert!(user.changes().contains(&"Broker 2 cut offset 4 off orders-0, to match the leader's log.".into()));
-    user.follows("crash the followers", 12)
-        .ends_with("Brokers 2 and 3 are not in sync any more. | Fewer than 2 copies");
-    user.follows("send with acks=all", 3).ends_with("Refused: too few copies are in sync. | acks=all needs 2");
+    user.takes_suggestion("crash the followers", 12)
+        .assert_last_caption("Brokers 2 and 3 are not in sync any more. | Fewer than 2 copies");
+    user.takes_suggestion("send with acks=all", 3)
+        .assert_last_caption("Refused: too few copies are in sync. | acks=all needs 2");
 }
 
 #[test]
 fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut user = User::new();
-    user.does("crash b1", 12).does("crash b2", 12).does("crash b3", 12).ends_with("Nobody leads.");
+    user.acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12).assert_last_caption("Nobody leads.");
     assert!(user.captions.last().unwrap().contains("drops out of the eligible leader replicas (ELR)"));
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
-    user.follows("start broker 2 and broker 3 again", 5).ends_with("Broker 3 leads now.");
+    user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
 
-    other.does("start b2", 5).ends_with("Broker 2 is back, but may not lead. | It did not stop cleanly");
-    other.follows("start broker 3 again", 5).ends_with("Broker 3 leads now.");
+    other.acts("start b2", 5).assert_last_caption("Broker 2 is back, but may not lead. | It did not stop cleanly");
+    other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
 }
 
 #[test]
 fn each_partition_has_its_own_story() {
     let mut user = User::new();
-    user.does("create-partitions orders 3 assignment=2,3,1/3,1,2", 3)
-        .ends_with("The topic orders has 3 partitions now.");
+    user.acts("create-partitions orders 3 assignment=2,3,1/3,1,2", 3)
+        .assert_last_caption("The topic orders has 3 partitions now.");
     assert!(user.captions.iter().all(|caption| !caption.contains("leads now")), "{:#?}", user.captions);
     assert_eq!(
         user.changes(),
         ["The controller created orders-1, led by broker 2.", "The controller created orders-2, led by broker 3."]
     );
-    user.does("crash b2", 12).ends_with("orders-1: Broker 3 leads now.");
+    user.acts("crash b2", 12).assert_last_caption("orders-1: Broker 3 leads now.");
     assert_eq!(user.captions[0], format!("orders-1: {CRASHED_LEADER}"));
     assert_eq!(user.narration().partition.unwrap(), "orders-1");
     let why = "the controller got no heartbeat from it for a whole session.";
@@ -153,7 +158,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
     for (fault, obstacle) in [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "whose disk is slow")]
     {
         let mut user = User::new();
-        user.does(fault, 0).does("produce orders value=v", 50).ends_with(
+        user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption(
             "Record D is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
         );
         let wait = format!("The leader waits for broker 3, {obstacle}. A follower that has not caught up for 30 s");
@@ -164,73 +169,73 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 #[test]
 fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     let mut user = User::new();
-    assert!(!User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
-    assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
-    user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
-    user.ends_with("Record E is safe.");
+    assert!(!User::new().acts("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
+    assert!(user.acts("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
+    user.takes_suggestion("crash the leader now", 12).acts("produce orders value=v from=producer-acks-1", 3);
+    user.assert_last_caption("Record E is safe.");
 }
 
 #[test]
 fn a_setting_is_told_in_words_with_what_follows_from_it() {
     let mut user = User::new();
-    user.does("config topic orders min.insync.replicas=3", 1)
-        .ends_with("You set min.insync.replicas to 3 for orders. | With fewer");
-    user.does("stop b3", 5).ends_with("Broker 3 is not in sync any more. | Fewer than 3 copies are in sync");
-    user.does("slow b1-b2 by=2s", 1).ends_with("Messages between broker 1 and broker 2 take 2 s longer now.");
-    user.does("elect preferred orders-0", 1).ends_with("The request was refused. | ELECTION_NOT_NEEDED");
+    user.acts("config topic orders min.insync.replicas=3", 1)
+        .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
+    user.acts("stop b3", 5).assert_last_caption("Broker 3 is not in sync any more. | Fewer than 3 copies are in sync");
+    user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 take 2 s longer now.");
+    user.acts("elect preferred orders-0", 1).assert_last_caption("The request was refused. | ELECTION_NOT_NEEDED");
 }
 
 #[test]
 fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
     let mut user = User::new();
-    user.does("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 2", 1);
-    user.ends_with("The topic orders has 2 partitions now.");
+    user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 2", 1);
+    user.assert_last_caption("The topic orders has 2 partitions now.");
 }
 
 #[test]
 fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
     let mut user = User::new();
-    user.does("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5);
+    user.acts("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5);
     for words in ["will be lost on its way", "sends the record again"] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
-    user.ends_with("Record D is in the log twice.");
+    user.assert_last_caption("Record D is in the log twice.");
     User::new()
-        .does("lose b1>producer\nproduce orders value=v", 5)
-        .ends_with("Record D was sent again, and written once.");
+        .acts("lose b1>producer\nproduce orders value=v", 5)
+        .assert_last_caption("Record D was sent again, and written once.");
 }
 
 #[test]
 fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
     let mut user = User::new();
-    user.does("cut b3-b1", 1).does("heal b3-b1\nslow b3-b1 by=180ms", 1);
+    user.acts("cut b3-b1", 1).acts("heal b3-b1\nslow b3-b1 by=180ms", 1);
     assert!(user.captions[0].contains("heal"), "{:#?}", user.captions);
 }
 
 #[test]
 fn a_pattern_is_not_taken_for_the_name_of_a_topic() {
     let mut user = User::new();
-    user.does("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic 'ord.*' --partitions 2", 1);
-    user.ends_with("The topic orders has 2 partitions now.");
+    user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic 'ord.*' --partitions 2", 1);
+    user.assert_last_caption("The topic orders has 2 partitions now.");
 }
 
 #[test]
 fn a_command_of_kafka_that_did_nothing_is_not_told_as_done() {
-    User::new().does("kafka-server-start.sh server-1.properties", 1).ends_with("You ran kafka-server-start");
+    User::new().acts("kafka-server-start.sh server-1.properties", 1).assert_last_caption("You ran kafka-server-start");
 }
 
 #[test]
 fn a_topic_named_none_is_not_taken_for_the_cluster() {
     let mut user = User::new();
-    user.does("topic none assignment=1", 1).does("config topic none min.insync.replicas=1", 1);
-    user.ends_with("You set min.insync.replicas to 1 for none.");
+    user.acts("topic none assignment=1", 1).acts("config topic none min.insync.replicas=1", 1);
+    user.assert_last_caption("You set min.insync.replicas to 1 for none.");
 }
 
 #[test]
 fn neither_retention_nor_a_move_is_told_as_a_loss() {
     let mut user = User::new();
     for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
-        user.does(line, 3);
+        user.acts(line, 3);
         assert!(user.captions.iter().all(|caption| !caption.contains("lost. |")), "{:#?}", user.captions);
         assert_eq!(user.view.ledger(0).counts.lost, 0);
     }
@@ -239,13 +244,13 @@ fn neither_retention_nor_a_move_is_told_as_a_loss() {
 #[test]
 fn the_narration_is_the_same_however_one_got_to_a_position() {
     let mut user = User::new();
-    user.does("produce orders value=v from=producer-acks-1", 3);
+    user.acts("produce orders value=v from=producer-acks-1", 3);
     let before = user.position;
-    let told = user.does("crash b1", 12).narration();
+    let told = user.acts("crash b1", 12).narration();
     let end = user.position;
     user.position = before;
-    user.does("stop b1", 12).position = before;
-    user.does("crash b1", 12);
+    user.acts("stop b1", 12).position = before;
+    user.acts("crash b1", 12);
     user.view.seek(before);
     assert_eq!(narration_at(&mut user.view, end), told);
 }
@@ -254,20 +259,21 @@ fn the_narration_is_the_same_however_one_got_to_a_position() {
 #[test]
 fn a_request_without_an_answer_is_told_as_such_once_its_time_is_up() {
     let mut user = User::new();
-    user.does("pause c1", 0).does("create-partitions orders 2", 61).ends_with("The request got no answer.");
+    user.acts("pause c1", 0).acts("create-partitions orders 2", 61).assert_last_caption("The request got no answer.");
     assert!(!user.captions[0].contains("no answer"), "{:#?}", user.captions);
 }
 
 #[test]
 fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
     let mut user = User::new();
-    user.does("capacity b3 4MB", 0).ends_with("You set the disk space of broker 3 to 4 MB.");
-    user.does("produce orders value=v size=500KB count=20", 15).ends_with("Broker 3 has halted: its disk is full.");
+    user.acts("capacity b3 4MB", 0).assert_last_caption("You set the disk space of broker 3 to 4 MB.");
+    user.acts("produce orders value=v size=500KB count=20", 15)
+        .assert_last_caption("Broker 3 has halted: its disk is full.");
     assert_eq!(user.changes()[0], "Broker 3 halted: its disk was full.");
     assert_ne!(ENGLISH.format(&user.suggestion().words), "start broker 3 again");
-    user.does("capacity b3 100MB\nbandwidth b3 1MB/s only=disk", 0)
-        .ends_with("You limited the disk of broker 3 to 1 MB/s.");
-    user.follows("start broker 3 again", 20).ends_with("Broker 3 is in sync again.");
+    user.acts("capacity b3 100MB\nbandwidth b3 1MB/s only=disk", 0)
+        .assert_last_caption("You limited the disk of broker 3 to 1 MB/s.");
+    user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is in sync again.");
     for words in [
         "Broker 3 is recovering its logs. | It did not stop cleanly, so it scans 3.5 MB at 1 MB/s.",
         "Broker 3 is still copying orders-0, limited by the disk of broker 3 (1 MB/s).",
@@ -278,18 +284,18 @@ fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
 
 #[test]
 fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
-    let story = "cluster brokers=4 racks=a,a,b,b\ntopic orders assignment=1,3/1,2\nbegin";
+    let story = "cluster brokers=4 racks=a,a,b,b controllers=3\ntopic orders assignment=1,3/1,2\nbegin";
     let user = || {
         let view = SessionView::open(story).unwrap();
         User { position: view.session().begin().position, view, captions: Vec::new() }
     };
-    let crashed = user().does("crash rack=a", 1).captions.pop().unwrap();
+    let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
     assert!(crashed.starts_with("orders-0: You crashed rack a. No new leader"), "{crashed}");
     assert!(crashed.contains("1 partition has no replica outside brokers 1 and 2."), "{crashed}");
-    user().does("power-loss rack=b", 0).ends_with("Rack b lost power.");
-    user().does("isolate rack=b", 0).ends_with("You isolated rack b.");
-    user().does("cut rack=a-b3", 0).ends_with("You cut the network between rack a and broker 3.");
-    user().does("split rack=a rack=b,c1", 0).ends_with(
+    user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power.");
+    user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
+    user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
+    user().acts("split rack=a rack=b,c1", 0).assert_last_caption(
         "You split the network: rack a on one side, rack b and controller 1 on the other. | Nothing passes between the two \
          sides. A process that is on neither side reaches both. Brokers 1 and 2 cannot reach controller 1",
     );
@@ -299,6 +305,6 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
 #[test]
 fn a_throttled_move_away_from_a_dead_broker_is_narrated_as_not_started() {
     let mut user = User::new();
-    user.does("crash b3", 12).does("reassign orders-0 replicas=1,2 throttle=1MB/s as=move", 0);
-    user.ends_with("The move did not start. | The tool first sets the throttle on every broker of the move, and got no answer from broker 3.");
+    user.acts("crash b3", 12).acts("reassign orders-0 replicas=1,2 throttle=1MB/s as=move", 0);
+    user.assert_last_caption("The move did not start. | The tool first sets the throttle on every broker of the move, and got no answer from broker 3.");
 }

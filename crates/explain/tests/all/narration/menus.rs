@@ -4,6 +4,7 @@ use simulation::chooser::draw;
 use view::board::{Board, ProcessState};
 use view::command::{ArgKind, ArgListing, CommandListing, commands};
 
+/// Seeded random choices.
 pub struct Dice {
     pub seed: u64,
     thrown: u64,
@@ -14,17 +15,17 @@ impl Dice {
         Dice { seed, thrown: 0 }
     }
 
-    pub fn below(&mut self, count: usize) -> usize {
+    pub fn index_below(&mut self, count: usize) -> usize {
         self.thrown += 1;
         draw(self.seed, &("narration", self.thrown), 0, count as u64 - 1) as usize
     }
 
     pub fn pick<T: Clone>(&mut self, from: &[T]) -> Option<T> {
-        (!from.is_empty()).then(|| from[self.below(from.len())].clone())
+        (!from.is_empty()).then(|| from[self.index_below(from.len())].clone())
     }
 
     pub fn word(&mut self, from: &[&str]) -> String {
-        from[self.below(from.len())].to_string()
+        from[self.index_below(from.len())].to_string()
     }
 }
 
@@ -62,7 +63,7 @@ pub fn random_act(
 ) -> Option<(String, String)> {
     let named = |name: &str| offered.iter().find(|command| command.name == name).cloned();
     let follow_up = FOLLOW_UPS.iter().find(|(earlier, _)| last_line.contains(earlier));
-    let command = match (dice.below(4), follow_up) {
+    let command = match (dice.index_below(4), follow_up) {
         (0 | 2, Some((_, name))) => named(name)?,
         (0 | 1, _) => dice.pick(offered)?,
         _ => named(dice.pick(&FREQUENT)?)?,
@@ -74,7 +75,7 @@ pub fn random_act(
         command.words.iter().filter(|arg| arg.must || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
     {
         words.push(form.value(arg)?);
-        if arg.many && arg.kind == ArgKind::Server && form.dice.below(4) == 0 {
+        if arg.many && arg.kind == ArgKind::Server && form.dice.index_below(4) == 0 {
             words.push(form.value(arg)?);
         }
     }
@@ -85,6 +86,7 @@ pub fn random_act(
     Some((command.name.clone(), words.join(" ")))
 }
 
+/// Chooses values for the arguments of one command.
 struct Form<'a> {
     dice: &'a mut Dice,
     board: &'a Board,
@@ -104,7 +106,11 @@ impl Form<'_> {
         let processes = [&brokers[..], &brokers, &brokers, &brokers, &controllers, &producers, &consumers].concat();
         let words = |all: &[&str]| Vec::from_iter(all.iter().map(ToString::to_string));
         let choices = match (arg.kind, &*arg.name) {
-            _ if self.takes_rack && arg.kind != ArgKind::Text && board.racks.is_some() && self.dice.below(3) == 0 => {
+            _ if self.takes_rack
+                && arg.kind != ArgKind::Text
+                && board.racks.is_some()
+                && self.dice.index_below(3) == 0 =>
+            {
                 board.racks.iter().flatten().map(|rack| rack.target.clone()).collect()
             }
             (ArgKind::Server, _) if matches!(self.command, "start" | "resume") => self.stopped(),
@@ -142,12 +148,13 @@ impl Form<'_> {
             (_, "replicas") => words(&["2,3", "3,1,2", "2,3,4", "1"]),
             (_, "group") => words(&["billing"]),
             (_, "name") if self.command == "topic" => words(&["payments"]),
-            (_, "name") => vec![format!("extra-{}", self.dice.below(100))],
+            (_, "name") => vec![format!("extra-{}", self.dice.index_below(100))],
             _ => panic!("the form of {} has a field {} that this test cannot fill in", self.command, arg.name),
         };
         self.dice.pick(&choices)
     }
 
+    /// The processes that `start` or `resume` can be applied to.
     fn stopped(&self) -> Vec<String> {
         let board = self.board;
         let servers = board.brokers.iter().map(|it| (&it.node, Some(it.state)));
@@ -179,7 +186,7 @@ impl Form<'_> {
             "config producer" => "linger.ms=100".into(),
             "config consumer" => "client.rack=a".into(),
             "groups reset-offsets" => "to=earliest execute=true".into(),
-            "commit" if dice.below(2) == 0 => format!("by={}", consumer?),
+            "commit" if dice.index_below(2) == 0 => format!("by={}", consumer?),
             _ => return None,
         })
     }

@@ -35,6 +35,7 @@ pub struct Fact {
     pub offsets: Option<(i64, i64)>,
 }
 
+/// Collects the changes that the narration must report after one act.
 #[derive(Clone, Default)]
 pub struct Oracle {
     pub facts: Vec<Fact>,
@@ -240,7 +241,7 @@ impl Oracle {
             let known = after.metadata().unwrap().brokers.get(&broker);
             let is_silent =
                 after.quorum.is_some() || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION;
-            holding([
+            true_reasons([
                 ("session-ended", known.is_some_and(|it| it.fenced) && oracle.expired.contains(&broker) && is_silent),
                 ("shuts-down", oracle.told_to_stop.contains(&broker)),
                 ("restarted", has_restarted(broker)),
@@ -256,7 +257,7 @@ impl Oracle {
             if let Some(leader) = new.leader {
                 // A restart can take a broker out of the ISR or the ELR in the step in which it is elected.
                 let has_no_claim = is_unclean || has_restarted(leader);
-                reasons.extend(holding([
+                reasons.extend(true_reasons([
                     ("preferred", new.replicas[0] == leader && old.leader.is_some_and(|it| new.isr.contains(&it))),
                     ("available", old.leader.is_none() && was_eligible(leader)),
                     ("last-known-leader", has_no_claim && old.last_known_elr.contains(&leader)),
@@ -293,6 +294,6 @@ fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {
         .is_some_and(|it| it.lifecycle.state == replication::broker::lifecycle::BrokerState::PendingControlledShutdown)
 }
 
-fn holding<const N: usize>(reasons: [(&str, bool); N]) -> Vec<String> {
+fn true_reasons<const N: usize>(reasons: [(&str, bool); N]) -> Vec<String> {
     reasons.into_iter().filter(|(_, holds)| *holds).map(|(name, _)| name.to_string()).collect()
 }

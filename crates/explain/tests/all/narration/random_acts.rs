@@ -47,8 +47,8 @@ fn story(dice: &mut Dice) -> String {
     let racks = if has_limits { "racks=a,b,c,a log.retention.check.interval.ms=5000" } else { "" };
     let internal = "offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
     let mut lines = vec![
-        format!("cluster brokers={} seed={} {quorum} {internal} {racks}", 3 + dice.below(2).max(has_limits.into()), dice.seed + 1),
-        format!("topic orders assignment={} min.insync.replicas={}", ["1,2,3", "2,3,1", "3,1,2"][..partitions].join("/"), 1 + dice.below(3).min(1)),
+        format!("cluster brokers={} seed={} {quorum} {internal} {racks}", 3 + dice.index_below(2).max(has_limits.into()), dice.seed + 1),
+        format!("topic orders assignment={} min.insync.replicas={}", ["1,2,3", "2,3,1", "3,1,2"][..partitions].join("/"), 1 + dice.index_below(3).min(1)),
         "producer careful\nproducer eager acks=1\nproducer careless acks=0\nconsumer reader\nconsume orders-0 by=reader".into(),
         "produce orders value=v partition=0 from=careful\nproduce orders value=v partition=0 from=eager".into(),
     ];
@@ -65,7 +65,7 @@ fn story(dice: &mut Dice) -> String {
             ));
         }
         lines.push("producer writer transactional.id=writer\nrun 7s".into());
-        lines.extend((dice.below(2) == 0).then(|| "transaction begin writer".into()));
+        lines.extend((dice.index_below(2) == 0).then(|| "transaction begin writer".into()));
     }
     lines.push("run 1s\nslow b1-b2 by=170ms\nslow b1-b3 by=190ms\nslow b2-b3 by=180ms\nrun 1s\nbegin".into());
     lines.join("\n")
@@ -159,6 +159,7 @@ fn the_checks_catch_false_and_missing_sentences() {
 /// Changes a narration before it is checked.
 type Fault = fn(&mut Narration);
 
+/// Does `ACTS` random acts, and checks the narration at sampled positions after each. Returns the first problem.
 fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = story(dice);
@@ -214,12 +215,14 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             if line.contains(' ') && told.contains(&line) {
                 problems.push("it shows the story line".into());
             }
-            let is_tried = dice.below(6) == 0;
+            let is_tried = dice.index_below(6) == 0;
             let suggestion = narration.urgent.clone().or_else(|| (at == end && is_tried).then(|| suggest(view))?);
             if let Some(suggestion) = suggestion.filter(|_| at >= acted) {
                 coverage.suggestions += 1;
-                problems
-                    .extend((!works(view.clone(), at, &suggestion)).then(|| format!("does not work: {suggestion:?}")));
+                problems.extend(
+                    (!keeps_its_promise(view.clone(), at, &suggestion))
+                        .then(|| format!("does not work: {suggestion:?}")),
+                );
             }
             if !problems.is_empty() {
                 let acts =
@@ -251,7 +254,7 @@ fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
 }
 
 /// Follows a suggestion as the page would, and looks for what its words promise.
-fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
+fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
     let before = view.board(position, &Viewport::default());
     let (lost_before, words_id) = (lost(&view), short_id(&suggestion.words));
     let line = match &suggestion.action {

@@ -241,6 +241,7 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
                 && snapshot.cluster.metadata().unwrap().end_offset == *newest
                 && has + behind == (*newest).max(has)
         }
+        Capacity { fact } => return super::capacity::holds(snapshot, fact),
         ProcessIs { node, state } => snapshot.down(node) == Some(*state),
         LinkIs { from, to, state } => snapshot.is_blocked(from, to, *state),
         LinkSlow { from, to, .. } => snapshot.is_blocked(from, to, LinkState::Slow),

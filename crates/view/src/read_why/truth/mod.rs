@@ -4,6 +4,7 @@
 //! The independent reading uses none of the engine's decision functions. It inspects logs, roles, registrations, links
 //! and timers, and applies Kafka's definitions.
 
+mod capacity;
 mod holds;
 mod prediction;
 mod record;
@@ -11,7 +12,7 @@ mod snapshot;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::tests::{Run, chain_text};
+use super::tests::{FIRST_LIMITED_SEED, Run, chain_text};
 use super::{LookupCache, why};
 use crate::why::{Because, Cause, Question};
 use holds::holds;
@@ -31,12 +32,16 @@ fn facts(chain: &[Cause]) -> Vec<&Because> {
     all
 }
 
-const SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
+const SEEDS: std::ops::RangeInclusive<u64> = 1..=FIRST_LIMITED_SEED + 3;
 /// The number of states that are checked per run.
 const STATES: u32 = 8;
 
 /// Kinds of facts that must occur, so that their checks are not vacuous.
-const REQUIRED_KINDS: [&str; 26] = [
+const REQUIRED_KINDS: [&str; 30] = [
+    "Backlog",
+    "Halted",
+    "Saturated",
+    "Transfer",
     "ActsInEpoch",
     "AtLeadersEnd",
     "DoesNotActYet",
@@ -81,17 +86,22 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
     let mut wrong = Vec::new();
     for (seed, mut run) in SEEDS.flat_map(several_states) {
         let mut predictions: Vec<Prediction> = Vec::new();
-        let mut known = BTreeSet::new();
+        let (mut known, mut cache) = (BTreeSet::new(), LookupCache::default());
         // A refusal is explained by an earlier state, so it cannot be checked against the current one.
         let of_now = |question: &Question| !matches!(question, Question::LastRefusal { .. });
         for question in run.questions().into_iter().filter(of_now) {
-            let chain = why(&mut run.history, &mut LookupCache::default(), &question);
+            let chain = why(&mut run.history, &mut cache, &question);
             let snapshot = Snapshot::at(run.history.world());
             for because in facts(&chain) {
                 if !known.insert(format!("{because:?}")) {
                     continue;
                 }
-                let kind = format!("{because:?}").split([' ', '{']).next().unwrap().to_string();
+                let kind = format!("{because:?}")
+                    .trim_start_matches("Capacity { fact: ")
+                    .split([' ', '{'])
+                    .next()
+                    .unwrap()
+                    .to_string();
                 if let Some(is) = holds(snapshot, because) {
                     *judged.entry(kind.clone()).or_insert(0) += 1;
                     if !is {
