@@ -94,6 +94,10 @@ impl Reader {
         let Value::Object(object) = value else {
             return value.as_array().into_iter().flatten().for_each(|item| self.walk(item, host));
         };
+        // Nearly all objects in the output of kafka-log-dirs are sizes, so those skip the search for other keys.
+        if host.and_then(|host| self.log_size(value, host)).is_some() {
+            return;
+        }
         let partitions = member(object, Key::PartitionCount);
         if let Some(Value::String(topic)) = member(object, Key::Topic).or(partitions.and(member(object, Key::Name))) {
             self.field(Key::Topic, topic);
@@ -118,7 +122,7 @@ impl Reader {
                 self.end_row();
             }
         }
-        if self.json_row(object).or_else(|| self.log_size(value, host?)).is_none() {
+        if self.json_row(object).is_none() {
             let host = object.get("broker").and_then(id).or(host);
             object.values().for_each(|inner| self.walk(inner, host));
         }

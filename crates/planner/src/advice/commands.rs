@@ -8,6 +8,7 @@ use paste::words::commas;
 
 use super::{Action, Check, Move};
 use crate::Planner;
+use crate::copying::CopyAdvice;
 use crate::settings::UNCLEAN_ELECTION;
 
 const STOP: &str = "kafka-server-stop.sh";
@@ -50,8 +51,8 @@ impl Planner {
         self.tool("broker-api-versions", "| grep 'id:'")
     }
 
-    /// The shell commands for an action, or `None` if it is manual work on a machine. `throttle` is for a reassignment.
-    pub(super) fn command(&self, action: &Action, throttle: Option<u64>) -> Option<String> {
+    /// The shell commands for an action, or `None` if it is manual work on a machine. `copying` has the throttle of a reassignment.
+    pub(super) fn command(&self, action: &Action, copying: &CopyAdvice) -> Option<String> {
         Some(match action {
             Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
             Action::Start(_) => START.into(),
@@ -75,12 +76,14 @@ impl Planner {
                 self.tool("leader-election", "--election-type preferred --all-topic-partitions")
             }
             Action::Reassign { moves, additional } => self.reassign(moves, &|is_first| {
-                let throttle = throttle.map_or(String::new(), |rate| format!(" --throttle {rate}"));
-                format!("--execute{throttle}{}", if is_first && !additional { "" } else { " --additional" })
+                let additional = if is_first && !additional { "" } else { " --additional" };
+                let throttle = copying.throttle_flag.map_or(String::new(), |rate| format!(" --throttle {rate}"));
+                let retry = copying.retries_without_flag.then(|| format!("--execute{additional}"));
+                [format!("--execute{throttle}{additional}")].into_iter().chain(retry).collect()
             }),
-            Action::AwaitMoves(moves) => self.reassign(moves, &|_| "--verify".into()),
+            Action::AwaitMoves(moves) => self.reassign(moves, &|_| vec!["--verify".into()]),
             // Without this option the tool goes on to ask every broker of the move, and times out if one is down.
-            Action::CancelMoves(moves) => self.reassign(moves, &|_| "--cancel --preserve-throttles".into()),
+            Action::CancelMoves(moves) => self.reassign(moves, &|_| vec!["--cancel --preserve-throttles".into()]),
             Action::Unregister(id) => self.tool("cluster unregister", &format!("--id {id}")),
             Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),
             Action::DisableUncleanElection(topics) => self.configure(topics, &format!("{UNCLEAN_ELECTION}=false")),
@@ -131,8 +134,9 @@ impl Planner {
         }))
     }
 
-    /// Writes the moves to a file and runs the tool on it. `options` is told whether this is the first such file.
-    fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> String) -> String {
+    /// Writes the moves to a file and runs the tool on it. `options` is told whether this is the first such file, and
+    /// returns the options of each call. A call after the first is made only if the one before it fails.
+    fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> Vec<String>) -> String {
         lines(moves.chunks(PARTITIONS_PER_REQUEST).enumerate().map(|(number, chunk)| {
             let entry = |planned: &Move| {
                 let log_dirs =
@@ -140,8 +144,11 @@ impl Planner {
                 let (partition, replicas) = (self.json_fields(planned.partition), commas(&planned.target));
                 format!(r#"{{{partition},"replicas":[{replicas}]{}}}"#, log_dirs.unwrap_or_default())
             };
-            let options = format!("--reassignment-json-file highwater-plan.json {}", options(number == 0));
-            let (entries, run) = (commas(chunk.iter().map(entry)), self.tool("reassign-partitions", &options));
+            let call = |options| {
+                self.tool("reassign-partitions", &format!("--reassignment-json-file highwater-plan.json {options}"))
+            };
+            let run = Vec::from_iter(options(number == 0).into_iter().map(call)).join(" || ");
+            let entries = commas(chunk.iter().map(entry));
             format!("echo '{{\"version\":1,\"partitions\":[{entries}]}}' > highwater-plan.json\n{run}")
         }))
     }

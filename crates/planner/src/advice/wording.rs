@@ -49,7 +49,7 @@ impl Planner {
     pub(crate) fn step(&self, executed: &ExecutedStep, advice: CopyAdvice) -> Step {
         let ExecutedStep { action, impact, joined, cannot_register, .. } = executed;
         let mut text = self.instruction(action) + &advice.forecast + &advice.instructions;
-        let own_command = self.command(action, advice.throttle_flag);
+        let own_command = self.command(action, &advice);
         let mut command =
             own_command.map(|own| String::from_iter(advice.commands.into_iter().map(|line| line + "\n")) + &own);
         // The next step was executed on a broker that had finished starting.

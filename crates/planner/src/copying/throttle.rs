@@ -17,6 +17,9 @@ use crate::advice::Move;
 use crate::model::cluster::Cluster;
 use crate::model::sample::State;
 
+/// kafka-configs alters one topic in a call. More calls than this take longer than the time-out that they avoid.
+const MAX_TOPICS_TO_CONFIGURE: usize = 20;
+
 /// What copying adds to a step.
 #[derive(Debug, Default)]
 pub(crate) struct CopyAdvice {
@@ -28,6 +31,8 @@ pub(crate) struct CopyAdvice {
     pub commands: Vec<String>,
     /// The value for `--throttle`.
     pub throttle_flag: Option<u64>,
+    /// The command with `--throttle` is expected to time out, and is then repeated without it.
+    pub retries_without_flag: bool,
     /// The given throttle is too low, and the advice replaces it.
     pub replaces_throttle: bool,
     /// Copying does not end even with the suggested throttle.
@@ -149,7 +154,8 @@ impl Planner {
     }
 
     /// `--throttle` sets the rate on every source and destination, and times out before the move starts if one of them is down
-    /// (KAFKA-13392). In that case kafka-configs makes the same changes on the others.
+    /// (KAFKA-13392). In that case kafka-configs makes the same changes on the others. For many topics the tool is left
+    /// to time out instead, because it has made those changes by then.
     fn set_move_throttle(&self, advice: &mut CopyAdvice, cluster: &Cluster, moves: &[Move], rate: u64) {
         let mut brokers = BTreeSet::new();
         // For each topic, the `partition:broker` entries of the sources and of the destinations.
@@ -169,11 +175,19 @@ impl Planner {
             advice.throttle_flag = Some(rate);
             return;
         }
-        advice.instructions += &format!(
-            " kafka-configs sets it, because --throttle times out while {} {} down (KAFKA-13392).",
+        let cause = format!(
+            "--throttle times out while {} {} down (KAFKA-13392)",
             words::brokers(&down),
             agree(down.len(), "is", "are")
         );
+        if lists.len() > MAX_TOPICS_TO_CONFIGURE {
+            (advice.throttle_flag, advice.retries_without_flag) = (Some(rate), true);
+            advice.instructions += &format!(
+                " Expect an error after a minute: {cause}. It has throttled the other brokers by then, and the second call starts the moves."
+            );
+            return;
+        }
+        advice.instructions += &format!(" kafka-configs sets it, because {cause}.");
         for (topic, entries) in lists {
             let lists = [LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].into_iter().zip(entries);
             let settings =

@@ -61,7 +61,7 @@ impl Planner {
             Some(broker) => format!(" Broker {broker} lacks {amount}: {time} of fetching at {limit}, {writes}."),
             None => {
                 let busiest = estimate.link.0;
-                format!(" Copying {amount} takes {time} at {limit}, {writes}. Broker {busiest} is the bottleneck.")
+                format!(" Copying {amount} takes {time} at {limit}, {writes}. Broker {busiest} is the busiest.")
             }
         }
     }

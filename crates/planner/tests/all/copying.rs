@@ -63,8 +63,8 @@ fn predicted_seconds(step: &Step) -> u64 {
 /// the throttle.
 #[track_caller]
 fn assert_moves_as_predicted(operator: &mut Operator, answer: &Answer, step: &Step) {
-    let start = operator.seconds();
     operator.run_commands(step).unwrap();
+    let start = operator.seconds();
     operator
         .play("run until orders-0 reassigning=false max=10min\nrun until orders-1 reassigning=false max=10min")
         .unwrap();
@@ -118,6 +118,19 @@ fn a_move_away_from_a_dead_broker_is_throttled_with_kafka_configs() {
     let answer = ask(&collect(&mut operator), &rates("4MB/s", "200KB/s", ""), &gone);
     let step = find_step(&answer, is_reassign);
     assert!(!step.command.as_ref().unwrap().contains("--throttle "), "{answer:#}");
+    operator.play("lose-disk b3\nrun 15s").unwrap();
+    assert_moves_as_predicted(&mut operator, &answer, step);
+}
+
+/// The tool sets the throttle on the live brokers before it times out, so a second call without `--throttle` is throttled too.
+#[test]
+fn a_move_of_many_topics_away_from_a_dead_broker_lets_the_tool_time_out_once() {
+    let topics = String::from_iter((0..20).map(|n| format!("topic t{n} assignment=2,1,3\n")));
+    let mut operator = Operator::new(&STORY.replace("producer shop\n", &format!("{topics}producer shop\n")));
+    let gone = Question::WhatIf { target: Target::Broker(3), fault: Fault::Gone };
+    let answer = ask(&collect(&mut operator), &rates("4MB/s", "orders=200KB/s", ""), &gone);
+    let step = find_step(&answer, is_reassign);
+    assert!(step.text.contains("Expect an error after a minute"), "{answer:#}");
     operator.play("lose-disk b3\nrun 15s").unwrap();
     assert_moves_as_predicted(&mut operator, &answer, step);
 }

@@ -187,7 +187,13 @@ impl Operator {
                 files = vec![(name, json)];
                 continue;
             }
-            let output = self.runner.run_tool(line, &files).map_err(|error| format!("{line}: {error}"))?;
+            let mut run = |command| self.runner.run_tool(command, &files).map_err(|error| format!("{line}: {error}"));
+            let (first, fallback) =
+                line.split_once(" || ").map_or((line, None), |(first, second)| (first, Some(second)));
+            let mut output = run(first)?;
+            if let Some(fallback) = fallback.filter(|_| output.status != 0) {
+                output = run(fallback)?;
+            }
             let printed = output.stdout() + &output.stderr();
             if output.status != 0 || printed.contains("Error") || printed.contains("still in progress") {
                 return Err(format!("{line}: {printed}{}", output.notes()));
