@@ -17,6 +17,7 @@ use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersReques
 use replication::message::txn::TxnCall;
 use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::chooser::by_seed;
+use simulation::cluster::End;
 use simulation::diff::diff;
 use simulation::history::History;
 use simulation::invariant::{Checker, ReachedSituations, Violation, check_all, check_touched};
@@ -149,7 +150,9 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 
 #[test]
 fn the_scoped_diff_equals_the_full_diff() {
-    for run in [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run, transactional_run] {
+    for run in
+        [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run, transactional_run, limited_run]
+    {
         let mut history = run(with_seed(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
         let mut replay = history.replay_from(0);
@@ -288,6 +291,22 @@ fn numbered_run(config: WorkloadConfig) -> Workload {
     run.operate(Operation::Start(leader));
     run.produce_for(Micros(5_000_000));
     run.run_for(Micros(60_000_000));
+    run
+}
+
+/// Brokers have slow networks and disks, and one of them halts on a full disk and recovers its logs.
+fn limited_run(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(WorkloadConfig { consumer: true, ..config });
+    for broker in (1..=3).map(BrokerId) {
+        run.operate(Operation::Bandwidth { broker, device: None, rate: Some(20_000) });
+    }
+    let broker = BrokerId(1);
+    run.operate(Operation::Capacity { broker, bytes: Some(30_000) });
+    run.produce_for(Micros(15_000_000));
+    assert_eq!(run.history.world().truth.last_end(NodeId::Broker(broker)), Some(End::Halted));
+    run.operate(Operation::Capacity { broker, bytes: None });
+    run.operate(Operation::Start(NodeId::Broker(broker)));
+    run.run_for(Micros(30_000_000));
     run
 }
 
