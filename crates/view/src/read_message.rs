@@ -12,6 +12,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::set::Set;
+use replication::base::time::SimTime;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 use replication::message::fetch::Reader;
 use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
@@ -86,7 +87,7 @@ fn message(
         return None;
     }
     let held = lane.is_blocked();
-    let (transfer, is_stalled) = transfer(cluster, link, envelope);
+    let (transfer, is_stalled) = transfer(cluster, link, packet, envelope);
     let bytes = (transfer.is_some() || has_sized_record(&envelope.body)).then(|| envelope.body.record_bytes());
     let (sender, receiver) = (envelope.sender(), envelope.receiver());
     Some(MessageView {
@@ -108,7 +109,7 @@ fn message(
 
 /// The progress of a message's records through limited networks and disks, and whether the message is not moving. Only
 /// the first message in each direction of a connection is transferred; the others wait behind it.
-fn transfer(cluster: &Cluster, link: &Link, envelope: &Envelope) -> (Option<TransferView>, bool) {
+fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope) -> (Option<TransferView>, bool) {
     let ends = [envelope.sender(), envelope.receiver()];
     if ends.iter().filter_map(|node| node.broker()).all(|broker| cluster.limits(broker) == Default::default()) {
         return (None, false);
@@ -120,15 +121,23 @@ fn transfer(cluster: &Cluster, link: &Link, envelope: &Envelope) -> (Option<Tran
             |first| matches!(&first.content, Content::Message(it) if it.correlation == envelope.correlation),
         );
     let is_queued = direction == Direction::Request && link.is_muted() || !is_first;
-    let at_rest = |bytes_left| (bytes > 0).then_some(TransferView { bytes_left, rate: 0, bottleneck: None });
+    let queued = (bytes > 0).then_some(TransferView { progress: 0, bytes_left: bytes, rate: 0, bottleneck: None });
+    // The share of the message's time in flight that has passed at some time, in thousandths.
+    let share_at =
+        |at: SimTime| (1000 * at.since(packet.sent_at).0 / packet.arrives_at.since(packet.sent_at).0.max(1)).min(1000);
     match current {
         Some(status) if is_first => {
+            let at_last_byte = status.time_left.map_or(1000, |left| share_at(cluster.now + left));
+            let progress = (at_last_byte * bytes.saturating_sub(status.bytes_left) / bytes.max(1)) as u32;
             let bottleneck = transfer_bottleneck(cluster, &status);
-            (Some(TransferView { bytes_left: status.bytes_left, rate: status.rate, bottleneck }), status.rate == 0)
+            (
+                Some(TransferView { progress, bytes_left: status.bytes_left, rate: status.rate, bottleneck }),
+                status.rate == 0,
+            )
         }
-        Some(_) => (at_rest(bytes), true),
-        None if is_queued => (at_rest(bytes), bytes > 0),
-        None => (at_rest(0), false),
+        Some(_) => (queued, true),
+        None if is_queued => (queued, bytes > 0),
+        None => (queued.map(|it| TransferView { progress: share_at(cluster.now) as u32, bytes_left: 0, ..it }), false),
     }
 }
 

@@ -92,7 +92,11 @@ export type Bottleneck = { broker: number, kind: BottleneckKind, limit: number, 
 
 export type BottleneckKind = "leader-throttle" | "follower-throttle" | "network-in" | "network-out" | "disk";
 
-export type TransferView = { bytesLeft: number, 
+export type TransferView = { 
+/**
+ * How much of its way it has come, in thousandths. The latency after the last byte is part of the way.
+ */
+progress: number, bytesLeft: number, 
 /**
  * 0 while it is stalled or queued behind another message, and when it is complete.
  */

@@ -113,7 +113,7 @@ test('beside the stage a long answer is shown from its top, folded between where
     .press('Enter');
   const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) of orders\.placed-0$/ });
   await inspector.getByRole('button', { name: 'What was its producer told, and why?' }).click();
-  const why = page.getByRole('region', { name: /^Why has the producer heard nothing of record \S+ yet/ });
+  const why = page.getByRole('region', { name: /^Why does the producer have no result for record \S+ yet/ });
   // Both wait at the same root; what lies before it is there for who opens it.
   for (const broker of [2, 3]) await why.getByText(new RegExp(`Broker ${broker} last asked for offset 2`)).waitFor();
   assert.equal(await why.locator('.root:visible').count(), 2);

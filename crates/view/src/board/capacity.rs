@@ -111,6 +111,8 @@ impl BottleneckKind {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TransferView {
+    /// How much of its way it has come, in thousandths. The latency after the last byte is part of the way.
+    pub progress: u32,
     pub bytes_left: u64,
     /// 0 while it is stalled or queued behind another message, and when it is complete.
     pub rate: u64,

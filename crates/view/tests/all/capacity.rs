@@ -195,6 +195,24 @@ fn a_large_message_travels_until_its_last_byte_has_arrived() {
     assert_eq!(board.brokers[0].bandwidth.as_ref().unwrap().network_in.as_ref().unwrap().produce, 100_000);
 }
 
+/// One second of transfer is followed by one second of latency.
+#[test]
+fn progress_along_the_way_includes_the_latency() {
+    let lines =
+        "bandwidth b1 100KB/s only=network\nslow producer>b1 by=1s\nproduce t a size=100KB\nrun 500ms\nrun 1s\nrun 1s";
+    let mut session = with_log(1, lines);
+    for time in [600_000, 1_600_000] {
+        let board = board_at(&mut session, time);
+        let produce = board.messages.iter().find(|message| message.kind == MessageKind::Produce).unwrap();
+        let progress = i64::from(produce.transfer.as_ref().unwrap().progress);
+        assert!(
+            board.time > time - 500_000 && (progress - board.time / 2_000).abs() <= 5,
+            "{produce:?} at {}",
+            board.time
+        );
+    }
+}
+
 #[test]
 fn a_full_disk_is_the_cause_of_a_halt_until_the_broker_is_started() {
     let lines =

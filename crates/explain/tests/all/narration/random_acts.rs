@@ -145,9 +145,9 @@ fn the_checks_catch_false_and_missing_sentences() {
     let silent_shrink: Fault = |narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
     let offered = offered();
     for (fault, first_seed, problem) in [
-        (new_partition_as_failover, 32, "false: Message { id: \"narration-elected\""),
+        (new_partition_as_failover, 45, "false: Message { id: \"narration-elected\""),
         (other_leader_as_follower, 10, "the headline does not tell of the leader"),
-        (silent_shrink, 33, "untold: "),
+        (silent_shrink, 58, "untold: "),
     ] {
         // Starting at a seed that is known to catch the fault keeps the test quick.
         let mut seeds = first_seed..first_seed + 200;
