@@ -120,6 +120,9 @@ impl<'a> Follower<'a> {
         let rates = episode.and_then(Episode::rates);
         let end = episode.and_then(Episode::end).map(|end| end.max(now));
         let (rate, write_rate) = rates.unwrap_or_default();
+        let bottleneck = episode.and_then(Episode::main_bottleneck).or_else(|| self.bottleneck());
+        // A fetch counts in full when it arrives, even if its transfer began before the measurement.
+        let rate = bottleneck.filter(|it| !it.kind.is_throttle()).map_or(rate, |it| rate.min(it.limit));
         Some(BacklogView {
             bytes,
             outlook: match (end, rates) {
@@ -131,7 +134,7 @@ impl<'a> Follower<'a> {
             write_rate,
             ends_at: end.map(|end| clock.time(end)),
             throttled: self.throttles().next().is_some(),
-            bottleneck: episode.and_then(Episode::main_bottleneck).or_else(|| self.bottleneck()),
+            bottleneck,
         })
     }
 }

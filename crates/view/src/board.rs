@@ -393,6 +393,11 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub told: Option<Vec<SentRecordView>>,
+    /// The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
+    /// cluster has a bandwidth limit or a throttle.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub latency: Option<i64>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]

@@ -11,6 +11,7 @@ use replication::base::set::Set;
 use replication::base::why::{DeletionCause, Why};
 use replication::broker::lifecycle::BrokerState;
 use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
+use replication::node::Node;
 use simulation::ground_truth::{BatchTruth, Election, LossCause};
 use simulation::history::{History, ObservedStep, Position};
 use simulation::ledger::{Fate, Ledger};
@@ -409,6 +410,19 @@ impl<'a> StepSummary<'a> {
         })
     }
 
+    /// Whether a broker is down although its session has not expired. If it is fenced, it had asked to shut down, and died
+    /// before the quorum committed that.
+    fn died_within_session(&self, broker: BrokerId) -> bool {
+        let cluster = &self.world.cluster;
+        let session_end = || {
+            let slot = cluster.slot(NodeId::Controller(cluster.active_controller()?))?;
+            let Node::Controller(controller) = slot.node()? else { return None };
+            let epoch = cluster.metadata()?.brokers.get(&broker)?.broker_epoch;
+            Some(controller.sessions().last_contact(broker, epoch)? + slot.config.controller().session_timeout)
+        };
+        cluster.node(NodeId::Broker(broker)).is_none() && session_end().is_some_and(|end| end > cluster.now)
+    }
+
     /// Why a broker left the ISR or lost the leadership. The controller removes a broker that is unregistered, restarted,
     /// stopping or fenced. Any other leaves because its leader proposed it. Source: ReplicationControlManager.
     fn departure(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
@@ -426,7 +440,7 @@ impl<'a> StepSummary<'a> {
             Reason::Restarted
         } else if self.observed.step.explained.iter().any(has_expired) {
             Reason::SessionEnded
-        } else if known.in_controlled_shutdown || known.fenced && is_stopping {
+        } else if known.in_controlled_shutdown || known.fenced && (is_stopping || self.died_within_session(broker)) {
             Reason::ShutsDown
         } else if record.in_lost_directory.contains(&broker) {
             Reason::LostDirectory

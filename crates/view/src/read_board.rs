@@ -387,6 +387,7 @@ impl BoardReader<'_> {
                 failed: 0,
                 waiting: 0,
                 told: None,
+                latency: None,
                 state: client_state(slot),
                 transaction: config.transactional_id.as_deref().map(|id| txn::transaction(self.cluster, client, id)),
                 in_flight: producer

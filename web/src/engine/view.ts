@@ -560,7 +560,12 @@ state?: ProcessState, transaction?: TransactionView,
 /**
  * The results of its newest records, and of older ones that are marked. Oldest first.
  */
-told?: Array<SentRecordView>, };
+told?: Array<SentRecordView>, 
+/**
+ * The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
+ * cluster has a bandwidth limit or a throttle.
+ */
+latency?: number, };
 
 export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, 
 /**

@@ -100,7 +100,9 @@ fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
     situation.board.quorum.as_ref().filter(|quorum| quorum.state == "no-majority")?;
     let down = situation.board.controllers.iter().filter(|controller| controller.state == ProcessState::Down);
     let down = Vec::from_iter(down.map(|controller| controller.node.clone()));
-    start(situation, &down, &|world, _| world.cluster.working_controller().is_some())
+    // The majority has to last: a pending request to remove a voter can end it again.
+    let until = situation.cluster().now.0 + TRIAL_TIME * 3 / 4;
+    start(situation, &down, &|world, _| world.cluster.now.0 >= until && world.cluster.working_controller().is_some())
 }
 
 fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> Option<Suggestion> {

@@ -3,12 +3,15 @@
 use replication::base::id::{BrokerId, NodeId};
 use simulation::bandwidth::{Resource, TransferKind, TransferStatus};
 use simulation::cluster::{Cluster, End};
-use simulation::ground_truth::GroundTruth;
+use simulation::ground_truth::{GroundTruth, Outcome};
 use simulation::world::World;
 
 use crate::backlog::{self, Follower, Forecast};
 use crate::board::{BandwidthView, Board, DiskView, RecoveryView, ResourceView};
 use crate::time::Clock;
+
+/// How many of a producer's newest batches are searched for an acknowledged one.
+const SEARCHED_BATCHES: usize = 256;
 
 #[inline(never)]
 pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast>, clock: Clock) {
@@ -26,6 +29,11 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
             ends_at: clock.time(cluster.now + recovery.time_left),
         });
     }
+    if backlog::copying_takes_time(cluster) {
+        for producer in &mut board.producers {
+            producer.latency = latest_latency(world, &producer.node, clock);
+        }
+    }
     let has_limits =
         board.brokers.iter().any(|it| it.bandwidth.is_some() || it.disk.is_some() || it.throttle.is_some());
     let Some(image) = cluster.metadata() else { return };
@@ -41,6 +49,18 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
             replica.backlog = forecast.and_then(|_| Follower::of(cluster, id, broker)?.backlog(forecast, clock));
         }
     }
+}
+
+fn latest_latency(world: &World, producer: &str, clock: Clock) -> Option<i64> {
+    let sender = world.truth.senders.get(&world.cluster.client_named(producer)?)?;
+    let count = sender.batches.len();
+    (count.saturating_sub(SEARCHED_BATCHES)..count).rev().find_map(|index| {
+        let batch = sender.batches.range(index..index + 1).next()?;
+        let result =
+            batch.result.filter(|it| it.at > clock.begin && matches!(it.outcome, Outcome::Acknowledged { .. }))?;
+        let newest = sender.records.get((batch.first.n + batch.records - 1) as usize)?;
+        Some(result.at.since(newest.sent_at).0 as i64)
+    })
 }
 
 /// Whether a broker is down because its disk was full.

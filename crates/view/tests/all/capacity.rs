@@ -193,6 +193,10 @@ fn a_large_message_travels_until_its_last_byte_has_arrived() {
     let log_end = |board: Board| board.partitions[0].replicas[0].log_end_offset;
     assert_eq!([arrival - 1, arrival].map(|time| log_end(board_at(&mut session, time))), [10, 11]);
     assert_eq!(board.brokers[0].bandwidth.as_ref().unwrap().network_in.as_ref().unwrap().produce, 100_000);
+    // The first record takes 5 s to the leader, and 5 s more to the follower.
+    let latencies =
+        [9, 11].map(|time| board_at(&mut session, time * SECOND).producers[0].latency.map(|it| it / SECOND));
+    assert_eq!(latencies, [None, Some(10)]);
 }
 
 /// One second of transfer is followed by one second of latency.
