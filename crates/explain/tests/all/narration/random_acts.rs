@@ -27,9 +27,6 @@ const API_TIMEOUT: u64 = 60_000;
 /// After an act, the positions that are checked at most.
 const POSITIONS: usize = 16;
 
-/// The narration searches a bounded number of moments. Further from the act than this, it must be true but may omit changes.
-const COMPLETE_FOR_STEPS: u64 = 100_000;
-
 /// Seeds that have found a false sentence or a useless suggestion always run.
 const ONCE_FAILED: [u64; 2] = [475, 956];
 
@@ -214,9 +211,6 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 lost: ledger.rows.iter().filter(is_new).collect(),
             };
             let mut problems = checker.problems();
-            if at - position > COMPLETE_FOR_STEPS {
-                problems.retain(|problem| !problem.starts_with("untold: "));
-            }
             let told = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
             if line.contains(' ') && told.contains(&line) {
                 problems.push("it shows the story line".into());
