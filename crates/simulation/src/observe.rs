@@ -986,7 +986,7 @@ events! {
         rule &RECOVERS_LOGS;
         where {
             RECOVERS_LOGS "recovers-logs" "LogLoader.recoverLog, BrokerServer.startup"
-                "After an unclean stop a broker scans every segment from its last checkpointed recovery point on. Until it has finished, it is registered but fenced, and serves nobody.";
+                "After an unclean stop a broker scans every segment from its last checkpointed recovery point on. Until it has finished, it serves nobody.";
         }
     }
 
