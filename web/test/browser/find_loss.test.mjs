@@ -19,7 +19,7 @@ const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' 
 const choose = (page, group, name) =>
   control(page.locator('dialog[open]').getByRole('group', { name: group }), name).click();
 /** @param {Page} page @param {string | RegExp} words */
-const says = (page, words) => page.locator('.loss-result').getByText(words).waitFor();
+const waitForResult = (page, words) => page.locator('.loss-result').getByText(words).waitFor();
 
 test('the search says what it tried, stops, reads a paste, and plays the loss that it finds', async () => {
   const { page, problems } = await openPage(site, still);
@@ -28,15 +28,15 @@ test('the search says what it tried, stops, reads a paste, and plays the loss th
   await openTool(page, TOOL);
   await choose(page, 'Faults at most', '1');
   await control(page, 'Search').click();
-  await says(page, 'No loss was found. That is not a proof.');
-  await says(page, 'orders: 3 copies, acks=all, min.insync.replicas=2');
-  await says(page, /Tried: \d+ runs with up to 1 fault \(Network cut, Crash, Power loss and Lost disk\)/);
+  await waitForResult(page, 'No loss was found. That is not a proof.');
+  await waitForResult(page, 'orders: 3 copies, acks=all, min.insync.replicas=2');
+  await waitForResult(page, /Tried: \d+ runs with up to 1 fault \(Network cut, Crash, Power loss and Lost disk\)/);
 
   await page.getByRole('tab', { name: 'My own settings' }).click();
   const paste = page.locator('.loss textarea');
   await paste.fill('acks=2');
   await control(page, 'Search').click();
-  await says(page, 'The text has acks=2; expected 0, 1, all or -1.');
+  await waitForResult(page, 'The text has acks=2; expected 0, 1, all or -1.');
 
   // The page presses Stop itself, as soon as there is progress, so the search cannot end first.
   await paste.fill('default.replication.factor=5');
@@ -50,14 +50,14 @@ test('the search says what it tried, stops, reads a paste, and plays the loss th
     observer.observe(run, { subtree: true, childList: true, characterData: true });
   });
   await control(page, 'Search').click();
-  await says(page, /^Stopped after \d+ runs?\. The search is incomplete/);
+  await waitForResult(page, /^Stopped after \d+ runs?\. The search is incomplete/);
 
   const buffer = Buffer.from('\ufeff# producer\r\nacks = 1\r\nreplication.factor=2\r\n', 'utf16le');
   await page.getByLabel('Open files').setInputFiles({ name: 'app.properties', mimeType: 'text/plain', buffer });
   await page.locator('.loss-result p').waitFor({ state: 'detached' });
   await control(page, 'Search').click();
-  await says(page, 'An acknowledged record is lost with 1 fault.');
-  await says(page, 'example: 2 copies, acks=1');
+  await waitForResult(page, 'An acknowledged record is lost with 1 fault.');
+  await waitForResult(page, 'example: 2 copies, acks=1');
   assert.equal(await seriousViolations(page), '');
 
   await control(page, 'Play it').click();
@@ -78,7 +78,7 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
   await control(page, 'Try an example').click();
   await control(page.locator('.cluster'), TOOL).click();
   await control(page, 'Search').click();
-  await says(page, 'payments: 2 copies, acks=all, min.insync.replicas=1');
+  await waitForResult(page, 'payments: 2 copies, acks=all, min.insync.replicas=1');
   await control(page, 'Play it').click();
   await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
   await page.close();
@@ -90,7 +90,7 @@ test('the last level is won by settings that lose nothing and still accept write
   const attack = async (/** @type {Record<string, string>} */ settings, /** @type {string} */ verdict) => {
     for (const [name, value] of Object.entries(settings)) await choose(page, name, value);
     await control(page, 'Try to break them').click();
-    await says(page, verdict);
+    await waitForResult(page, verdict);
   };
   await attack({ Copies: '3', acks: 'all', 'min.insync.replicas': '2' }, 'is lost with 3 faults');
   await control(page, 'Play it').click();

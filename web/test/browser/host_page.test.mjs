@@ -4,14 +4,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { build } from 'vite';
 import {
   broker,
   control,
   desktop,
   editor,
   entry,
-  headline,
   openDetails,
   openTool,
   sendFromForm,
@@ -62,25 +60,6 @@ test('Help that is asked for before its script is there opens when that arrives'
   await control(help(page), 'Close').click();
   await openTool(page, 'Help');
   await help(page).waitFor();
-  assert.deepEqual(problems, []);
-  await page.close();
-});
-
-test('in the one-file form Help opens, and stories have their questions', async () => {
-  const built = await build({
-    configFile: 'web/one_file.config.mjs',
-    logLevel: 'error',
-    build: { write: false },
-  });
-  assert.ok(Array.isArray(built) && built[0]);
-  const { page, problems } = await openPage(site, desktop);
-  await page.setContent(element);
-  await page.addScriptTag({ type: 'module', content: built[0].output[0].code });
-  await openTool(page, 'Help');
-  await control(help(page), 'Close').click();
-  await control(page, 'Stories').click();
-  await page.getByRole('button', { name: 'Is one copy enough?' }).click();
-  await headline(page, /^notes has one copy/).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -23,7 +23,7 @@ after(async () => {
 });
 
 /** A page opened at a fragment. */
-async function at(fragment, work) {
+async function withLink(fragment, work) {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(site.address + fragment);
   await work(page);
@@ -62,7 +62,7 @@ async function changed(link, change) {
 
 test('a link opens at its moment, with what was done and what was selected', async () => {
   const acted = byAbout('several acts');
-  await at(acted.link, async (page) => {
+  await withLink(acted.link, async (page) => {
     await shown(page);
     assert.equal(await of(page, 'position'), acted.position);
     assert.match(await of(page, 'text'), /cut b3-b1\n[\s\S]*heal b3-b1\nproduce orders\.placed key=k9/);
@@ -71,7 +71,7 @@ test('a link opens at its moment, with what was done and what was selected', asy
     assert.equal(await trouble(page).count(), 0);
   });
   const selected = byAbout('selected record');
-  await at(selected.link, async (page) => {
+  await withLink(selected.link, async (page) => {
     await page.locator('.inspector').getByText('partitionLeaderEpoch').waitFor();
     assert.equal(await of(page, 'position'), selected.position);
     assert.ok(await page.locator('.header').getByLabel('what is flushed to disk').isChecked());
@@ -114,7 +114,7 @@ test('a link to a moment of a shipped story is shown from its reel: without cont
 
 test('what came of a link that was shown from a reel is said once the engine is there', async () => {
   const { link } = await fresh();
-  await at(await changed(link, { outcome: 'f'.repeat(16) }), async (page) => {
+  await withLink(await changed(link, { outcome: 'f'.repeat(16) }), async (page) => {
     await trouble(page).getByText('This link gives a different result than when it was made.').waitFor();
     await page.locator('.time-bar').waitFor();
   });
@@ -122,14 +122,14 @@ test('what came of a link that was shown from a reel is said once the engine is 
 
 test('a link from another version says so, and whether it came out the same', async () => {
   const { link } = byAbout('at a caption');
-  await at(await changed(link, { engine: '0.0.1' }), async (page) => {
+  await withLink(await changed(link, { engine: '0.0.1' }), async (page) => {
     await shown(page);
     await trouble(page).getByText('This link is from another version, and gives the same result.').waitFor();
     await trouble(page).getByText('It was made with engine 0.0.1;').waitFor();
     await trouble(page).getByRole('button', { name: 'Close' }).click();
     await trouble(page).waitFor({ state: 'detached' });
   });
-  await at(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
+  await withLink(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
     await trouble(page).getByText('and gives a different result').waitFor();
     await page.locator('.time-bar').waitFor();
   });
@@ -139,7 +139,7 @@ test('a link opens with what mail and chat programs do to it', async () => {
   const { link, position } = byAbout('a person crashed a broker');
   const broken = `${link.slice(0, 60)} ${link.slice(60)}`;
   for (const pasted of [`${link}).`, `${broken}&utm_source=chat`, link.replace('#v', '#V')]) {
-    await at(pasted, async (page) => {
+    await withLink(pasted, async (page) => {
       await waitForEngine(page);
       assert.deepEqual([await of(page, 'position'), await trouble(page).count()], [position, 0], pasted);
     });
@@ -159,7 +159,7 @@ test('a bad link says what is wrong and leads to the first story', async () => {
     [await changed(link, { story: { text: 'cluster brokers=3\ncrash b9' } }), 'unknown broker b9'],
     [await changed(link, { byHand: 'crash b9' }), 'The story of this link cannot be played.'],
   ]) {
-    await at(fragment, async (page) => {
+    await withLink(fragment, async (page) => {
       await trouble(page).getByText(words).first().waitFor();
       await page.getByRole('button', { name: 'Play the first story' }).click();
       await broker(page, 1).waitFor();
@@ -171,7 +171,7 @@ test('a bad link says what is wrong and leads to the first story', async () => {
 test('a run that takes long is played when one has agreed to it', async () => {
   const text = 'cluster brokers=32\ntopic t partitions=64 replication-factor=3\nbegin\nrun 120s\n';
   const link = await changed(byAbout('at its begin').link, { story: { text } });
-  await at(link, async (page) => {
+  await withLink(link, async (page) => {
     await trouble(page).getByText('This link takes a long time to play.').waitFor();
     await page.getByRole('button', { name: 'Play it anyway' }).click();
     await page.locator('.ov-grid').waitFor();
@@ -237,7 +237,7 @@ test('the address is a link to what is on screen once that rests, and loads agai
 });
 
 test('other fragments, and other elements, are left alone', async () => {
-  await at('#some-heading', async (page) => {
+  await withLink('#some-heading', async (page) => {
     await shown(page);
     await slider(page).press('End');
     await page.waitForTimeout(50);

@@ -33,7 +33,7 @@ async function trapWhenArmed(page, what = 'session_runOn') {
 }
 
 /** What a link leads to in a page whose engine is sound: the text of the run, and the time at which it is shown. */
-async function opened(link) {
+async function openLink(link) {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(link);
   await openDetails(page);
@@ -78,7 +78,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
   // It stopped when it was to play on after that.
   const link = await broken.getByRole('textbox', { name: 'This link reproduces it:' }).inputValue();
   assert.match(link, /#v1\.[\w-]+$/);
-  const again = await opened(link);
+  const again = await openLink(link);
   assert.match(again.text, /key=ord-7/);
   assert.ok(again.seconds >= 5, `played on to ${again.seconds} s`);
   assert.deepEqual([await state(acted), await state(sought)], before);
@@ -112,7 +112,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
   assert.equal(await of(page, 'text'), before);
   await page.getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Copied.').waitFor();
-  const again = await opened(await page.evaluate(() => navigator.clipboard.readText()));
+  const again = await openLink(await page.evaluate(() => navigator.clipboard.readText()));
   assert.match(again.text, /\nproduce orders\.placed key=ord-8 [^\n]*\n/);
   assert.equal(again.seconds, seconds);
   assert.deepEqual(problems, []);

@@ -113,7 +113,7 @@ test('a pasted embed shows picture and words without script, and the same moment
 });
 
 test('the story, the picture, the text and the diagram are those of the run', async () => {
-  await withPage(site, { ...clipboard, acceptDownloads: true }, async (page) => {
+  await withPage(site, clipboard, async (page) => {
     await act(page);
     await share(page, 'Story');
     assert.equal(await copy(page, 'Copy story'), await of(page, 'text'));
@@ -149,7 +149,7 @@ test('the story, the picture, the text and the diagram are those of the run', as
 });
 
 test('a moment is saved as PNG and an interval as GIF, which can be stopped; the run stays where it is', async () => {
-  await withPage(site, { ...desktop, acceptDownloads: true }, async (page) => {
+  await withPage(site, desktop, async (page) => {
     await act(page);
     const here = [await of(page, 'position'), await of(page, 'digest')];
     const saved = async (name) => {

@@ -18,7 +18,7 @@ before(() => {
   engine = startEngine();
 });
 
-function end(story) {
+function playToEnd(story) {
   const session = engine.open(engine.storyText(story));
   const { begin, end } = session.timeline(0);
   return { session, begin, end };
@@ -28,7 +28,7 @@ test('every story ends in the same state natively and in WebAssembly', () => {
   const names = engine.stories().map(({ name }) => name);
   assert.deepEqual(names.toSorted(), [...native.keys()].toSorted());
   for (const name of names) {
-    const run = end(name);
+    const run = playToEnd(name);
     run.session.board(run.end.position, emptyViewport);
     assert.equal(run.session.digest(), native.get(name), name);
     run.session.free();
@@ -36,7 +36,7 @@ test('every story ends in the same state natively and in WebAssembly', () => {
 });
 
 test('going back and forth changes no state', () => {
-  const { session, begin, end: last } = end('the_life_of_a_batch');
+  const { session, begin, end: last } = playToEnd('the_life_of_a_batch');
   const digestAt = (position) => {
     session.board(position, emptyViewport);
     return session.digest();

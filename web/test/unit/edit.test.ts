@@ -1,3 +1,5 @@
+// The settings tab: which values are in effect, and the story line that changes one.
+
 import { describe, expect, it } from 'vitest';
 import { isSet, lineNow, matches, owners, setupLineOwner, valuesOf } from '../../src/edit/changes';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';

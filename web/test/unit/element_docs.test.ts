@@ -18,7 +18,7 @@ const troublesAgree: Same<HighwaterTrouble['kind'], Trouble['kind']> = true;
 
 const [manifest] = manifestFile.modules.flatMap(({ declarations }) => declarations);
 if (manifest === undefined) throw new Error('the manifest declares the element');
-const named = (all: readonly { name: string }[]) => all.map(({ name }) => name).sort();
+const sortedNames = (all: readonly { name: string }[]) => all.map(({ name }) => name).sort();
 const sources = Object.values(import.meta.glob('../../src/**/*.ts', { query: '?raw', import: 'default', eager: true }));
 const source = sources.join('\n');
 const inSource = (pattern: RegExp) => [...new Set([...source.matchAll(pattern)].map((match) => match[1]))].sort();
@@ -51,11 +51,11 @@ describe('attributes', () => {
     const observed = element.observedAttributes;
     const styled = [...tokens.matchAll(/:host\(\[(\w+)=/g)].map(([, name]) => name);
     const asked = inSource(/(?:\bthis|host)\.hasAttribute\('(\w+)'\)/g);
-    expect(named(manifest.attributes)).toEqual([...new Set([...observed, ...styled, ...asked])].sort());
+    expect(sortedNames(manifest.attributes)).toEqual([...new Set([...observed, ...styled, ...asked])].sort());
   });
 
   it('are listed in the README', () => {
-    expect(table('attribute').sort()).toEqual(named(manifest.attributes));
+    expect(table('attribute').sort()).toEqual(sortedNames(manifest.attributes));
   });
 });
 
@@ -63,7 +63,7 @@ describe('properties and methods', () => {
   it('are those of the class', () => {
     const inherited = ['constructor', 'connectedCallback', 'disconnectedCallback', 'attributeChangedCallback'];
     const members = Object.getOwnPropertyNames(element.prototype).filter((name) => !inherited.includes(name));
-    expect(named(manifest.members)).toEqual(members.sort());
+    expect(sortedNames(manifest.members)).toEqual(members.sort());
   });
 
   it('can be written where they are not read only', () => {
@@ -76,13 +76,13 @@ describe('properties and methods', () => {
   it('are listed in the README', () => {
     const ofAttributes = manifest.attributes.flatMap((attribute) => ('fieldName' in attribute ? attribute.name : []));
     const listed = [...table('property'), ...table('method'), ...ofAttributes];
-    expect(listed.sort()).toEqual(named(manifest.members));
+    expect(listed.sort()).toEqual(sortedNames(manifest.members));
   });
 });
 
 it('events are those that are dispatched, and are listed in the README', () => {
-  expect(named(manifest.events)).toEqual(inSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
-  expect(table('event').sort()).toEqual(named(manifest.events));
+  expect(sortedNames(manifest.events)).toEqual(inSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
+  expect(table('event').sort()).toEqual(sortedNames(manifest.events));
 });
 
 it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
@@ -90,10 +90,10 @@ it('custom properties are those of the tokens, with their defaults, and are list
   const [defaults = ''] = tokens.split('@media');
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);
-  expect(table('custom property').sort()).toEqual(named(manifest.cssProperties));
+  expect(table('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
 });
 
 it('parts are those of the templates, and are listed in the README', () => {
-  expect(named(manifest.cssParts)).toEqual(inSource(/\bpart="([\w-]+)"/g));
-  expect(table('part').sort()).toEqual(named(manifest.cssParts));
+  expect(sortedNames(manifest.cssParts)).toEqual(inSource(/\bpart="([\w-]+)"/g));
+  expect(table('part').sort()).toEqual(sortedNames(manifest.cssParts));
 });

@@ -1,3 +1,5 @@
+// The formatter of Fluent messages.
+
 import { expect, it } from 'vitest';
 import words from '../../../messages/en/format.ftl?raw';
 import examples from '../../../messages/examples.json';

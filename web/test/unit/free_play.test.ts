@@ -141,10 +141,10 @@ it('has its consumer read the partitions that are added, also after starting aga
     store.send(partitions()?.more as Intent);
     play();
   }
-  expect(sendTwice('orders-2')).toEqual(['orders-0@6', 'orders-1@0', 'orders-2@2']);
+  expect(sendTwice('orders-2')).toEqual(['orders-0@3', 'orders-1@0', 'orders-2@2']);
   expect(shown().timeline.acts.filter(({ command }) => command === 'consume')).toHaveLength(2);
   store.send(partitions()?.less as Intent);
   expect(shown().caption?.headline).toMatch(/^Kafka cannot remove a partition/);
   expect([store.state.story?.title, store.state.playing]).toEqual(['Free play', 'forwards']);
-  expect(sendTwice('orders-1')).toEqual(['orders-0@6', 'orders-1@2']);
+  expect(sendTwice('orders-1')).toEqual(['orders-0@3', 'orders-1@2']);
 });

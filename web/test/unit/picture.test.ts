@@ -26,7 +26,7 @@ function moment(board: Board, more: Partial<Frame> = {}, of: Partial<Moment> = {
   return { frame: frame(board, more), caption, story: 'The life of a batch', ...of };
 }
 
-const told = boards.firstStory;
+const storyBoards = boards.firstStory;
 
 function textsOf(element: XmlElement): string[] {
   const own = element.name === 'text' ? [element.text] : [];
@@ -38,7 +38,7 @@ function everything(element: XmlElement): XmlElement[] {
 }
 
 describe('a picture of a moment', () => {
-  it.each(told.map((board) => [board]))('is well formed: board %# of the story', (board) => {
+  it.each(storyBoards.map((board) => [board]))('is well formed: board %# of the story', (board) => {
     for (const theme of ['light', 'dark'] as const) {
       const svg = picture(moment(board, { time: board.time + 500 }), theme);
       const root = parse(svg);
@@ -50,19 +50,17 @@ describe('a picture of a moment', () => {
   });
 
   it('is self-contained: no style, script, id or reference', () => {
-    for (const board of told) {
-      for (const { name, attributes } of everything(parse(picture(moment(board), 'light')))) {
-        expect(['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan']).toContain(name);
-        for (const [key, value] of attributes) {
-          expect(key).not.toMatch(/^(on|style$|class$|id$|href$|xlink)/);
-          expect(value).not.toMatch(/url\(/);
-        }
-      }
-    }
+    const elements = storyBoards.flatMap((board) => everything(parse(picture(moment(board), 'light'))));
+    const allowed = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
+    expect(elements.map(({ name }) => name).filter((name) => !allowed.includes(name))).toEqual([]);
+    const attributes = elements.flatMap(({ attributes }) => [...attributes]);
+    expect(attributes.filter(([key]) => /^(on|style$|class$|id$|href$|xlink)/.test(key))).toEqual([]);
+    expect(attributes.filter(([, value]) => value.includes('url('))).toEqual([]);
   });
 
   it('draws the stage with a row for each broker, and copies below their originals', () => {
-    for (const board of told) expect(picture(moment(board), 'dark')).not.toMatch(/NaN|undefined| (style|class|id)=/);
+    for (const board of storyBoards)
+      expect(picture(moment(board), 'dark')).not.toMatch(/NaN|undefined| (style|class|id)=/);
     const all = everything(parse(picture(moment(boards.oneOfTwo), 'light')));
     const places = (words: RegExp, axis: string) =>
       new Set(
@@ -102,7 +100,7 @@ describe('a picture of a moment', () => {
   });
 
   it('keeps everything inside', () => {
-    for (const board of [...told, boards.large(5, 9, 6), boards.large(12, 3, 0)]) {
+    for (const board of [...storyBoards, boards.large(5, 9, 6), boards.large(12, 3, 0)]) {
       const root = parse(picture(moment(numbered(board)), 'light', board.partitionCount > 2));
       const [, , width, height] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number) as [
         0,

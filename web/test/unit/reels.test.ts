@@ -55,33 +55,33 @@ it('a reel shows what the engine shows, at every position that it has and at eve
     const { name } = listing;
     const reel = await reelOf(name);
     const [recorded, played] = [new RecordedSession(reel), engine.open(engine.storyText(name))];
-    check(reel.listing, listing, name);
-    check(reel.next, listings[i + 1] ?? null, name);
+    expectEqual(reel.listing, listing, name);
+    expectEqual(reel.next, listings[i + 1] ?? null, name);
     const timeline = played.timeline(0);
-    check(recorded.timeline(), timeline, name);
-    check(allLanes(recorded, timeline), allLanes(played, timeline), name);
-    check(recorded.text(), played.text(), name);
+    expectEqual(recorded.timeline(), timeline, name);
+    expectEqual(allLanes(recorded, timeline), allLanes(played, timeline), name);
+    expectEqual(recorded.text(), played.text(), name);
     const open = timeline.partitions;
     const request = { ...viewport, open, records: 24, idle: true };
     for (const { position, time } of reel.frames) {
       const where = `${name} at ${position}`;
       const board = played.board(position, request);
-      check(recorded.board(position, request), board, where);
-      check(time, board.time, where);
+      expectEqual(recorded.board(position, request), board, where);
+      expectEqual(time, board.time, where);
       for (const { name: partition } of board.partitions) {
         const question = { kind: 'high-watermark', partition } as const;
-        check(recorded.answer(question), inWords(played.answer(question)), where);
+        expectEqual(recorded.answer(question), inWords(played.answer(question)), where);
       }
-      check(recorded.happened(position, 12), played.happened(position, 12), where);
-      check(recorded.log(position, 12), inWords(played.log(position, 12)), where);
+      expectEqual(recorded.happened(position, 12), played.happened(position, 12), where);
+      expectEqual(recorded.log(position, 12), inWords(played.log(position, 12)), where);
     }
     const { position } = timeline.end;
     for (const records of [0, 3, 10_000]) {
       const some = { ...viewport, records, open: open.slice(0, 1) };
-      check(recorded.board(position, some), played.board(position, some), name);
+      expectEqual(recorded.board(position, some), played.board(position, some), name);
     }
     for (const time of sampleTimes(timeline)) {
-      check(recorded.positionAt(time), played.positionAt(time), `${name} at ${time} µs`);
+      expectEqual(recorded.positionAt(time), played.positionAt(time), `${name} at ${time} µs`);
     }
     played.free();
   }
@@ -112,7 +112,7 @@ function allLanes(session: Pick<Session, 'lanes'>, { partitions }: TimelinePart)
 }
 
 /** Plain data, compared tens of thousands of times: quickly while it is equal. */
-function check(found: unknown, expected: unknown, where: string): void {
+function expectEqual(found: unknown, expected: unknown, where: string): void {
   if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, where).toEqual(expected);
 }
 

@@ -1,3 +1,5 @@
+// A playback schedule maps wall time to places in the run and back.
+
 import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../src/engine/view';
 import { placeAt, ScheduleBuilder, wallOf } from '../../src/model/schedule';

@@ -1,3 +1,5 @@
+// The folder that Share → Embed proposes, by the address that the script is served from.
+
 import { expect, test } from 'vitest';
 import { siteFolder } from '../../src/share/site_folder';
 
