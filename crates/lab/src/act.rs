@@ -39,6 +39,9 @@ pub enum Act {
         patience_ms: u32,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         numbered: Option<Numbered>,
+        /// Each value is padded with zero bytes to this size. A recording omits the padding.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        size: Option<u32>,
     },
     /// Waits for the response to the Produce with act number `of`, which was still pending.
     Answer {
@@ -114,6 +117,11 @@ pub enum Act {
     Resume {
         node: i32,
     },
+    /// Sets the size of a broker's file system; `None` removes the limit.
+    Capacity {
+        broker: i32,
+        bytes: Option<u64>,
+    },
     Hold {
         links: Vec<Link>,
     },
@@ -156,11 +164,13 @@ pub enum Act {
         /// Allowed while another reassignment runs, as with `--additional`.
         additional: bool,
     },
-    /// Changes the settings of a topic, or the cluster-wide defaults if `topic` is `None`. A null value deletes a
+    /// Changes the settings of a topic, of a broker, or with neither the cluster-wide defaults. A null value deletes a
     /// setting.
     Config {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         topic: Option<String>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        broker: Option<i32>,
         set: BTreeMap<String, Option<String>>,
     },
     CreatePartitions {
@@ -228,6 +238,11 @@ pub enum Tool {
         time: Option<String>,
         #[serde(default)]
         exclude_internal: bool,
+    },
+    /// `kafka-reassign-partitions` with these options and a plan. It may set or clear throttles.
+    ReassignWith {
+        options: String,
+        plan: BTreeMap<String, Vec<i32>>,
     },
     ReassignList,
     ReassignVerify {

@@ -3,6 +3,7 @@
 //! Fields that depend on timing or chance are excluded. `exclusion` lists their kinds, and each exclusion is counted.
 
 mod quorum;
+mod timing;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -58,9 +59,19 @@ pub struct Comparison {
     pub compared: BTreeMap<String, u32>,
     pub left_out: BTreeMap<Exclusion, u32>,
     pub differences: Vec<Difference>,
+    /// How long each throttled move took, in ms: on Kafka, and on the engine.
+    pub move_durations: Vec<[u64; 2]>,
 }
 
 impl Comparison {
+    /// One sentence for each throttled move.
+    pub fn describe_moves(&self) -> impl Iterator<Item = String> {
+        let seconds = |ms: u64| format!("{}.{} s", ms / 1000, ms % 1000 / 100);
+        self.move_durations.iter().map(move |[kafka, ours]| {
+            format!("A throttled move took {} on Kafka and {} on the engine.", seconds(*kafka), seconds(*ours))
+        })
+    }
+
     /// False for a story that pauses a process: it is recorded, but nothing in it is compared.
     pub fn is_exact(&self) -> bool {
         !self.left_out.contains_key(&Exclusion::PausedProcess)
@@ -100,6 +111,7 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
             compared: BTreeMap::new(),
             left_out: BTreeMap::new(),
             differences: Vec::new(),
+            move_durations: Vec::new(),
         },
     };
     if pauses(kafka) {
@@ -128,6 +140,7 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
                     &json!([kafka.condition, kafka.met]),
                     &json!([ours.condition, ours.met]),
                 );
+                comparer.move_duration(kafka.duration_ms, ours.duration_ms);
             }
             (Line::Snapshot(kafka), Line::Snapshot(ours)) => comparer.snapshot(kafka, ours),
             (Line::Expect(kafka), Line::Expect(ours)) => comparer.expect(kafka, ours),
@@ -164,8 +177,13 @@ impl Comparer {
 
     /// Compares one field, and counts it under the name `counted`.
     fn counted_field(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value) {
+        self.count(counted, field, kafka, ours, kafka == ours);
+    }
+
+    /// Counts a compared field, and reports it as a difference unless the values agree.
+    fn count(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value, agree: bool) {
         *self.result.compared.entry(counted.into()).or_default() += 1;
-        if kafka != ours {
+        if !agree {
             self.result.differences.push(Difference {
                 story: self.result.story.clone(),
                 point: self.point.clone(),
@@ -188,6 +206,9 @@ impl Comparer {
                 for (name, exchange) in partitions {
                     self.step(name, exchange, &ours.result[name]);
                 }
+            }
+            (Act::Produce { .. }, _) if is_halt_race(&kafka.result, &ours.result) => {
+                self.exclude(Exclusion::AnswerBeforeHalt);
             }
             (Act::Describe { .. }, Value::String(text)) => {
                 self.exclude(Exclusion::TopicId);
@@ -267,12 +288,16 @@ impl Comparer {
         self.point = format!("snapshot after {} (line {})", kafka.n, kafka.line);
         for (name, partition) in &kafka.partitions {
             match ours.partitions.get(name) {
-                Some(ours) => self.partition(name, partition, ours),
+                Some(ours) => self.partition(name, partition, ours, kafka.unsettled),
                 None => self.field(name, &json!(partition), &Value::Null),
             }
         }
         for name in ours.partitions.keys().filter(|name| !kafka.partitions.contains_key(*name)) {
             self.field(name, &Value::Null, &json!("exists"));
+        }
+        if !(kafka.disk_full.is_empty() && ours.disk_full.is_empty()) {
+            self.exclude(Exclusion::DiskUsage);
+            self.field("brokers halted by a full disk", &json!(kafka.disk_full), &json!(ours.disk_full));
         }
         for (broker, logs) in &kafka.renamed_logs {
             self.counted_field("renamed logs", broker, &json!(logs), &json!(ours.renamed_logs.get(broker)));
@@ -348,7 +373,7 @@ impl Comparer {
         }
     }
 
-    fn partition(&mut self, name: &str, kafka: &Partition, ours: &Partition) {
+    fn partition(&mut self, name: &str, kafka: &Partition, ours: &Partition, is_unsettled: bool) {
         let numbers = [
             ("leader", kafka.leader, ours.leader),
             ("leader epoch", kafka.leader_epoch, ours.leader_epoch),
@@ -379,6 +404,10 @@ impl Comparer {
             };
             let of = |field: &str| format!("{name} on b{broker}, {field}");
             self.counted_field("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
+            if is_unsettled {
+                self.growing_log(&of("log end offset"), kafka.leo, ours.leo);
+                continue;
+            }
             if name.starts_with(OFFSETS_TOPIC) {
                 self.exclude(Exclusion::OffsetsLog);
                 self.counted_field(
@@ -414,6 +443,12 @@ fn joining_below_min_isr(snapshot: &Snapshot) -> impl Iterator<Item = String> {
         is_below_min_isr && has_generation && facts.get("assigned").is_some_and(|assigned| assigned == "none")
     });
     joining.map(|(name, _)| name.clone())
+}
+
+/// Whether one Produce failed with a storage error, and the other lost its connection.
+fn is_halt_race(kafka: &Value, ours: &Value) -> bool {
+    let errors = [kafka, ours].map(|result| result["error"].as_str());
+    errors.contains(&Some("KAFKA_STORAGE_ERROR")) && errors.contains(&Some("DISCONNECTED"))
 }
 
 /// The union of the field names of these JSON objects.

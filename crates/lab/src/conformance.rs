@@ -110,6 +110,7 @@ fn row(result: &StoryResult) -> String {
             ("–".into(), "–".into())
         }
         Ok(comparison) => {
+            row.extend(comparison.describe_moves().map(|sentence| format!("<p>{sentence}</p>")));
             row.push_str(&details(comparison));
             (with_separators(comparison.fields()), with_separators(result.agree()))
         }
@@ -251,6 +252,8 @@ too long.</p>
 uncommitted or truncates. Groups and transactions run on Kafka's own Java clients. Both are compared once they have settled, so the steps within \
 an election or a rebalance, a client's single requests, and metadata snapshots are not. A story with a quorum that is recorded twice is compared \
 with the engine both times.</p>
+<p>The duration of a throttled move, and how far the logs have grown during it, must agree within 25 %. A full disk is a small tmpfs. \
+The lab cannot limit a real broker's network or disk rate, so <code>bandwidth</code> and the time that log recovery takes are not compared.</p>
 <p>To see it on your own machine, with Java 17 and Maven: <code>npm run lab -- run the_life_of_a_batch</code>.</p>
 ";
 

@@ -41,10 +41,13 @@ pub enum Exclusion {
     StackTrace,
     UsageText,
     FailedRebalances,
+    GrowingLogs,
+    AnswerBeforeHalt,
+    DiskUsage,
 }
 
 impl Exclusion {
-    pub const ALL: [Exclusion; 33] = [
+    pub const ALL: [Exclusion; 36] = [
         Exclusion::WallTime,
         Exclusion::HighWatermarkCheckpoint,
         Exclusion::UnheldFetches,
@@ -78,12 +81,18 @@ impl Exclusion {
         Exclusion::StackTrace,
         Exclusion::UsageText,
         Exclusion::FailedRebalances,
+        Exclusion::GrowingLogs,
+        Exclusion::AnswerBeforeHalt,
+        Exclusion::DiskUsage,
     ];
 
     /// What is left out.
     pub fn what(self) -> &'static str {
         match self {
-            Exclusion::WallTime => "wall times",
+            Exclusion::WallTime => "wall times, except the duration of a throttled move",
+            Exclusion::GrowingLogs => "records, epochs and high watermarks during a throttled move or a steady write",
+            Exclusion::AnswerBeforeHalt => "whether a broker with a full disk answers before it halts",
+            Exclusion::DiskUsage => "the number of bytes on a disk",
             Exclusion::HighWatermarkCheckpoint => "the high watermark in the checkpoint file",
             Exclusion::UnheldFetches => "Fetches on links that are not held",
             Exclusion::SecondFencing => "a second fencing or registration of a broker, with nothing in between",
@@ -144,6 +153,17 @@ impl Exclusion {
                 "a leader whose connection to the controller breaks retries for as long as it has time"
             }
             Exclusion::TopicId => "each is drawn at random",
+            Exclusion::GrowingLogs => {
+                "they change while they are read. Log end offsets must then agree within 25 % or two records, and \
+                 everything is compared exactly once the cluster has settled"
+            }
+            Exclusion::AnswerBeforeHalt => {
+                "one thread sends KAFKA_STORAGE_ERROR while another ends the process; a producer retries either way"
+            }
+            Exclusion::DiskUsage => {
+                "a real disk also holds indexes, checkpoints and the metadata log, in whole pages; which append does not \
+                 fit is compared"
+            }
             Exclusion::RecordTime => "the lab's records carry the time they were made, the engine's none",
             Exclusion::ModelTime => "the lab keeps a story's order and not its times",
             Exclusion::RunningSession => {

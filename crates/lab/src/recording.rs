@@ -18,6 +18,10 @@ use crate::quorum::Quorum;
 
 /// The version of the format, stored in every header.
 pub const FORMAT: u32 = 3;
+/// How long both sides wait for `WaitCondition::Reassigned`.
+pub const REASSIGNMENT_TIMEOUT_MS: u32 = 180_000;
+/// The property that a story with retention settings has in its header.
+pub const RETENTION_CHECK_INTERVAL: &str = "log.retention.check.interval.ms";
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "lowercase")]
@@ -45,7 +49,7 @@ pub struct Header {
     /// The rack of each broker.
     #[serde(deserialize_with = "by_node")]
     pub racks: BTreeMap<i32, String>,
-    /// Story lines that were skipped because they switch off a rule.
+    /// Story lines that were skipped, such as those that switch a rule off.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<String>,
     /// The properties of every node, without addresses and paths.
@@ -76,6 +80,9 @@ pub struct Wait {
     /// Whether the condition was met before the time-out.
     #[serde(rename = "came")]
     pub met: bool,
+    /// For `Reassigned`: the time between the metadata records that began and completed the reassignment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub duration_ms: Option<u64>,
     pub ms: u64,
 }
 
@@ -86,6 +93,10 @@ pub enum WaitCondition {
     Partition {
         partition: String,
         facts: BTreeMap<String, Value>,
+    },
+    /// The reassignment of a partition has ended.
+    Reassigned {
+        partition: String,
     },
     /// A fixed time has passed.
     Time {
@@ -124,7 +135,13 @@ pub enum WaitCondition {
 pub struct Snapshot {
     pub n: u32,
     pub line: u32,
+    /// It was taken during a throttled move or a steady write, so the logs were still growing.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unsettled: bool,
     pub partitions: BTreeMap<String, Partition>,
+    /// The brokers that are down because their disk was full.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub disk_full: Vec<i32>,
     /// By broker: log directories renamed for deletion or as stray. Recorded once a topic has been deleted.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub renamed_logs: BTreeMap<String, Vec<String>>,
@@ -194,6 +211,12 @@ pub struct SecondRun {
 pub struct Recording {
     pub header: Header,
     pub lines: Vec<Line>,
+}
+
+impl Partition {
+    pub fn is_reassigning(&self) -> bool {
+        !(self.adding.is_empty() && self.removing.is_empty())
+    }
 }
 
 impl Recording {

@@ -55,6 +55,14 @@ impl Tool {
                 return Some(Invocation::Change { request: request(act)?, additional });
             }
             Tool::Line { line, .. } => return Invocation::parse(line, partitions),
+            Tool::ReassignWith { options, plan } => {
+                let plan =
+                    plan.iter().map(|(name, ids)| Some((named(name)?, brokers(ids)))).collect::<Option<Vec<_>>>()?;
+                return Some(Invocation::Reassignment {
+                    command: format!("kafka-reassign-partitions.sh {options} --reassignment-json-file plan.json"),
+                    plan: reassignment::json(plan.iter().map(|(of, ids)| (&*of.topic, of.partition, &**ids))),
+                });
+            }
         }))
     }
 }
@@ -63,7 +71,15 @@ impl Tool {
 #[derive(Clone, Debug)]
 pub enum Invocation {
     Query(Printed),
-    Change { request: Request, additional: bool },
+    Change {
+        request: Request,
+        additional: bool,
+    },
+    /// A command line that may send several requests, and the content of its `plan.json`.
+    Reassignment {
+        command: String,
+        plan: String,
+    },
 }
 
 impl Invocation {
@@ -94,6 +110,7 @@ impl Invocation {
                 let topics: Vec<_> = topics.iter().map(|topic| json!({"topic": topic})).collect();
                 Some(("topics.json", json!({"version": 1, "topics": topics}).to_string()))
             }
+            Invocation::Reassignment { plan, .. } => Some(("plan.json", plan.clone())),
             // For a cancellation Kafka reads only the partitions, not their replicas.
             Invocation::Change { request: Request::AlterPartitionReassignments(plan), .. } => {
                 let plan = plan.partitions.iter().map(|ReassignablePartition { partition, replicas }| {
@@ -148,7 +165,11 @@ pub fn act_for(admin: &AdminRequest) -> Option<Act> {
         Request::AlterConfigs(AlterConfigsRequest { resource, configs }) => Act::Config {
             topic: match resource {
                 ConfigResource::Topic(topic) => Some(topic.to_string()),
-                ConfigResource::Cluster => None,
+                _ => None,
+            },
+            broker: match resource {
+                ConfigResource::Broker(id) => Some(id.0),
+                _ => None,
             },
             set: configs.iter().map(|(name, value)| (name.to_string(), value.as_deref().map(String::from))).collect(),
         },
@@ -204,10 +225,11 @@ pub fn request(act: &Act) -> Option<Request> {
         Act::ReassignPlan { plan, allow_replication_factor_change, .. } => {
             reassignment_request(plan, *allow_replication_factor_change)?
         }
-        Act::Config { topic, set } => Request::AlterConfigs(AlterConfigsRequest {
-            resource: match topic {
-                Some(topic) => ConfigResource::Topic(topic.as_str().into()),
-                None => ConfigResource::Cluster,
+        Act::Config { topic, broker, set } => Request::AlterConfigs(AlterConfigsRequest {
+            resource: match (topic, broker) {
+                (Some(topic), _) => ConfigResource::Topic(topic.as_str().into()),
+                (None, Some(id)) => ConfigResource::Broker(BrokerId(*id)),
+                (None, None) => ConfigResource::Cluster,
             },
             configs: set.iter().map(|(name, value)| (name.as_str().into(), value.as_deref().map(Into::into))).collect(),
         }),

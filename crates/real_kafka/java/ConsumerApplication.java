@@ -145,7 +145,9 @@ final class ConsumerApplication extends Application {
         }
         try {
             for (var record : consumer.poll(POLL)) {
-                records.add(Arrays.asList(record.topic() + "-" + record.partition(), record.offset(), record.key(), record.value()));
+                // Without the zero bytes that pad it to a size.
+                String value = record.value() == null ? null : record.value().split("\0", 2)[0];
+                records.add(Arrays.asList(record.topic() + "-" + record.partition(), record.offset(), record.key(), value));
             }
             readState();
         } catch (RuntimeException error) {

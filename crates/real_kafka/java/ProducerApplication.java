@@ -3,6 +3,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -35,7 +36,11 @@ final class ProducerApplication extends Application {
     @Override
     protected void call(String method, JsonNode arguments) {
         if (method.equals("send")) {
-            arguments.get("records").forEach(this::send);
+            if (arguments.hasNonNull("every")) {
+                new Thread(() -> sendAll(arguments)).start();
+            } else {
+                sendAll(arguments);
+            }
             return;
         }
         try {
@@ -60,10 +65,27 @@ final class ProducerApplication extends Application {
         return new ConsumerGroupMetadata(of.get("group").asText(), of.get("epoch").asInt(), of.get("member").asText(), Optional.empty());
     }
 
-    /** Takes topic, partition, key and value. */
-    private void send(JsonNode fields) {
+    /** Sends the records of one call, "every" so many microseconds if that is given. */
+    private void sendAll(JsonNode call) {
+        long due = System.nanoTime();
+        for (JsonNode record : call.get("records")) {
+            while (System.nanoTime() - due < 0) {
+                LockSupport.parkNanos(due - System.nanoTime());
+            }
+            send(record, call.path("size").asInt());
+            due += call.path("every").asLong() * 1000;
+        }
+    }
+
+    /** Takes topic, partition, key and value. The value is padded with zero bytes to the size. */
+    private void send(JsonNode fields, int size) {
+        String value = fields.get(3).textValue();
+        if (size > 0) {
+            String text = value == null ? "" : value;
+            value = text + "\0".repeat(Math.max(0, size - text.length()));
+        }
         Integer partition = fields.get(1).isNull() ? null : fields.get(1).asInt();
-        var record = new ProducerRecord<>(fields.get(0).asText(), partition, fields.get(2).textValue(), fields.get(3).textValue());
+        var record = new ProducerRecord<>(fields.get(0).asText(), partition, fields.get(2).textValue(), value);
         count("sent");
         try {
             producer.send(record, (metadata, error) -> count(error == null ? "acknowledged" : "failed"));

@@ -144,7 +144,12 @@ pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> L
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
 
-pub async fn config(port: u16, topic: Option<&str>, set: &BTreeMap<String, Option<String>>) -> LabResult<Value> {
+pub async fn config(
+    port: u16,
+    topic: Option<&str>,
+    broker: Option<i32>,
+    set: &BTreeMap<String, Option<String>>,
+) -> LabResult<Value> {
     // Operation 0 sets a value, 1 deletes it.
     let configs = set.iter().map(|(name, value)| {
         AlterableConfig::default()
@@ -154,7 +159,7 @@ pub async fn config(port: u16, topic: Option<&str>, set: &BTreeMap<String, Optio
     });
     let resource = AlterConfigsResource::default()
         .with_resource_type(if topic.is_some() { TOPIC } else { BROKER })
-        .with_resource_name(text(topic.unwrap_or_default()))
+        .with_resource_name(text(&broker.map_or(topic.unwrap_or_default().into(), |id| id.to_string())))
         .with_configs(configs.collect());
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
     let answer = ask(port, 1, &request).await?;

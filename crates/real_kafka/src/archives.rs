@@ -22,8 +22,8 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
     let spec = ClusterSpec {
         brokers: vec![1],
         controllers: vec![FIRST_CONTROLLER],
-        racks: Default::default(),
         properties: crate::cluster::properties(),
+        ..ClusterSpec::default()
     };
     let mut cluster = Cluster::prepare(kafka, spec).await?;
     // Write under temporary names, and rename when complete.
@@ -48,6 +48,7 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
         timeout_ms: 1500,
         patience_ms: 1500,
         numbered: None,
+        size: None,
     };
     cluster.act(2, &produce).await?;
     cluster.processes.stop(1).await?;

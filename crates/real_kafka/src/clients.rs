@@ -20,12 +20,14 @@ type Record = (Option<String>, Option<String>);
 pub(crate) struct Batch {
     pub(crate) partition: String,
     pub(crate) records: Vec<Record>,
+    /// The size of each value, if the story gives one.
+    pub(crate) size: Option<u32>,
     pub(crate) acks: i16,
     pub(crate) numbered: Option<Numbered>,
     /// The number of the act that sent this batch, while its response is pending.
-    pub(crate) open: Option<u32>,
+    pub(crate) pending_act: Option<u32>,
     /// Whether it has been sent at least once.
-    pub(crate) tried: bool,
+    pub(crate) was_sent: bool,
     /// Whether it accepts no more records.
     pub(crate) closed: bool,
 }
@@ -36,6 +38,7 @@ pub(crate) struct Producer {
     pub(crate) idempotent: bool,
     /// Whether consecutive records share a batch (`linger.ms` > 0).
     pub(crate) lingers: bool,
+    batch_size: i64,
     pub(crate) retries: bool,
     /// The producer id and epoch.
     pub(crate) id: Option<(i64, i16)>,
@@ -85,6 +88,7 @@ impl Clients {
             acks: acks_number(config.acks),
             idempotent: config.enable_idempotence && config.acks == Acks::All && config.retries > 0,
             lingers: config.linger.0 > 0,
+            batch_size: config.batch_size.into(),
             retries: config.retries > 0,
             id: None,
             next: BTreeMap::new(),
@@ -144,7 +148,7 @@ impl Clients {
                 }
             };
             let partition = format!("{}-{number}", produce.topic);
-            producer.append(partition, (key, value));
+            producer.append(partition, (key, value), produce.records.size.map(|size| size as u32));
         }
         Ok(())
     }
@@ -200,8 +204,8 @@ impl Clients {
     }
 
     pub fn have_work(&self, cluster: &Cluster) -> bool {
-        let waiting = |producer: &Producer| producer.batches.iter().any(|batch| batch.open.is_none());
-        self.producers.values().any(waiting) || cluster.open().iter().any(|(_, answered)| *answered)
+        let waiting = |producer: &Producer| producer.batches.iter().any(|batch| batch.pending_act.is_none());
+        self.producers.values().any(waiting) || cluster.pending_produces().iter().any(|(_, answered)| *answered)
     }
 
     pub fn any_assigned(&self) -> bool {
@@ -210,18 +214,23 @@ impl Clients {
 }
 
 impl Producer {
-    fn append(&mut self, partition: String, record: Record) {
+    fn append(&mut self, partition: String, record: Record, size: Option<u32>) {
+        let fits = |batch: &Batch| {
+            let bytes = (batch.records.len() as i64 + 1) * i64::from(size.unwrap_or(0));
+            batch.partition == partition && batch.size == size && bytes <= self.batch_size
+        };
         let acks = self.acks;
         self.sent += 1;
         match self.batches.back_mut() {
-            Some(batch) if self.lingers && !batch.closed && batch.partition == partition => batch.records.push(record),
+            Some(batch) if self.lingers && !batch.closed && fits(batch) => batch.records.push(record),
             _ => self.batches.push_back(Batch {
                 partition,
                 records: vec![record],
+                size,
                 acks,
                 numbered: None,
-                open: None,
-                tried: false,
+                pending_act: None,
+                was_sent: false,
                 closed: false,
             }),
         }
@@ -231,7 +240,7 @@ impl Producer {
     pub(crate) fn bump_epoch(&mut self) {
         self.id = self.id.map(|(id, epoch)| (id, epoch + 1));
         self.next.clear();
-        for batch in self.batches.iter_mut().filter(|batch| batch.open.is_none()) {
+        for batch in self.batches.iter_mut().filter(|batch| batch.pending_act.is_none()) {
             batch.numbered = None;
         }
     }
@@ -240,7 +249,7 @@ impl Producer {
     pub(crate) fn number(&mut self, at: usize) {
         let batch = &mut self.batches[at];
         batch.closed = true;
-        batch.tried = true;
+        batch.was_sent = true;
         if let (Some((producer_id, producer_epoch)), None, true) = (self.id, batch.numbered, self.idempotent) {
             let next = self.next.entry(batch.partition.clone()).or_default();
             batch.numbered = Some(Numbered { producer_id, producer_epoch, sequence: *next, transactional: false });

@@ -43,8 +43,10 @@ pub fn batches(bytes: &Bytes) -> Vec<Vec<Record>> {
     found
 }
 
+/// The text of a key or value, without the zero bytes that pad it to a `size=`. `None` if there is only padding.
 fn text(bytes: &Option<Bytes>) -> Option<String> {
-    bytes.as_ref().map(|bytes| String::from_utf8_lossy(bytes).into_owned())
+    let bytes = bytes.as_ref().filter(|bytes| bytes.first() != Some(&0))?;
+    Some(String::from_utf8_lossy(bytes.split(|byte| *byte == 0).next()?).into_owned())
 }
 
 pub fn entry(record: &Record) -> Entry {

@@ -302,6 +302,11 @@ impl Observed<'_> {
                 require_settled()?;
                 self.state(server)
             }
+            Subject::Server(NodeName::Broker(id)) if name == "disk" => {
+                require_settled()?;
+                let is_full = last_snapshot(self.lines).is_some_and(|snapshot| snapshot.disk_full.contains(id));
+                Ok(FactValue::Text(if is_full { "full" } else { "ok" }.into()))
+            }
             Subject::Server(server) if name == "renamed-logs" => {
                 require_settled()?;
                 let logs =
@@ -370,7 +375,7 @@ impl Observed<'_> {
             "flushed" => unobservable("what a broker has forced to its disk shows only when the power fails"),
             "leader-knows" => unobservable("what a leader knows of a follower is in its memory only"),
             "isr" => unobservable("a leader's own ISR is in its memory only; ask for the partition's"),
-            "last-stable-offset" => unobservable("the lab does not read it; use request fetch"),
+            "last-stable-offset" => unobservable("the lab does not read it"),
             _ => replica.map_or(Ok(FactValue::Nothing), |replica| replica_fact(replica, name)),
         }
     }
@@ -397,6 +402,9 @@ impl Observed<'_> {
                     _ => {}
                 },
                 Line::Snapshot(snapshot) => {
+                    if snapshot.disk_full.contains(&node) {
+                        process = "down";
+                    }
                     for change in snapshot.changes.iter().filter(|change| change["broker"] == node) {
                         if change["rec"] == "RegisterBrokerRecord" {
                             (registered, fenced, stopping) = (true, true, false);
@@ -480,12 +488,15 @@ fn partition_fact(record: &Partition, name: &str) -> Observation {
         "last-known-elr" => brokers(&record.last_known_elr),
         "replicas" => brokers(&record.replicas),
         "recovery" => FactValue::Text(if record.recovery == 0 { "recovered" } else { "recovering" }.into()),
-        "log" => return on_leader().map_or(Ok(FactValue::Nothing), |replica| replica_fact(replica, name)),
+        "reassigning" => FactValue::Text(record.is_reassigning().to_string()),
+        "log" | "log-start" => {
+            return on_leader().map_or(Ok(FactValue::Nothing), |replica| replica_fact(replica, name));
+        }
         "adding" => brokers(&record.adding),
         "removing" => brokers(&record.removing),
         "leo" => on_leader().map_or(FactValue::Nothing, |replica| FactValue::Number(replica.leo)),
         "hw" => on_leader().map_or(FactValue::Nothing, |replica| number(&replica.hw)),
-        _ => return unobservable("the lab does not read it; use request fetch"),
+        _ => return unobservable("the lab does not read it"),
     })
 }
 
@@ -500,7 +511,7 @@ fn replica_fact(replica: &Replica, name: &str) -> Observation {
             FactValue::Text(Vec::from_iter(keys).join(","))
         }
         "epochs" => FactValue::Epochs(replica.epochs.clone()),
-        _ => return unobservable("no file of a broker has it"),
+        _ => return unobservable("the lab does not read it"),
     })
 }
 

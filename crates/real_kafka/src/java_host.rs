@@ -104,8 +104,8 @@ async fn compiled(kafka: &Kafka) -> LabResult<PathBuf> {
     let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.context("java")?;
     if !output.status.success() {
         return Err(LabError(format!(
-            "Stories with a quorum, groups or transactions need a JDK (Debian: apt install openjdk-17-jdk-headless). \
-             Compiling the lab's clients failed:\n{}",
+            "Stories with a quorum, groups, transactions, throttles or a steady writer need a JDK (Debian: apt install \
+             openjdk-17-jdk-headless). Compiling the lab's clients failed:\n{}",
             String::from_utf8_lossy(&output.stderr)
         )));
     }

@@ -34,4 +34,5 @@ pub mod recorder;
 pub mod requests;
 pub mod spec;
 pub mod support;
+mod tmpfs;
 pub mod wire;

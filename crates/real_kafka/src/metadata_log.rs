@@ -25,6 +25,10 @@ pub struct MetadataLog {
     pub brokers: BTreeMap<i32, bool>,
     /// Changes of partitions and brokers, in order.
     pub changes: Vec<Value>,
+    /// By partition: the timestamp of the record that began its reassignment, while that is in progress.
+    reassigning_since: BTreeMap<String, i64>,
+    /// By partition: how many ms its last reassignment took, unless another is in progress.
+    pub reassignment_durations: BTreeMap<String, u64>,
 }
 
 const REGISTER_BROKER: u32 = 0;
@@ -43,10 +47,15 @@ impl MetadataLog {
             if !record.control
                 && let Some(value) = record.value.clone()
             {
-                log.replay(value);
+                log.replay(value, record.timestamp);
             }
         }
         log
+    }
+
+    /// The partitions whose reassignment is in progress.
+    pub fn reassigning(&self) -> impl Iterator<Item = &String> {
+        self.reassigning_since.keys()
     }
 
     pub fn existing_topics(&self) -> BTreeSet<String> {
@@ -57,7 +66,7 @@ impl MetadataLog {
         self.topics.iter().find(|(_, known)| **known == id).map(|(name, _)| name.clone())
     }
 
-    fn replay(&mut self, mut bytes: Bytes) -> Option<()> {
+    fn replay(&mut self, mut bytes: Bytes, timestamp: i64) -> Option<()> {
         let fields = &mut bytes;
         varint(fields)?;
         let (kind, version) = (varint(fields)?, varint(fields)?);
@@ -80,10 +89,12 @@ impl MetadataLog {
             REMOVE_TOPIC => {
                 let name = self.topic_of(uuid(fields)?)?;
                 self.partitions.retain(|(topic, _), _| *topic != name);
+                self.reassigning_since
+                    .retain(|partition, _| partition.rsplit_once('-').is_none_or(|(topic, _)| topic != name));
                 self.changes.push(json!({"rec": "RemoveTopicRecord"}));
             }
             PARTITION => self.partition(fields, version)?,
-            PARTITION_CHANGE => self.partition_changed(fields)?,
+            PARTITION_CHANGE => self.partition_changed(fields, timestamp)?,
             CLEAR_ELR => {
                 let topic = compact_text(fields)?;
                 self.clear_elr(&topic);
@@ -143,7 +154,7 @@ impl MetadataLog {
         Some(())
     }
 
-    fn partition_changed(&mut self, fields: &mut Bytes) -> Option<()> {
+    fn partition_changed(&mut self, fields: &mut Bytes, timestamp: i64) -> Option<()> {
         let number = int(fields)?;
         let topic = self.topic_of(uuid(fields)?)?;
         let tags = tags(fields)?;
@@ -174,6 +185,13 @@ impl MetadataLog {
         }
         partition.partition_epoch += 1;
         change["->"] = leader_and_epochs(partition);
+        let name = format!("{topic}-{number}");
+        if partition.is_reassigning() {
+            self.reassignment_durations.remove(&name);
+            self.reassigning_since.entry(name).or_insert(timestamp);
+        } else if let Some(since) = self.reassigning_since.remove(&name) {
+            self.reassignment_durations.insert(name, timestamp.abs_diff(since));
+        }
         self.changes.push(change);
         Some(())
     }

@@ -21,10 +21,13 @@ use tokio::time::sleep;
 use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{CLUSTER_ID, Kafka};
 use crate::spec::{ClusterSpec, ELR_VERSION, FEATURES};
+use crate::tmpfs;
 
 const FIRST_PORT: u16 = 20_000;
 const BLOCK: u16 = 100;
 const BLOCKS: u16 = 120;
+/// A broker logs this once each time it starts. Source: KafkaRaftServer.startup.
+const START_MESSAGE: &str = "Kafka Server started";
 /// The time allowed for a controlled shutdown.
 const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -78,6 +81,9 @@ impl Processes {
         let mut processes =
             Processes { kafka: kafka.clone(), spec, ports, running: BTreeMap::new(), watchdog: None, folder };
         processes.watchdog = Some(watchdog(&processes.folder)?);
+        for broker in &processes.spec.on_tmpfs {
+            tmpfs::mount(&processes.mount_point(*broker))?;
+        }
         for node in processes.nodes() {
             processes.format(node)?;
         }
@@ -108,7 +114,30 @@ impl Processes {
     }
 
     pub fn data(&self, node: i32) -> PathBuf {
-        self.node_folder(node).join("data")
+        match self.spec.on_tmpfs.contains(&self.spec.process(node)) {
+            true => self.mount_point(node).join("data"),
+            false => self.node_folder(node).join("data"),
+        }
+    }
+
+    fn mount_point(&self, node: i32) -> PathBuf {
+        self.node_folder(node).join(tmpfs::MOUNT_POINT)
+    }
+
+    pub fn set_capacity(&self, broker: i32, bytes: Option<u64>) -> LabResult<()> {
+        if !self.spec.on_tmpfs.contains(&broker) {
+            return Err(LabError(format!("b{broker} has no tmpfs, because no capacity line of the story names it")));
+        }
+        tmpfs::resize(&self.mount_point(broker), bytes)
+    }
+
+    /// Whether a broker is down, and its last run ended because a write found no space.
+    pub fn has_halted_on_full_disk(&mut self, broker: i32) -> bool {
+        if !self.spec.on_tmpfs.contains(&broker) || self.state(broker) != "down" {
+            return false;
+        }
+        let log = fs::read_to_string(self.node_folder(broker).join("out.log")).unwrap_or_default();
+        log.rsplit(START_MESSAGE).next().is_some_and(|last_run| last_run.contains("No space left on device"))
     }
 
     pub fn replica(&self, broker: i32, topic: &str, partition: i32) -> PathBuf {
@@ -292,13 +321,15 @@ impl Drop for Processes {
             let _ = process.child.kill();
             let _ = process.child.wait();
         }
-        self.running.clear();
-        if std::env::var_os("HIGHWATER_LAB_KEEP").is_none() {
-            let _ = fs::remove_dir_all(&self.folder);
+        for node in self.nodes() {
+            self.forget(node);
         }
+        // The watchdog unmounts and removes the folder.
         if let Some(mut watchdog) = self.watchdog.take() {
             drop(watchdog.stdin.take());
             let _ = watchdog.wait();
+        } else {
+            let _ = fs::remove_dir_all(&self.folder);
         }
     }
 }
@@ -311,14 +342,17 @@ fn port_offset(node: i32) -> u16 {
     }
 }
 
-/// Waits until the lab's end of the pipe closes; then kills the nodes whose pid files are left.
+/// Waits until the lab's end of the pipe closes; then kills the nodes whose pid files are left, unmounts
+/// their tmpfs and removes the folder.
 fn watchdog(folder: &Path) -> LabResult<Child> {
     let script = r#"while read -r line; do :; done
 for pid in "$1"/n*/pid; do [ -f "$pid" ] && kill -9 "$(cat "$pid")" 2>/dev/null; done
+for disk in "$1"/n*/"$2"; do [ -d "$disk" ] && umount -l "$disk"; done
 [ -n "$HIGHWATER_LAB_KEEP" ] || rm -rf "$1" || { sleep 1; rm -rf "$1"; }"#;
     Command::new("sh")
         .args(["-c", script, "sh"])
         .arg(folder)
+        .arg(tmpfs::MOUNT_POINT)
         .stdin(Stdio::piped())
         .stdout(Stdio::null())
         .stderr(Stdio::null())

@@ -3,6 +3,7 @@
 use lab::act::{Act, FIRST_CONTROLLER, Link};
 use lab::recording::{Line, Partition, Snapshot, WaitCondition};
 use serde_json::Value;
+use simulation::names::print_bytes;
 
 /// Aligns continuation lines with the text after the time stamp.
 const INDENT: &str = "          ";
@@ -18,6 +19,7 @@ pub fn describe_line(line: &Line) -> Option<String> {
         Line::Wait(wait) if !wait.met => {
             format!("{}timed out waiting until {}", seconds(wait.ms), condition_text(&wait.condition))
         }
+        Line::Wait(wait) => format!("{}the move took {} ms", seconds(wait.ms), wait.duration_ms?),
         Line::Snapshot(snapshot) => format!("{}{}", seconds(snapshot.ms), snapshot_text(snapshot)),
         Line::Expect(expect) => format!("{INDENT}{expect}"),
         _ => return None,
@@ -124,7 +126,11 @@ fn act_text(act: &Act) -> String {
             });
             format!("reassign plan{}", words.collect::<String>())
         }
-        Act::Config { topic, set } => format!("config {}{}", topic.as_deref().unwrap_or("cluster"), settings(set)),
+        Act::Config { broker: Some(broker), set, .. } => format!("config broker {}{}", node(*broker), settings(set)),
+        Act::Config { topic, set, .. } => format!("config {}{}", topic.as_deref().unwrap_or("cluster"), settings(set)),
+        Act::Capacity { broker, bytes } => {
+            format!("capacity {} {}", node(*broker), bytes.map_or("off".into(), print_bytes))
+        }
         Act::Describe { topic } => format!("describe {topic}"),
     }
 }
@@ -222,6 +228,7 @@ fn condition_text(condition: &WaitCondition) -> String {
         }
         WaitCondition::Quorum { active } => active_controller(*active),
         WaitCondition::Facts { subject, facts } => with_facts(subject, facts),
+        WaitCondition::Reassigned { partition } => format!("the reassignment of {partition} has ended"),
         WaitCondition::Rest => "nothing moves".into(),
         WaitCondition::Time { for_ms } => format!("{for_ms} ms have passed"),
         WaitCondition::Fenced { broker } => format!("b{broker} is fenced"),

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use lab::act::FIRST_CONTROLLER;
 use lab::compare::Comparison;
 use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
-use lab::recording::{End, FORMAT, Header, Line, Recording, SecondRun};
+use lab::recording::{End, FORMAT, Header, Line, RETENTION_CHECK_INTERVAL, Recording, SecondRun};
 use replication::base::config::{BrokerConfig, ControllerConfig};
 use scenario::language::command::{ClusterLine, Command};
 use scenario::language::value::{LinksName, NodeName};
@@ -23,7 +23,9 @@ use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{Kafka, VERSION};
 use crate::recorder::Recorder;
 use crate::spec::{ClusterSpec, changed_settings};
-use crate::support::{has_java_clients, left_out, mistakes_in_comments, refusals};
+use crate::support::{
+    commands, has_java_clients, has_retention, has_throttles, left_out, mistakes_in_comments, refusals,
+};
 
 /// The metadata version of a new 4.3.1 cluster.
 const METADATA_VERSION: &str = "4.3-IV0";
@@ -43,8 +45,12 @@ fn spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<ClusterSpec>
     };
     let racks = line.brokers.iter().copied().zip(line.racks.clone()).filter(|(_, rack)| !rack.is_empty());
     let mut properties = properties();
-    if !story.lines.iter().any(|line| cuts_replication(&line.command)) {
+    if !commands(story).any(cuts_replication) {
         properties.insert("replica.lag.time.max.ms".into(), NO_LAG.into());
+    }
+    if has_retention(story) {
+        properties
+            .extend(["log.initial.task.delay.ms", RETENTION_CHECK_INTERVAL].map(|name| (name.into(), "1000".into())));
     }
     if let Some(quorum) = &line.quorum {
         // Kafka's own time-outs: an election on a busy machine must not cost a broker its session.
@@ -56,10 +62,15 @@ fn spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<ClusterSpec>
     properties.extend(changed_settings(BrokerConfig::SETTINGS, |name| line.broker.get(name)));
     properties.extend(changed_settings(ControllerConfig::SETTINGS, |name| line.controller.get(name)));
     properties.extend(overrides);
+    let on_tmpfs = commands(story).flat_map(|command| match command {
+        Command::Capacity { brokers, .. } => &brokers[..],
+        _ => &[],
+    });
     Ok(ClusterSpec {
         brokers: line.brokers.clone(),
         controllers: (0..controllers).map(|n| FIRST_CONTROLLER + n).collect(),
         racks: racks.collect(),
+        on_tmpfs: on_tmpfs.map(|broker| broker.0).collect(),
         properties,
     })
 }
@@ -76,6 +87,7 @@ fn cuts_replication(command: &Command) -> bool {
     let broker = |name: &NodeName| matches!(name, NodeName::Broker(_));
     match command {
         Command::Cut(LinksName::One(link)) => broker(&link.from) && broker(&link.to),
+        Command::Split(sides) => sides.iter().flatten().all(broker),
         _ => false,
     }
 }
@@ -125,7 +137,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     if watch.is_some() {
         eprintln!("starting {} …", describe_nodes(&spec));
     }
-    let mut cluster = Cluster::start(kafka, spec.clone(), has_java_clients(&story)).await?;
+    let mut cluster = Cluster::start(kafka, spec.clone(), has_java_clients(&story) || has_throttles(&story)).await?;
     if watch.is_some() {
         let ms = recorder.ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);

@@ -38,9 +38,10 @@ pub async fn produce(
     records: &[(Option<String>, Option<String>)],
     timeout_ms: i32,
     numbered: Option<Numbered>,
+    size: Option<u32>,
 ) -> LabResult<Value> {
     let (topic, number) = partition_of(partition)?;
-    let data = PartitionProduceData::default().with_index(number).with_records(Some(batch(records, numbered)?));
+    let data = PartitionProduceData::default().with_index(number).with_records(Some(batch(records, numbered, size)?));
     // From version 12 on, a transactional Produce adds its partition to the transaction, and a raw request has none.
     let transactional = numbered.is_some_and(|numbered| numbered.transactional);
     let version = if transactional { 11 } else { 12 };
@@ -280,7 +281,9 @@ pub async fn answer(port: u16, act: &Act) -> LabResult<Option<Value>> {
             admin_requests::create_partitions(port, topic, *count, assignment.as_deref()).await?
         }
         Act::Unregister { broker } => admin_requests::unregister(port, *broker).await?,
-        Act::Config { topic, set } => admin_requests::config(port, topic.as_deref(), set).await?,
+        Act::Config { topic, broker, set } => {
+            or_disconnected(admin_requests::config(port, topic.as_deref(), *broker, set).await)
+        }
         _ => return Ok(None),
     }))
 }

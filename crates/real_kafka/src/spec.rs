@@ -3,7 +3,7 @@
 //! The lab numbers controllers from 100. A combined controller keeps such a number here, but shares process, disk and
 //! `node.id` with its broker.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lab::act::FIRST_CONTROLLER;
 use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
@@ -19,6 +19,8 @@ pub struct ClusterSpec {
     pub brokers: Vec<i32>,
     pub controllers: Vec<i32>,
     pub racks: BTreeMap<i32, String>,
+    /// The brokers whose data is on a tmpfs, because the story gives them a capacity.
+    pub on_tmpfs: BTreeSet<i32>,
     /// The properties of every node.
     pub properties: BTreeMap<String, String>,
 }

@@ -8,7 +8,7 @@ use lab::recording::WaitCondition;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
 use replication::message::admin::{CreatableTopic, Placement};
-use scenario::language::command::{AdminRequest, Command, Lab, Line, RawRequest};
+use scenario::language::command::{AdminRequest, Command, Lab, Line, Produce, RawRequest};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::printed::Tool;
 use scenario::story::Story;
@@ -24,20 +24,45 @@ pub(crate) fn tool_command(command: &Command) -> Option<String> {
     }
 }
 
+const MAX_BYTES_PER_LINE: u64 = 200_000_000;
+
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
     Some(match command {
         _ if created_topic(command).is_some_and(|topic| matches!(topic.placement, Placement::Automatic { .. })) => {
             "topic without assignment=: the controller places replicas at random"
         }
-        Command::Produce(produce) if produce.every.is_some() => {
-            "produce rate=: records per second are real time, which is not compared"
+        Command::Produce(produce)
+            if produce.every.is_some_and(|every| !is_short_write(produce.records.count, every)) =>
+        {
+            "produce rate=: a steady writer runs in real time, so give it a count= of at most 10000 that it sends within 10 minutes"
         }
+        Command::Produce(Produce { records, .. })
+        | Command::Request { request: RawRequest::Produce { records, .. }, .. }
+            if records.size.is_some_and(|size| size.saturating_mul(records.count as u64) > MAX_BYTES_PER_LINE) =>
+        {
+            "size=: the lab writes real bytes, at most 200 MB in one line"
+        }
+        Command::Produce(Produce { records, .. })
+        | Command::Request { request: RawRequest::Produce { records, .. }, .. }
+            if records.size.is_some_and(|size| {
+                records.texts().any(|(_, value)| value.unwrap_or_default().len() as u64 >= size)
+            }) =>
+        {
+            "size=: the lab pads the text of a value to this size, so the text must be shorter"
+        }
+        Command::Split(sides) if sides.iter().flatten().any(|name| matches!(name, NodeName::Client(_))) => {
+            "split with a client: the lab's clients reach brokers directly, not through its proxy"
+        }
+        Command::Each(commands) => return commands.iter().find_map(refused_form),
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
         }
         Command::Cluster(cluster) if cluster.quorum.as_ref().is_some_and(|quorum| !is_new(quorum)) => {
             "controller-ids=, active= or quorum-epoch=: a new quorum in the lab is c1 onwards, led by c1"
+        }
+        Command::Print(Tool::DescribeConfigs { all: true, .. }) => {
+            "all=true: Kafka lists many settings that the engine does not model"
         }
         Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
         Command::Request { request, .. } => return refusal_of_request(request),
@@ -54,6 +79,11 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         }
         _ => return None,
     })
+}
+
+/// `every` is the interval between records in µs.
+fn is_short_write(count: i64, every: u64) -> bool {
+    count <= 10_000 && every.saturating_mul(count as u64) <= 600_000_000
 }
 
 fn is_new(quorum: &Setup) -> bool {
@@ -105,9 +135,40 @@ fn internal_topic(command: &Command) -> Option<&'static str> {
     }
 }
 
-/// A story with groups or transactions runs on Kafka's Java clients.
+/// A story with groups, transactions or a steady writer runs on Kafka's Java clients.
 pub(crate) fn has_java_clients(story: &Story) -> bool {
-    story.lines.iter().any(|line| internal_topic(&line.command).is_some() || tool_command(&line.command).is_some())
+    commands(story).any(|command| {
+        let is_steady_writer = matches!(command, Command::Produce(produce) if produce.every.is_some());
+        is_steady_writer || internal_topic(command).is_some() || tool_command(command).is_some()
+    })
+}
+
+pub(crate) fn has_throttles(story: &Story) -> bool {
+    let throttles_a_move = |command| matches!(command, &Command::Admin(AdminRequest { throttle: Some(_), .. }));
+    commands(story).any(throttles_a_move) || changes_setting(story, &[".throttled."])
+}
+
+pub(crate) fn has_retention(story: &Story) -> bool {
+    changes_setting(story, &["retention.bytes", "retention.ms"])
+}
+
+/// Whether a story sets a dynamic setting whose name contains one of these texts.
+fn changes_setting(story: &Story, parts: &[&str]) -> bool {
+    let is_wanted = |name: &str| parts.iter().any(|part| name.contains(part));
+    commands(story).any(|command| match command {
+        Command::Admin(AdminRequest { request: Request::AlterConfigs(request), .. }) => {
+            request.configs.iter().any(|(name, _)| is_wanted(name))
+        }
+        _ => created_topic(command).is_some_and(|topic| topic.configs.iter().any(|(name, _)| is_wanted(name))),
+    })
+}
+
+/// A story's commands, with those for a rack listed one by one.
+pub(crate) fn commands(story: &Story) -> impl Iterator<Item = &Command> {
+    story.lines.iter().flat_map(|line| match &line.command {
+        Command::Each(commands) => &commands[..],
+        command => std::slice::from_ref(command),
+    })
 }
 
 fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'static str> {
@@ -126,7 +187,7 @@ fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'st
     })
 }
 
-/// Kafka's safety rules cannot be switched off: the lab runs such a story with all of them, and says so.
+/// Whether the lab skips a line: it switches a rule off, or only prints something that the lab does not compare.
 pub(crate) fn is_left_out(line: &Line) -> bool {
     line.lab == Lab::Skips
 }

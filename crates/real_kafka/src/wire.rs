@@ -102,7 +102,11 @@ pub fn topic_name(name: &str) -> TopicName {
 }
 
 /// Encodes keys and values as one record batch.
-pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numbered>) -> LabResult<Bytes> {
+pub fn batch(
+    records: &[(Option<String>, Option<String>)],
+    numbered: Option<Numbered>,
+    size: Option<u32>,
+) -> LabResult<Bytes> {
     // Use the real time: a starting broker forgets a producer whose newest record is a day old.
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis() as i64);
     let bytes = |text: &Option<String>| text.as_ref().map(|text| Bytes::from(text.clone()));
@@ -119,7 +123,7 @@ pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numb
         sequence: numbered.map_or(-1, |numbered| numbered.sequence) + n as i32,
         timestamp: now,
         key: bytes(key),
-        value: bytes(value),
+        value: size.map_or_else(|| bytes(value), |size| Some(padded(value.as_deref().unwrap_or_default(), size))),
         headers: IndexMap::new(),
     };
     let records: Vec<Record> = records.iter().enumerate().map(record).collect();
@@ -127,6 +131,13 @@ pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numb
     let mut encoded = BytesMut::new();
     RecordBatchEncoder::encode(&mut encoded, &records, &options).context("record batch")?;
     Ok(encoded.freeze())
+}
+
+/// A text followed by zero bytes up to a size. `disk::entry` removes them again.
+fn padded(text: &str, size: u32) -> Bytes {
+    let mut bytes = vec![0; text.len().max(size as usize)];
+    bytes[..text.len()].copy_from_slice(text.as_bytes());
+    bytes.into()
 }
 
 /// A request frame with its header decoded.

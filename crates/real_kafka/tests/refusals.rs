@@ -98,3 +98,19 @@ fn a_group_needs_a_placed_offsets_topic_and_a_quorum_begins_with_c1() {
     assert_eq!(refused(&format!("{cluster}\ntopic __consumer_offsets assignment=1\n{member}")), "");
     assert!(refused("cluster brokers=1 controllers=3 active=2").contains("led by c1"));
 }
+
+#[test]
+fn what_would_take_too_long_or_cannot_be_limited_is_refused() {
+    let cases = [
+        ("produce t k count=5000 rate=5", "give it a count="),
+        ("produce t k count=300 size=1MB", "at most 200 MB"),
+        ("produce t k value=hello size=3B", "the text must be shorter"),
+        ("bandwidth b1 1MB/s", "cannot limit"),
+        ("split b1,app b2", "split with a client"),
+    ];
+    for (line, reason) in cases {
+        let story = Story::parse(&format!("cluster brokers=2\ntopic t assignment=1,2\nproducer app\n{line}"));
+        let refused = refusals(&story.expect("a story without mistakes"));
+        assert!(refused.len() == 1 && refused[0].contains(reason), "{line}: {refused:?}");
+    }
+}

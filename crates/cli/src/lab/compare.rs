@@ -41,7 +41,7 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
     let kafka = real_kafka::record::kafka().await?;
     outln!("running on Apache Kafka {}:", real_kafka::kafka::VERSION);
     for line in real_kafka::support::left_out(&parsed) {
-        outln!("skipped, because a real Kafka cannot switch a rule off: {line}");
+        outln!("skipped on Kafka: {line}");
     }
     let watch = |line: &Line| {
         SPINNER.get_or_init(|| progress::spinner("waiting for Kafka"));
@@ -130,6 +130,9 @@ fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Compar
         let differ =
             comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
         outln!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
+    }
+    for sentence in comparison.describe_moves() {
+        outln!("  {sentence}");
     }
     for (kind, count) in &comparison.left_out {
         outln!("  {count:5} not compared: {kind}, because {}", kind.why());

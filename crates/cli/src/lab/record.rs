@@ -125,6 +125,9 @@ async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
             for difference in comparison.differences.iter().take(MAX_DIFFERENCES_SHOWN) {
                 outln!("  {difference}");
             }
+            for sentence in comparison.describe_moves() {
+                outln!("  {sentence}");
+            }
             let (fields, differ) = (comparison.fields(), comparison.differences.len());
             format!("recorded, {fields} fields compared with the engine, {differ} differ")
         }

@@ -15,6 +15,7 @@ mod setup;
 mod snapshot;
 mod step;
 mod story_lines;
+mod timing;
 mod tools;
 
 use std::collections::BTreeMap;
@@ -39,7 +40,10 @@ use crate::act::{Act, FIRST_CONTROLLER, Link, Purpose};
 use crate::facts::{self, Facts};
 use crate::internal_log::without_idle_changes;
 use crate::quorum::Controller;
-use crate::recording::{Header, Line, RecordedAct, Recording, Snapshot, Wait, WaitCondition, has_facts};
+use crate::recording::{
+    Line, REASSIGNMENT_TIMEOUT_MS, RETENTION_CHECK_INTERVAL, RecordedAct, Recording, Snapshot, Wait, WaitCondition,
+    has_facts,
+};
 
 /// The cluster counts as settled after this long without a change. It exceeds the longest reconnect backoff.
 const SETTLE_TIME: Millis = Millis(600);
@@ -72,9 +76,10 @@ pub struct Replay {
     needs_another_seed: bool,
     /// Partitions by name.
     partitions: BTreeMap<String, TopicPartition>,
+    /// Each request to the engine has a tag, under which its answer arrives in `answers`.
     next_tag: u32,
     answers: BTreeMap<u32, Answer>,
-    /// Tags of requests left open, by the act's number.
+    /// The tags of Produce requests that are still pending, by act number.
     open: BTreeMap<u32, u32>,
     /// The number of metadata records that earlier snapshots have covered.
     metadata_records_read: usize,
@@ -89,9 +94,11 @@ pub struct Replay {
     /// The same counts at the time of the last `hold`.
     proposed_before: BTreeMap<i32, u32>,
     /// How many of the lab's connections brokers have closed.
-    closed: u32,
+    closed_connections: u32,
     /// The number of records produced so far.
     records: u32,
+    /// Whether produced records carry the current time, which retention by time needs. Otherwise their timestamp is 0.
+    stamps_records: bool,
 }
 
 /// Replays a recording, optionally with one rule of Kafka switched off.
@@ -102,7 +109,7 @@ pub fn replay(recording: &Recording, without: Option<Rule>) -> ReplayResult<Reco
 /// The seed decides the engine's latencies and random time-outs.
 pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, first: u64) -> ReplayResult<Recording> {
     for seed in first..first + SEEDS {
-        let mut replay = Replay::new(&recording.header, without, seed)?;
+        let mut replay = Replay::new(recording, without, seed)?;
         let replayed = play(&mut replay, recording);
         if !replay.needs_another_seed {
             return replayed;
@@ -113,7 +120,9 @@ pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, fir
 
 fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
     let mut lines = Vec::new();
+    let mut pacer = timing::Pacer::of(recording);
     for line in &recording.lines {
+        pacer.wait_for(line, replay);
         lines.push(match line {
             Line::Act(recorded_act) => Line::Act(RecordedAct {
                 result: replay.act(recorded_act.n, &recorded_act.act)?,
@@ -122,18 +131,19 @@ fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
             Line::Wait(wait) => {
                 let met = replay.wait(&wait.condition)?;
                 replay.run_for(POLL);
-                Line::Wait(Wait { met, ..wait.clone() })
+                Line::Wait(Wait { met, duration_ms: replay.move_duration(&wait.condition), ..wait.clone() })
             }
             Line::Snapshot(snapshot) => Line::Snapshot(Box::new(replay.snapshot(snapshot))),
             Line::Expect(expect) => Line::Expect(expect.of_the_engine()),
             other => other.clone(),
         });
+        pacer.restart_after(line, replay);
     }
     Ok(Recording { header: recording.header.clone(), lines })
 }
 
 impl Replay {
-    fn new(header: &Header, without: Option<Rule>, seed: u64) -> ReplayResult<Self> {
+    fn new(recording: &Recording, without: Option<Rule>, seed: u64) -> ReplayResult<Self> {
         let mut replay = Replay {
             runner: Runner::new(seed),
             declared: Declarations::default(),
@@ -152,13 +162,14 @@ impl Replay {
             proposals: Vec::new(),
             proposed: BTreeMap::new(),
             proposed_before: BTreeMap::new(),
-            closed: 0,
+            closed_connections: 0,
             records: 0,
+            stamps_records: recording.header.properties.contains_key(RETENTION_CHECK_INTERVAL),
         };
         if let Some(rule) = without {
             replay.operate(Operation::SwitchRule { rule, on: false })?;
         }
-        setup::cluster(&mut replay, header)?;
+        setup::cluster(&mut replay, recording)?;
         replay.settle();
         Ok(replay)
     }
@@ -201,6 +212,9 @@ impl Replay {
             Act::AddController { node } => self.add_controller(*node, ControllerId(*node))?,
             Act::ChangeVoter { node, add } => return self.change_voter(*node, *add),
             Act::Line { text } => return self.story_line(text),
+            Act::Capacity { broker, bytes } => {
+                self.operate(Operation::Capacity { broker: BrokerId(*broker), bytes: *bytes })?
+            }
             Act::Stop { node } => self.stop(*node)?,
             Act::Start { node } => self.start(*node)?,
             Act::Pause { node } => self.operate(Operation::Pause(self.node(*node)))?,
@@ -275,6 +289,11 @@ impl Replay {
                 let id = self.partition(partition)?;
                 self.until(|replay| replay.record(id).is_some_and(|record| has_facts(&record, facts)))
             }
+            WaitCondition::Reassigned { partition } => {
+                let id = self.partition(partition)?;
+                let has_ended = |replay: &Self| replay.record(id).is_some_and(|record| !record.is_reassigning());
+                self.until_within(Millis(REASSIGNMENT_TIMEOUT_MS.into()), has_ended)
+            }
             WaitCondition::Rest => {
                 self.settle();
                 true
@@ -336,7 +355,7 @@ impl Replay {
         if let StepKind::Disconnected { notified, .. } = step.kind
             && matches!(notified, NodeId::Client(_))
         {
-            self.closed += 1;
+            self.closed_connections += 1;
         }
         self.collect_answers(&step.completed);
         self.note_sent(step.number);
@@ -375,13 +394,17 @@ impl Replay {
     }
 
     fn snapshot(&mut self, kafka: &Snapshot) -> Snapshot {
-        self.settle_with(&kafka.facts);
+        if !kafka.unsettled {
+            self.settle_with(&kafka.facts);
+        }
         self.name_partitions();
         self.last_on_kafka = kafka.quorum.iter().flat_map(|quorum| quorum.on.clone()).collect();
         Snapshot {
             n: kafka.n,
             line: kafka.line,
+            unsettled: kafka.unsettled,
             partitions: self.read_state(),
+            disk_full: self.halted_brokers(),
             renamed_logs: self.renamed_logs(),
             quorum: self.read_quorum(),
             facts: self.facts_like(&kafka.facts),

@@ -35,19 +35,19 @@ fn disconnected() -> Value {
 impl Replay {
     pub(super) fn request(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
         match act {
-            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered } => {
+            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let partition = self.partition(partition)?;
-                let (client, before) = (self.client(), self.closed);
+                let (client, before) = (self.client(), self.closed_connections);
                 let request = Request::Produce(ProduceRequest {
                     transactional_id: None,
                     acks: acks_of(*acks),
                     timeout: Millis((*timeout_ms).into()),
-                    batches: vec![(partition, self.batch(client, records, *numbered))],
+                    batches: vec![(partition, self.batch(client, records, *numbered, *size))],
                 });
                 let tag = self.send(client, self.node(*to), request);
                 if *acks == 0 {
                     self.run_for(ACKS_0_WAIT);
-                    return Ok(json!({"connection_closed": self.closed > before}));
+                    return Ok(json!({"connection_closed": self.closed_connections > before}));
                 }
                 self.run_until_answered(tag, Millis((*patience_ms).into()));
                 if self.answers.contains_key(&tag) {
@@ -196,11 +196,17 @@ impl Replay {
         producer: ClientId,
         records: &[(Option<String>, Option<String>)],
         numbered: Option<Numbered>,
+        size: Option<u32>,
     ) -> RecordBatch {
+        let timestamp = if self.stamps_records { self.cluster().now.as_millis() } else { 0 };
         let record = |(key, value): &(Option<String>, Option<String>)| {
             let n = self.records;
             self.records += 1;
-            Record::new(RecordId { producer, n }, 0, Payload::new(key.as_deref(), value.as_deref()))
+            let mut payload = Payload::new(key.as_deref(), value.as_deref());
+            if let Some(size) = size {
+                payload = payload.with_value_size(size);
+            }
+            Record::new(RecordId { producer, n }, timestamp, payload)
         };
         let records = records.iter().map(record).collect();
         RecordBatch {

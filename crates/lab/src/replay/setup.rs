@@ -7,9 +7,9 @@ use simulation::act::Operation;
 use simulation::raft::Setup;
 
 use super::{Replay, ReplayResult, Unsupported};
-use crate::act::FIRST_CONTROLLER;
+use crate::act::{Act, FIRST_CONTROLLER, Tool};
 use crate::quorum::{KRAFT_VERSION, PROCESS_ROLES};
-use crate::recording::Header;
+use crate::recording::{Header, Line, RecordedAct, Recording};
 
 /// Properties of real processes that no rule of replication depends on.
 const NOT_MODELLED: &[&str] = &[
@@ -21,10 +21,11 @@ const NOT_MODELLED: &[&str] = &[
     "share.coordinator.state.topic.replication.factor",
 ];
 
-pub fn cluster(replay: &mut Replay, header: &Header) -> ReplayResult<()> {
+pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
+    let header = &recording.header;
     let (controller, broker) = configs(header)?;
     replay.controller_config = controller;
-    controllers(replay, header)?;
+    controllers(replay, recording)?;
     replay.declared.declare_despite_error("cluster");
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
@@ -40,9 +41,15 @@ pub fn cluster(replay: &mut Replay, header: &Header) -> ReplayResult<()> {
     Ok(())
 }
 
-fn controllers(replay: &mut Replay, header: &Header) -> ReplayResult<()> {
+fn runs_console_tool(line: &Line) -> bool {
+    matches!(line, Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { .. }), .. }))
+}
+
+fn controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
+    let header = &recording.header;
     let Some(version) = header.properties.get(KRAFT_VERSION) else {
-        let only = ControllerId(FIRST_CONTROLLER);
+        // The console's tools send their requests to c1. Otherwise the controller keeps its recorded id.
+        let only = ControllerId(if recording.lines.iter().any(runs_console_tool) { 1 } else { FIRST_CONTROLLER });
         replay.controllers = header.controllers.iter().map(|id| (*id, only)).collect();
         return replay.add_controller(FIRST_CONTROLLER, only);
     };

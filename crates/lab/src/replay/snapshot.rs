@@ -7,6 +7,7 @@ use replication::base::offset::Offset;
 use replication::log::metadata_record::LeaderRecoveryState;
 use replication::node::Node;
 use serde_json::{Value, json};
+use simulation::cluster::End;
 use simulation::names::renamed_logs;
 
 use super::Replay;
@@ -23,6 +24,15 @@ impl Replay {
             Some((name.clone(), record))
         })
         .collect()
+    }
+
+    /// The brokers that are down because their disk was full.
+    pub(super) fn halted_brokers(&self) -> Vec<i32> {
+        let world = self.runner.history.world();
+        let down = world.cluster.brokers().filter(|(_, slot)| slot.process.is_none());
+        down.filter(|(id, _)| world.truth.last_end(NodeId::Broker(*id)) == Some(End::Halted))
+            .map(|(id, _)| id.0)
+            .collect()
     }
 
     pub(super) fn renamed_logs(&self) -> BTreeMap<String, Vec<String>> {

@@ -6,6 +6,8 @@ use replication::message::fetch::FetchPartition;
 use replication::message::{Body, Envelope, Purpose, Request, Response};
 use serde_json::{Value, json};
 use simulation::act::{Direction, Links, Operation};
+use simulation::cluster::Cluster;
+use simulation::history::Position;
 use simulation::network::Content;
 
 use super::{Replay, ReplayResult, Unsupported};
@@ -87,16 +89,19 @@ impl Replay {
 
     /// Records the messages of interest that a step sent: AlterPartition requests, and the response to a stepped Fetch.
     pub(super) fn note_sent(&mut self, step: u64) {
-        let mut sent = Vec::new();
-        for link in self.cluster().network.links() {
-            for lane in [&link.requests, &link.responses] {
-                for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step) {
-                    if let Content::Message(envelope) = &packet.content {
-                        sent.push(envelope.clone());
-                    }
-                }
-            }
-        }
+        self.note_messages(sent_in_step(self.cluster(), step));
+    }
+
+    /// The same for all steps since a position, which a tool has taken on its own.
+    pub(super) fn note_sent_since(&mut self, from: Position) {
+        let (mut sent, to) = (Vec::new(), self.runner.history.position());
+        self.runner
+            .history
+            .each_step(from, to, &mut |step, world| sent.extend(sent_in_step(&world.cluster, step.number)));
+        self.note_messages(sent);
+    }
+
+    fn note_messages(&mut self, sent: Vec<Envelope>) {
         for envelope in sent {
             match &envelope.body {
                 Body::Request(Request::AlterPartition(alter)) => {
@@ -116,6 +121,20 @@ impl Replay {
             }
         }
     }
+}
+
+fn sent_in_step(cluster: &Cluster, step: u64) -> Vec<Envelope> {
+    let mut sent = Vec::new();
+    for link in cluster.network.links() {
+        for lane in [&link.requests, &link.responses] {
+            for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step) {
+                if let Content::Message(envelope) = &packet.content {
+                    sent.push(envelope.clone());
+                }
+            }
+        }
+    }
+    sent
 }
 
 fn request_json(requested: &[FetchPartition], partition: TopicPartition) -> Value {

@@ -4,6 +4,7 @@ use replication::client::admin::API_TIMEOUT;
 use replication::message::Request;
 use scenario::printed::{Printout, admin, query, reassignment};
 use serde_json::{Value, json};
+use tools::Stream;
 
 use super::{Replay, ReplayResult, Unsupported};
 use crate::act::{FIRST_CONTROLLER, Tool};
@@ -16,9 +17,22 @@ impl Replay {
         let printout = match tool.invocation(self.partitions.keys()) {
             Some(Invocation::Query(tool)) => query(self.cluster(), &tool),
             Some(Invocation::Change { request, additional }) => self.changing_tool(&request, additional),
+            Some(Invocation::Reassignment { command, plan }) => return self.reassignment_tool(&command, &plan),
             None => None,
         };
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("{tool:?}")))
+    }
+
+    /// Runs the console's own `kafka-reassign-partitions`, which sets and clears throttles with several requests.
+    fn reassignment_tool(&mut self, command: &str, plan: &str) -> ReplayResult<Value> {
+        let from = self.runner.history.position();
+        let output =
+            self.runner.run_tool(&format!("{command} --bootstrap-server localhost:9092"), &[("plan.json", plan)]);
+        let output = output.map_err(|error| Unsupported(format!("{command}: {error}")))?;
+        self.note_sent_since(from);
+        let chunks = output.chunks.iter().filter(|chunk| chunk.stream != Stream::Note);
+        let printed: String = chunks.map(|chunk| chunk.text.as_str()).collect();
+        Ok(json!({"command": command, "printed": Vec::from_iter(printed.lines()), "exit": output.status}))
     }
 
     pub(super) fn change_voter(&mut self, node: i32, add: bool) -> ReplayResult<Value> {

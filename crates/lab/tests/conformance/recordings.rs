@@ -1,14 +1,15 @@
 //! The engine reproduces what a real Kafka 4.3.1 cluster did, and would not without Kafka's rules.
 
+use lab::act::{Act, Tool};
 use lab::compare::with_engine;
 use lab::races::{is_race, with_other_latencies};
-use lab::recording::{Line, Recording, Wait, WaitCondition};
+use lab::recording::{Line, RecordedAct, Recording, Wait, WaitCondition};
 use replication::base::rule::Rule;
 
-use crate::{RESULTS, recordings};
+use crate::{RECORDINGS, RESULTS, recordings};
 
-/// Rules whose absence makes a recording differ.
-const NOTICED: &[(&str, Rule)] = &[
+/// For each of these recordings, a rule of Kafka without which the engine would differ from it.
+const RULES_THAT_MATTER: &[(&str, Rule)] = &[
     ("a_divergent_tail_is_cut_fetch_by_fetch", Rule::TruncationByEpoch),
     ("two_divergent_tails_meet", Rule::DivergenceNamesEpoch),
     ("a_leader_cut_from_the_controller_is_a_zombie", Rule::FetchFencedByLeaderEpoch),
@@ -26,6 +27,11 @@ const NOTICED: &[(&str, Rule)] = &[
     ("a_second_producer_fences_the_first", Rule::CoordinatorFencesOldEpochs),
     ("a_new_coordinator_finishes_a_commit", Rule::NewCoordinatorResendsMarkers),
 ];
+
+fn recording_of(story: &str) -> Recording {
+    let text = std::fs::read_to_string(format!("{RECORDINGS}/{story}.jsonl")).expect("a recording");
+    Recording::parse(&text).expect("a valid recording")
+}
 
 #[test]
 fn every_compared_field_agrees() {
@@ -62,7 +68,7 @@ fn a_recording_is_printed_as_it_is_read() {
 fn an_engine_without_a_rule_of_kafka_differs_from_it() {
     let recordings = recordings();
     let mut unnoticed = Vec::new();
-    for (name, rule) in NOTICED {
+    for (name, rule) in RULES_THAT_MATTER {
         let (_, text) = recordings.iter().find(|(found, _)| found == name).expect(name);
         let recording = Recording::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let first = match with_engine(&recording, Some(*rule)) {
@@ -95,8 +101,7 @@ fn every_story_of_the_lab_can_be_read() {
 /// Matching controllers by role must not excuse every winner.
 #[test]
 fn a_winner_with_the_shorter_log_is_a_difference() {
-    let text = include_str!("../../recordings/three_controllers_commit_a_topic_that_timed_out.jsonl");
-    let mut recording = Recording::parse(text).expect("a recording");
+    let mut recording = recording_of("three_controllers_commit_a_topic_that_timed_out");
     let last_winner = recording.lines.iter_mut().rev().find_map(|line| match line {
         Line::Wait(Wait { condition: WaitCondition::Quorum { active }, .. }) => Some(active),
         _ => None,
@@ -108,7 +113,7 @@ fn a_winner_with_the_shorter_log_is_a_difference() {
 
 #[test]
 fn a_difference_is_a_race_only_if_another_run_lacks_it() {
-    let agreeing = Recording::parse(include_str!("../../recordings/the_life_of_a_batch.jsonl")).expect("a recording");
+    let agreeing = recording_of("the_life_of_a_batch");
     let mut differing = agreeing.clone();
     let partition = differing.lines.iter_mut().rev().find_map(|line| match line {
         Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
@@ -121,4 +126,32 @@ fn a_difference_is_a_race_only_if_another_run_lacks_it() {
     assert!(!others.is_empty() && !is_race(difference, &others));
     others.push(second);
     assert!(is_race(difference, &others));
+}
+
+/// The fields that differ if the engine gets another throttle than Kafka had, apart from what the tool prints about it.
+fn differences_with_throttle(story: &str, rate: u64) -> Vec<String> {
+    let mut recording = recording_of(story);
+    let options = recording.lines.iter_mut().find_map(|line| match line {
+        Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { options, .. }), .. }) => Some(options),
+        _ => None,
+    });
+    *options.expect("a throttled move") = format!("--execute --throttle {rate}");
+    let differences = with_engine(&recording, None).expect("the engine can replay it").differences;
+    differences.into_iter().filter(|found| !found.point.contains("(tool")).map(|found| found.field).collect()
+}
+
+/// Kafka had 1 MB/s.
+#[test]
+fn the_tolerance_for_a_move_does_not_hide_a_wrong_rate() {
+    for rate in [700_000, 1_500_000] {
+        let differences = differences_with_throttle("a_throttled_move_takes_its_size_divided_by_the_rate", rate);
+        assert_eq!(differences, ["duration of a throttled move in ms, within 25 %"], "{rate} B/s");
+    }
+}
+
+/// Kafka had 250 KB/s.
+#[test]
+fn the_tolerance_for_growing_logs_does_not_hide_a_wrong_rate() {
+    let differences = differences_with_throttle("a_throttled_move_falls_behind_a_steady_writer", 400_000);
+    assert!(differences.contains(&"t-0 on b2, log end offset".to_string()), "{differences:?}");
 }

@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 
 use kafka_protocol::records::Record;
 use lab::act::{Act, FIRST_CONTROLLER, Link};
-use lab::recording::WaitCondition;
+use lab::recording::{REASSIGNMENT_TIMEOUT_MS, WaitCondition};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
@@ -98,7 +98,7 @@ pub struct Cluster {
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: i32,
     pub(crate) quorum: KnownQuorum,
-    /// Only stories with a quorum, groups or transactions have one, so that the others need no JDK.
+    /// Only stories with a quorum, Java clients or throttles have one, so that the others need no JDK.
     pub(crate) java_host: Option<JavaHost>,
     pub(crate) java_clients: BTreeMap<String, JavaClient>,
 }
@@ -124,9 +124,9 @@ impl Cluster {
     }
 
     /// Starts a cluster, and waits until every broker lists all the others.
-    pub async fn start(kafka: &Kafka, spec: ClusterSpec, has_java_clients: bool) -> LabResult<Cluster> {
+    pub async fn start(kafka: &Kafka, spec: ClusterSpec, needs_java_host: bool) -> LabResult<Cluster> {
         let mut cluster = Cluster::prepare(kafka, spec.clone()).await?;
-        if has_java_clients || spec.has_quorum() {
+        if needs_java_host || spec.has_quorum() {
             cluster.java_host = Some(JavaHost::start(kafka).await?);
         }
         if spec.has_dynamic_voters() || spec.properties.contains_key(TRANSACTION_VERSION) {
@@ -140,7 +140,9 @@ impl Cluster {
         cluster.ready().await?;
         if spec.has_quorum() {
             cluster.await_quorum().await?;
-            // The first tool in a JVM takes seconds, longer than a leader lasts without its majority.
+        }
+        if spec.has_quorum() || needs_java_host {
+            // The first tool in a JVM takes seconds: longer than a leader lasts without its majority, or a short move.
             cluster.output_of("kafka-topics.sh --list").await?;
         }
         cluster.proxy.allow_only_candidate(None);
@@ -217,13 +219,12 @@ impl Cluster {
     pub async fn act(&mut self, n: u32, act: &Act) -> LabResult<Value> {
         let port = |cluster: &Self, broker: &i32| cluster.processes.client_port(*broker);
         match act {
-            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered } => {
+            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let (port, partition, records) = (port(self, to), partition.clone(), records.clone());
-                let (acks, limit, numbered) = (*acks, *timeout_ms, *numbered);
-                let mut pending =
-                    tokio::spawn(
-                        async move { requests::produce(port, &partition, acks, &records, limit, numbered).await },
-                    );
+                let (acks, limit, numbered, size) = (*acks, *timeout_ms, *numbered, *size);
+                let mut pending = tokio::spawn(async move {
+                    requests::produce(port, &partition, acks, &records, limit, numbered, size).await
+                });
                 let patience = Duration::from_millis((*patience_ms).into());
                 match timeout(patience, &mut pending).await {
                     Ok(answer) => return answer.map_err(|error| LabError(error.to_string()))?,
@@ -240,7 +241,9 @@ impl Cluster {
                 return requests::session_fetch(port, partition, &mut self.fetch_session, *session_epoch, *offset)
                     .await;
             }
-            Act::Fetch { to, .. }
+            // Only the broker itself accepts a change of its settings.
+            Act::Config { broker: Some(to), .. }
+            | Act::Fetch { to, .. }
             | Act::ListOffsets { to, .. }
             | Act::EpochEndOffset { to, .. }
             | Act::DeleteRecords { to, .. } => {
@@ -271,6 +274,7 @@ impl Cluster {
                 }
                 self.processes.crash(*node)?;
             }
+            Act::Capacity { broker, bytes } => self.processes.set_capacity(*broker, *bytes)?,
             Act::LoseDisk { node } => self.processes.lose_disk(*node)?,
             Act::Stop { node } => self.processes.stop(*node).await?,
             Act::Start { node } => self.start_node(*node).await?,
@@ -312,7 +316,7 @@ impl Cluster {
     }
 
     /// The act numbers of pending Produce requests, and whether each has its response yet.
-    pub fn open(&self) -> Vec<(u32, bool)> {
+    pub fn pending_produces(&self) -> Vec<(u32, bool)> {
         self.open.iter().map(|(n, pending)| (*n, pending.is_finished())).collect()
     }
 
@@ -390,6 +394,10 @@ impl Cluster {
             }
             _ => {}
         }
+        let limit = match condition {
+            WaitCondition::Reassigned { .. } => Duration::from_millis(REASSIGNMENT_TIMEOUT_MS.into()),
+            _ => WAIT_TIMEOUT,
+        };
         let begin = Instant::now();
         loop {
             let log = self.metadata();
@@ -399,11 +407,12 @@ impl Cluster {
                     let record = log.partitions.get(&(topic.to_string(), number));
                     record.is_some_and(|record| lab::recording::has_facts(record, facts))
                 }
+                WaitCondition::Reassigned { partition } => !log.reassigning().any(|name| name == partition),
                 WaitCondition::Fenced { broker } => log.brokers.get(broker) == Some(&true),
                 WaitCondition::Unfenced { broker } => log.brokers.get(broker) == Some(&false),
                 _ => true,
             };
-            if is_met || begin.elapsed() > WAIT_TIMEOUT {
+            if is_met || begin.elapsed() > limit {
                 return Ok(is_met);
             }
             sleep(self.poll_interval()).await;

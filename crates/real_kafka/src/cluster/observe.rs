@@ -12,7 +12,7 @@ use lab::recording::{Partition, Replica, Snapshot};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::Cluster;
+use super::{Cluster, SETTLE_TIME};
 use crate::error::{LabError, LabResult};
 use crate::proxy::decode::Exchange;
 use crate::requests::{FetchParams, fetch, list_offsets};
@@ -129,9 +129,24 @@ impl Cluster {
         Ok(replica)
     }
 
-    /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot.
-    pub async fn snapshot(&mut self, n: u32, line: u32, quiet: Duration, ms: impl Fn() -> u64) -> LabResult<Snapshot> {
-        let (partitions, facts) = self.settle(quiet).await?;
+    /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot. If `quiet`
+    /// is `None`, logs are still growing, so it waits only for brokers to learn of the last change.
+    pub async fn snapshot(
+        &mut self,
+        n: u32,
+        line: u32,
+        quiet: Option<Duration>,
+        ms: impl Fn() -> u64,
+    ) -> LabResult<Snapshot> {
+        let (partitions, facts) = match quiet {
+            Some(quiet) => self.settle(quiet).await?,
+            None => {
+                sleep(SETTLE_TIME).await;
+                (self.read_state().await?.0, Facts::new())
+            }
+        };
+        let mut disk_full = self.processes.spec.brokers.clone();
+        disk_full.retain(|broker| self.processes.has_halted_on_full_disk(*broker));
         let quorum = self.read_quorum().await;
         let log = self.metadata();
         let (exchanges, proposals) = (self.proxy.exchanges(), self.proxy.proposals());
@@ -145,7 +160,9 @@ impl Cluster {
         Ok(Snapshot {
             n,
             line,
+            unsettled: quiet.is_none(),
             partitions,
+            disk_full,
             renamed_logs,
             quorum,
             facts,

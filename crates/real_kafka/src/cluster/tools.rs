@@ -60,6 +60,7 @@ impl Cluster {
     fn command(&mut self, invocation: &Invocation) -> Option<String> {
         let (request, additional) = match invocation {
             Invocation::Query(tool) => return tool.query_command(),
+            Invocation::Reassignment { command, .. } => return Some(command.clone()),
             Invocation::Change { request, additional } => (request, *additional),
         };
         let log = self.metadata();

@@ -19,7 +19,7 @@ impl Driver<'_> {
     /// Kafka's own tool sends it.
     pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> LabResult<()> {
         self.tool_timeout_ms = if self.cluster.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
-        let is_printed = admin.name.as_ref().is_some_and(|name| self.printed.contains(name));
+        let is_printed = admin.name.as_ref().is_some_and(|name| self.printed_requests.contains(name));
         let Some(act) = act_for(admin) else {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
             return self.snapshot_if_stable().await;

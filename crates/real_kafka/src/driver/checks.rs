@@ -23,7 +23,7 @@ impl Driver<'_> {
         }
         if let Subject::Answer(name) = &condition.subject
             && let Some(of) = self.answers.get(name).copied()
-            && self.cluster.open().contains(&(of, true))
+            && self.cluster.pending_produces().contains(&(of, true))
         {
             self.act(Act::Answer { of }).await?;
         }

@@ -1,7 +1,8 @@
-//! The lines of a story with groups or transactions that go to Kafka's Java clients and tools. All clients of such a story
-//! are Java clients. Each line is recorded as it is written, and the engine is later given the same text.
+//! The lines that go to Kafka's Java clients and their tools. In a story with groups, transactions or a steady writer,
+//! all clients are Java clients. Each line is recorded as it is written, and the engine is later given the same text.
 
 use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
 
 use lab::act::Act;
 use replication::base::config::{ConsumerConfig, ProducerConfig};
@@ -35,9 +36,10 @@ impl Driver<'_> {
                 }
                 let records =
                     produce.records.texts().map(|(key, value)| json!([produce.topic, produce.partition, key, value]));
-                self.cluster
-                    .call_client(&produce.from.name, json!({"do": "send", "records": Vec::from_iter(records)}))
-                    .await?;
+                let call = json!({"do": "send", "records": Vec::from_iter(records), "size": produce.records.size, "every": produce.every});
+                self.cluster.call_client(&produce.from.name, call).await?;
+                let duration = Duration::from_micros(produce.every.unwrap_or(0) * produce.records.count as u64);
+                self.writing_until = self.writing_until.max(Instant::now() + duration);
             }
             Command::Consume { partition, by, from } => {
                 if by.new {
@@ -130,7 +132,7 @@ impl Driver<'_> {
 
     async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> LabResult<()> {
         let start_calls = Vec::from_iter(config.contains_key("transactional.id").then(|| json!({"do": "init"})));
-        let (will_crash, rank) = (self.crashing.contains(name), self.cluster.java_clients.len());
+        let (will_crash, rank) = (self.crashed_by_story.contains(name), self.cluster.java_clients.len());
         self.cluster
             .java_clients
             .insert(name.into(), JavaClient { kind, rank, config, will_crash, start_calls, ..Default::default() });

@@ -23,7 +23,7 @@ impl Driver<'_> {
             Command::Admin(admin) if line.tool.is_some() => admin.name.clone(),
             _ => None,
         });
-        self.printed = printed.collect();
+        self.printed_requests = printed.collect();
         for (at, text) in (1..).zip(text.lines()) {
             self.line = at;
             if let Some(done) = self.run_comment(text).await {
@@ -73,10 +73,10 @@ impl Driver<'_> {
     }
 
     async fn command(&mut self, line: &StoryLine) -> LabResult<()> {
-        if self.has_java_clients && self.java_line(line).await? {
+        if self.has_java_clients && self.java_line(line).await? || self.throttle_line(line).await? {
             return Ok(());
         }
-        let command = &line.command;
+        let (command, is_rack) = (&line.command, !line.racks.is_empty());
         let is_caption = matches!(
             command,
             Command::Say { .. } | Command::Focus(_) | Command::ShowUntil(_) | Command::ShowFor(_) | Command::Lesson(_)
@@ -106,12 +106,12 @@ impl Driver<'_> {
                 self.clients.commit(by, &partition.to_string(), *offset);
                 Ok(())
             }
-            Command::Crash(names) => self.on_nodes(names, |node| Act::Crash { node }).await,
-            Command::LoseDisk(names) => self.on_nodes(names, |node| Act::LoseDisk { node }).await,
-            Command::Stop(names) => self.on_nodes(names, |node| Act::Stop { node }).await,
-            Command::Start(names) => self.on_nodes(names, |node| Act::Start { node }).await,
-            Command::Pause(names) => self.on_nodes(names, |node| Act::Pause { node }).await,
-            Command::Resume(names) => self.on_nodes(names, |node| Act::Resume { node }).await,
+            Command::Crash(names) => self.on_nodes(names, is_rack, |node| Act::Crash { node }).await,
+            Command::LoseDisk(names) => self.on_nodes(names, is_rack, |node| Act::LoseDisk { node }).await,
+            Command::Stop(names) => self.on_nodes(names, is_rack, |node| Act::Stop { node }).await,
+            Command::Start(names) => self.on_nodes(names, is_rack, |node| Act::Start { node }).await,
+            Command::Pause(names) => self.on_nodes(names, is_rack, |node| Act::Pause { node }).await,
+            Command::Resume(names) => self.on_nodes(names, is_rack, |node| Act::Resume { node }).await,
             Command::Roll { brokers, wait, .. } => self.roll(brokers, *wait).await,
             Command::Isolate(names) => {
                 let mut links = Vec::new();
@@ -119,6 +119,14 @@ impl Driver<'_> {
                     links.extend(self.links_around(self.node(name)?));
                 }
                 self.cut(links).await
+            }
+            Command::Capacity { brokers, bytes } => self.set_capacity(brokers, *bytes).await,
+            Command::Split(sides) => self.split(sides).await,
+            Command::Each(commands) => {
+                for command in commands {
+                    Box::pin(self.command(&StoryLine { command: command.clone(), ..line.clone() })).await?;
+                }
+                Ok(())
             }
             Command::Cut(name) => {
                 let links = self.links(name)?;
@@ -163,7 +171,10 @@ impl Driver<'_> {
             Command::Print(tool) => self.print(tool, &line.text).await,
             Command::Run(time) => self.run_for(u32::try_from(time / 1000).unwrap_or(u32::MAX)).await,
             Command::RunUntil { condition, .. } => self.run_until(condition).await,
-            Command::Settle { .. } => self.settle().await,
+            Command::Settle { .. } => {
+                self.await_writers_and_moves().await?;
+                self.settle().await
+            }
             // The cluster was started from this line.
             Command::Cluster(_) => self.await_election().await,
             Command::Quorum(command) => self.quorum_command(command).await,
@@ -193,6 +204,8 @@ impl Driver<'_> {
             | Command::Given
             | Command::Restore { .. }
             | Command::HoldReplica { .. }
+            | Command::Bandwidth { .. }
+            | Command::VerifyReassignment { .. }
             | Command::SlowDisk { .. }
             | Command::Slow { .. }
             | Command::RunTo { .. }

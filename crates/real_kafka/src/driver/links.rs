@@ -2,7 +2,7 @@
 
 use lab::act::{Act, FIRST_CONTROLLER, Link, Purpose};
 use replication::message::Purpose as ModelPurpose;
-use scenario::language::value::LinksName;
+use scenario::language::value::{LinksName, NodeName};
 
 use super::Driver;
 use crate::error::{LabError, LabResult};
@@ -55,6 +55,21 @@ impl Driver<'_> {
     pub(super) async fn cut(&mut self, links: Vec<Link>) -> LabResult<()> {
         self.cut.extend(&links);
         self.act(Act::Cut { links }).await.map(drop)
+    }
+
+    /// Cuts every link between two groups. A combined node belongs to its group as a whole.
+    pub(super) async fn split(&mut self, sides: &[Vec<NodeName>; 2]) -> LabResult<()> {
+        let processes = &self.cluster.processes;
+        let nodes_of = |names: &[NodeName]| -> LabResult<Vec<i32>> {
+            let named = names.iter().map(|name| Ok(processes.spec.process(self.node(name)?)));
+            let named = named.collect::<LabResult<Vec<i32>>>()?;
+            let is_named = |node: &i32| named.contains(&processes.spec.process(*node));
+            Ok(processes.nodes().into_iter().filter(is_named).collect())
+        };
+        let (one, other) = (nodes_of(&sides[0])?, nodes_of(&sides[1])?);
+        let link = |from, to| Link { from, to, purpose: None, both_ways: true };
+        let links = one.into_iter().flat_map(|from| other.iter().map(move |to| link(from, *to)));
+        self.cut(links.collect()).await
     }
 
     pub(super) async fn heal(&mut self, links: Vec<Link>) -> LabResult<()> {

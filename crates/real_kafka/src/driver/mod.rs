@@ -6,6 +6,7 @@
 //! fenced, and no snapshot is taken while such a session is still running.
 
 mod admin;
+mod capacity;
 mod checks;
 mod consuming;
 mod java_lines;
@@ -16,6 +17,7 @@ mod processes;
 mod producing;
 mod quorum;
 mod requests;
+mod throttles;
 mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,7 +34,7 @@ use crate::cluster::Cluster;
 use crate::error::LabResult;
 use crate::expectation::Engine;
 use crate::recorder::Recorder;
-use crate::support::has_java_clients;
+use crate::support::{has_java_clients, has_throttles};
 
 /// A wait that ends this fast found its condition already true.
 const AT_ONCE: Duration = Duration::from_millis(25);
@@ -46,8 +48,14 @@ pub struct Driver<'a> {
     pub recorder: &'a mut Recorder,
     clients: Clients,
     has_java_clients: bool,
+    has_throttles: bool,
+    /// When the story's steady writers will have sent their last record.
+    writing_until: Instant,
+    /// The last snapshot was taken while logs were growing, so it ages without any act.
+    were_logs_growing: bool,
     /// The processes that the story crashes, by name.
-    crashing: BTreeSet<String>,
+    crashed_by_story: BTreeSet<String>,
+    /// The engine runs the story alongside, to recognise expectations about transient states.
     engine: Engine,
     /// The act number of each named request (`as=NAME`).
     answers: BTreeMap<String, u32>,
@@ -57,11 +65,11 @@ pub struct Driver<'a> {
     /// The cluster may have changed since the last snapshot.
     is_stale: bool,
     /// The last act was a step on a held link.
-    stepped: bool,
+    just_stepped: bool,
     /// Links were healed since the last snapshot.
-    healed: bool,
+    has_healed: bool,
     /// A process was started since the cluster last settled.
-    started: bool,
+    has_started_node: bool,
     /// A process or link has changed since the quorum was last stable, so an election may be running.
     may_elect: bool,
     /// How long the last tool waited for a controller before it timed out.
@@ -71,18 +79,21 @@ pub struct Driver<'a> {
     /// The current line.
     line: u32,
     /// Requests that the story prints. Kafka's own tool sends them, so that its output can be compared.
-    printed: BTreeSet<String>,
+    printed_requests: BTreeSet<String>,
 }
 
 impl<'a> Driver<'a> {
     pub fn new(cluster: &'a mut Cluster, recorder: &'a mut Recorder, story: &Story) -> Self {
-        let crashing = story.lines.iter().flat_map(|line| match &line.command {
+        let crashed_by_story = story.lines.iter().flat_map(|line| match &line.command {
             Command::Crash(names) => &names[..],
             _ => &[],
         });
         Driver {
             has_java_clients: has_java_clients(story),
-            crashing: crashing.map(ToString::to_string).collect(),
+            has_throttles: has_throttles(story),
+            writing_until: Instant::now(),
+            were_logs_growing: false,
+            crashed_by_story: crashed_by_story.map(ToString::to_string).collect(),
             cluster,
             recorder,
             engine: Engine::new(story),
@@ -91,14 +102,14 @@ impl<'a> Driver<'a> {
             held: Vec::new(),
             cut: Vec::new(),
             is_stale: false,
-            stepped: false,
-            healed: false,
-            started: false,
+            just_stepped: false,
+            has_healed: false,
+            has_started_node: false,
             may_elect: true,
             tool_timeout_ms: 0,
             roles: BTreeMap::new(),
             line: 0,
-            printed: BTreeSet::new(),
+            printed_requests: BTreeSet::new(),
         }
     }
 
@@ -106,15 +117,18 @@ impl<'a> Driver<'a> {
     pub async fn act(&mut self, act: Act) -> LabResult<Value> {
         let n = self.recorder.next_number();
         let result = self.cluster.act(n, &act).await?;
-        self.stepped = matches!(act, Act::Step { .. });
+        self.just_stepped = matches!(act, Act::Step { .. });
         let is_read_only = match &act {
-            Act::Tool(tool) => !matches!(tool, LabTool::Ask { .. } | LabTool::Line { changes: true, .. }),
+            Act::Tool(tool) => !matches!(
+                tool,
+                LabTool::Ask { .. } | LabTool::ReassignWith { .. } | LabTool::Line { changes: true, .. }
+            ),
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };
         self.is_stale |= !is_read_only;
         self.may_elect |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
-        self.healed |= matches!(act, Act::Heal { .. });
-        self.started |= matches!(act, Act::Start { .. });
+        self.has_healed |= matches!(act, Act::Heal { .. });
+        self.has_started_node |= matches!(act, Act::Start { .. });
         self.record_act(n, act, result.clone());
         Ok(result)
     }
@@ -127,7 +141,7 @@ impl<'a> Driver<'a> {
     async fn wait(&mut self, condition: WaitCondition) -> LabResult<()> {
         let begun = Instant::now();
         let met = self.cluster.wait(&condition).await?;
-        self.started &= condition != WaitCondition::Rest;
+        self.has_started_node &= condition != WaitCondition::Rest;
         // A condition that was already true means that nothing has changed.
         self.is_stale |= begun.elapsed() > AT_ONCE;
         self.record_wait(condition, met);
@@ -136,6 +150,10 @@ impl<'a> Driver<'a> {
 
     fn record_wait(&mut self, condition: WaitCondition, met: bool) {
         let (n, ms) = (self.recorder.next_number(), self.recorder.ms());
-        self.recorder.write(Line::Wait(Wait { n, line: self.line, condition, met, ms }));
+        let duration_ms = match &condition {
+            WaitCondition::Reassigned { partition } => self.cluster.metadata().reassignment_durations.remove(partition),
+            _ => None,
+        };
+        self.recorder.write(Line::Wait(Wait { n, line: self.line, condition, met, duration_ms, ms }));
     }
 }

@@ -26,7 +26,13 @@ impl Driver<'_> {
         }
     }
 
-    pub(super) async fn on_nodes(&mut self, names: &[NodeName], act_for: impl Fn(i32) -> Act) -> LabResult<()> {
+    /// Applies an act to each process. Of a rack, members that are already in the wanted state are skipped.
+    pub(super) async fn on_nodes(
+        &mut self,
+        names: &[NodeName],
+        is_rack: bool,
+        act_for: impl Fn(i32) -> Act,
+    ) -> LabResult<()> {
         for name in names {
             if let NodeName::Client(name) = name {
                 self.on_client(name, &act_for(0)).await?;
@@ -46,11 +52,21 @@ impl Driver<'_> {
                 };
             }
             let act = act_for(node);
+            let required_states: &[&str] = match act {
+                Act::Start { .. } => &["down"],
+                Act::Resume { .. } => &["paused"],
+                Act::Pause { .. } => &["up"],
+                Act::LoseDisk { .. } => &["up", "paused", "down"],
+                _ => &["up", "paused"],
+            };
+            if is_rack && !required_states.contains(&self.cluster.processes.state(node)) {
+                continue;
+            }
             if matches!(act, Act::Crash { .. } | Act::LoseDisk { .. }) && !self.brokers_awaiting_fencing().is_empty() {
                 self.wait(WaitCondition::Time { for_ms: CRASH_INTERVAL_MS }).await?;
             }
             // Let the previously started broker rejoin its ISRs first, or the two would race.
-            if self.started && has_broker && matches!(act, Act::Start { .. }) {
+            if self.has_started_node && has_broker && matches!(act, Act::Start { .. }) {
                 self.wait(WaitCondition::Rest).await?;
             }
             self.act(act).await?;

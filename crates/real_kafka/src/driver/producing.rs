@@ -30,8 +30,8 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
         let mut blocked: Vec<String> = Vec::new();
         let mut at = 0;
         while let Some(batch) = driver.clients.producers[&name].batches.get(at) {
-            if batch.open.is_some() || blocked.contains(&batch.partition) || batch.tried && !retry {
-                blocked.extend((batch.tried && batch.open.is_none()).then(|| batch.partition.clone()));
+            if batch.pending_act.is_some() || blocked.contains(&batch.partition) || batch.was_sent && !retry {
+                blocked.extend((batch.was_sent && batch.pending_act.is_none()).then(|| batch.partition.clone()));
                 at += 1;
                 continue;
             }
@@ -44,7 +44,7 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
             match send_one(driver, &name, at, leader).await? {
                 true => {}
                 false => {
-                    if driver.clients.producers[&name].batches[at].open.is_none() {
+                    if driver.clients.producers[&name].batches[at].pending_act.is_none() {
                         blocked.push(partition);
                     }
                     at += 1;
@@ -92,6 +92,7 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         timeout_ms: TIMEOUT_MS,
         patience_ms: WAIT_TIMEOUT_MS,
         numbered: batch.numbered,
+        size: batch.size,
     };
     let result = driver.act(act).await?;
     let n = driver.recorder.number();
@@ -102,10 +103,10 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
 fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
     if result["open"] == true {
-        producer.batches[at].open = Some(n);
+        producer.batches[at].pending_act = Some(n);
         return false;
     }
-    producer.batches[at].open = None;
+    producer.batches[at].pending_act = None;
     if result["connection_closed"] == true {
         producer.cached_leaders.clear();
     }
@@ -134,10 +135,10 @@ fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result:
 
 /// Handles the responses that have arrived for pending Produce requests.
 pub async fn collect(driver: &mut Driver<'_>) -> LabResult<()> {
-    let answered = driver.cluster.open().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
+    let answered = driver.cluster.pending_produces().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
     for of in answered.collect::<Vec<_>>() {
         let owner = driver.clients.producers.iter().find_map(|(name, producer)| {
-            let at = producer.batches.iter().position(|batch| batch.open == Some(of))?;
+            let at = producer.batches.iter().position(|batch| batch.pending_act == Some(of))?;
             Some((name.clone(), at))
         });
         // A raw request's answer is taken when the story asks for it.

@@ -29,6 +29,7 @@ impl Driver<'_> {
                 to,
                 acks: acks_number(*acks),
                 records: records.texts().collect(),
+                size: records.size.map(|size| size as u32),
                 timeout_ms: timeout_ms(*timeout),
                 patience_ms: WAIT_TIMEOUT_MS,
                 numbered: numbered.map(|numbered| sequence_numbers(numbered, *transactional)),

@@ -20,10 +20,10 @@ use crate::wire::partition_of;
 const SESSION_MS: u32 = 9_000;
 
 impl Driver<'_> {
-    /// Runs `run TIME`. It sleeps only for timers that the lab can neither shorten nor observe: those of Java clients,
-    /// and of a quorum without a majority.
+    /// Runs `run TIME`. It sleeps only if the time matters: for the timers of Java clients, of retention and of a
+    /// quorum without a majority, and while logs are growing.
     pub(super) async fn run_for(&mut self, for_ms: u32) -> LabResult<()> {
-        if self.has_java_clients {
+        if self.has_java_clients || self.retention_check_ms().is_some() || self.are_logs_growing() {
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
             // A story's request returns at once, but the lab has already waited for its tool to time out.
@@ -38,6 +38,7 @@ impl Driver<'_> {
     pub(super) async fn run_until(&mut self, condition: &Condition) -> LabResult<()> {
         self.await_election().await?;
         self.await_facts(condition).await?;
+        self.await_move(condition).await?;
         match &condition.subject {
             Subject::Partition(partition) => {
                 let facts: BTreeMap<String, Value> =
@@ -49,7 +50,7 @@ impl Driver<'_> {
             }
             Subject::Answer(name) => {
                 if let Some(of) = self.answers.get(name).copied()
-                    && self.cluster.open().iter().any(|(open, _)| *open == of)
+                    && self.cluster.pending_produces().iter().any(|(open, _)| *open == of)
                 {
                     self.act(Act::Answer { of }).await?;
                 }
@@ -73,6 +74,8 @@ impl Driver<'_> {
             }
             // A controller's metrics change when sessions end.
             Subject::Server(NodeName::Controller(_)) => return self.settle().await,
+            // A broker may be about to halt on a full disk.
+            Subject::Server(_) if !self.cluster.processes.spec.on_tmpfs.is_empty() => return self.settle().await,
             // The producer may be waiting for a dead leader to be fenced.
             Subject::Producer(name) if self.clients.is_waiting(name) => return self.settle().await,
             _ => {}
@@ -134,6 +137,7 @@ impl Driver<'_> {
     pub(super) async fn settle(&mut self) -> LabResult<()> {
         self.await_election().await?;
         self.send_batches().await?;
+        self.await_halts().await?;
         for broker in self.brokers_awaiting_fencing() {
             self.wait(WaitCondition::Fenced { broker }).await?;
         }
@@ -190,14 +194,16 @@ impl Driver<'_> {
 
     /// Lets clients retry and read, then records a snapshot of the settled cluster.
     pub(super) async fn snapshot(&mut self, quiet: Duration) -> LabResult<()> {
-        if !self.is_stale {
+        let has_growth_ended = self.were_logs_growing && !self.are_logs_growing();
+        if !self.is_stale && !has_growth_ended {
             return Ok(());
         }
         self.await_election().await?;
         self.await_auto_commit().await?;
+        self.await_retention().await?;
         let quiet = match () {
-            () if self.healed => SETTLE_TIME_AFTER_HEAL,
-            () if self.stepped => SETTLE_TIME_AFTER_STEP.min(quiet),
+            () if self.has_healed => SETTLE_TIME_AFTER_HEAL,
+            () if self.just_stepped => SETTLE_TIME_AFTER_STEP.min(quiet),
             () => quiet,
         };
         if self.clients.have_work(self.cluster) {
@@ -209,13 +215,15 @@ impl Driver<'_> {
             self.wait(WaitCondition::Rest).await?;
             consuming::read(self).await?;
         }
+        self.were_logs_growing = self.are_logs_growing();
+        let quiet = (!self.were_logs_growing).then_some(quiet);
         let (n, line) = (self.recorder.number(), self.line);
         let begun = self.recorder.begun();
         let snapshot = self.cluster.snapshot(n, line, quiet, || begun.elapsed().as_millis() as u64).await?;
         self.recorder.write(Line::Snapshot(Box::new(snapshot)));
         self.is_stale = false;
-        self.healed = false;
-        self.started = false;
+        self.has_healed = false;
+        self.has_started_node = false;
         Ok(())
     }
 }

@@ -48,7 +48,7 @@ fn printing_line<'a>(story: &'a Story, expectation: &StoryLine) -> Option<&'a St
     let mut earlier = story.lines.iter().rev().map(|line| &**line).filter(|line| line.at < expectation.at);
     let last = earlier.find(|line| match &line.command {
         Command::Group(command) => command.command_line().is_some(),
-        command => line.tool.is_some() || matches!(command, Command::Print(_)),
+        command => line.tool.is_some() || matches!(command, Command::Print(_) | Command::VerifyReassignment { .. }),
     })?;
     match &last.command {
         Command::Print(Tool::Answer(name)) => earlier.find(|line| answer_name(&line.command) == Some(name)),

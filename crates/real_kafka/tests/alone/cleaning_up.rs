@@ -78,3 +78,21 @@ fn two_labs_at_once_have_ports_and_folders_of_their_own() {
     assert_eq!(first.len(), 11);
     assert!(!first.iter().any(|port| second.contains(port)), "{first:?} {second:?}");
 }
+
+#[test]
+fn a_tmpfs_is_unmounted_however_the_lab_ends() {
+    for signal in [Signal::SIGINT, Signal::SIGKILL] {
+        let sandbox = Sandbox::new();
+        let calls = sandbox.folder.join("mount-calls");
+        for tool in ["mount", "umount"] {
+            sandbox.install(tool, &format!("#!/bin/sh\necho {tool} \"$@\" >> {}\n", calls.display()));
+        }
+        let run = sandbox.spawn("record-with-capacity", &[]);
+        sandbox.wait_for_nodes(4);
+        let tmpfs = sandbox.folder.join("tmp").join(&sandbox.folders()[0]).join("n2/tmpfs");
+        run.signal(signal);
+        wait("the watchdog", || sandbox.is_clean());
+        let expected = format!("mount -t tmpfs -o mode=700 highwater-lab {0}\numount -l {0}\n", tmpfs.display());
+        assert_eq!(std::fs::read_to_string(&calls).expect("mount was called"), expected);
+    }
+}

@@ -17,11 +17,13 @@ use real_kafka::spec::ClusterSpec;
 use sandbox::wait;
 
 const STORY: &str = "# A topic.\ncluster brokers=3\ntopic t assignment=1,2,3\n";
+const STORY_WITH_CAPACITY: &str = "# A small disk.\ncluster brokers=3\ncapacity b2 5MB\n";
 
 fn spec() -> ClusterSpec {
-    ClusterSpec { brokers: vec![1, 2, 3], controllers: vec![100], racks: Default::default(), properties: properties() }
+    ClusterSpec { brokers: vec![1, 2, 3], controllers: vec![100], properties: properties(), ..ClusterSpec::default() }
 }
 
+/// The lab under test. `Sandbox::spawn` runs it in a new process, and `ACTION` says what it does.
 #[test]
 #[ignore = "the others run it, in a process of its own"]
 fn child_process() {
@@ -35,6 +37,9 @@ fn child_process() {
         match action.as_str() {
             "find" => Ok(()),
             "record" => real_kafka::record::record(&kafka, "a_story", STORY).await.map(|_| ()),
+            "record-with-capacity" => {
+                real_kafka::record::record(&kafka, "a_story", STORY_WITH_CAPACITY).await.map(drop)
+            }
             "panic" => {
                 let mut cluster = Cluster::prepare(&kafka, spec()).await?;
                 for node in cluster.processes.nodes() {

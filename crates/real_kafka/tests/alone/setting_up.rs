@@ -107,3 +107,13 @@ fn a_cache_that_cannot_be_written_is_named() {
     let output = sandbox.run("find", &[("XDG_CACHE_HOME", "")]);
     assert!(output.contains("neither XDG_CACHE_HOME nor HOME says where Kafka can be kept"), "{output}");
 }
+
+#[test]
+fn without_the_right_to_mount_the_lab_says_what_capacity_needs() {
+    let sandbox = Sandbox::new();
+    sandbox.install("mount", "#!/bin/sh\necho 'mount: must be superuser to use mount.' >&2\nexit 32\n");
+    let output = sandbox.run("record-with-capacity", &[]);
+    assert!(output.contains("(mount: must be superuser to use mount.)"), "{output}");
+    assert!(output.contains("unshare --user --map-root-user --mount"), "{output}");
+    assert!(sandbox.nodes().is_empty() && sandbox.is_clean());
+}

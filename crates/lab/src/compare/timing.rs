@@ -1,0 +1,33 @@
+//! Compares the two quantities that depend on real time and that the engine still has to predict: how long a throttled
+//! move takes, and how far the logs have grown meanwhile.
+
+use serde_json::json;
+
+use super::Comparer;
+use crate::exclusion::Exclusion;
+
+/// A move that no throttle holds back takes only as long as the brokers need to react, which a busy machine stretches.
+const REACTION_MS: u64 = 2_000;
+/// The logs of a snapshot are read one after another, while Fetches arrive.
+const RECORDS_IN_FLIGHT: u64 = 2;
+
+/// Whether the engine's value is within 25 % of Kafka's, or else within `slack` of it.
+fn is_close(kafka: u64, ours: u64, slack: u64) -> bool {
+    kafka.abs_diff(ours) <= (kafka / 4).max(slack)
+}
+
+impl Comparer {
+    pub(super) fn move_duration(&mut self, kafka: Option<u64>, ours: Option<u64>) {
+        let Some(kafka) = kafka else { return };
+        let field = "duration of a throttled move in ms, within 25 %";
+        let agree = ours.is_some_and(|ours| is_close(kafka, ours, REACTION_MS));
+        self.count(field, field, &json!(kafka), &json!(ours), agree);
+        self.result.move_durations.extend(ours.map(|ours| [kafka, ours]));
+    }
+
+    pub(super) fn growing_log(&mut self, field: &str, kafka: i64, ours: i64) {
+        self.exclude(Exclusion::GrowingLogs);
+        let agree = is_close(kafka.unsigned_abs(), ours.unsigned_abs(), RECORDS_IN_FLIGHT);
+        self.count("log end offset of a growing log, within 25 %", field, &json!(kafka), &json!(ours), agree);
+    }
+}

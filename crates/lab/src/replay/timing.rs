@@ -1,0 +1,63 @@
+//! The parts of a replay in which time matters: throttled moves and steady writes.
+
+use replication::base::time::{Millis, SimTime};
+
+use super::Replay;
+use crate::recording::{Line, Recording, WaitCondition};
+
+/// Keeps the recorded pauses between acts, if a recording has a snapshot of growing logs. On Kafka, data kept flowing
+/// while a tool started, so the engine has to be given the same time.
+pub(super) struct Pacer {
+    is_active: bool,
+    /// The recording's time in ms and the engine's time, at the last act or settled snapshot.
+    reference: Option<(u64, SimTime)>,
+}
+
+impl Pacer {
+    pub(super) fn of(recording: &Recording) -> Pacer {
+        let is_unsettled = |line: &Line| matches!(line, Line::Snapshot(snapshot) if snapshot.unsettled);
+        Pacer { is_active: recording.lines.iter().any(is_unsettled), reference: None }
+    }
+
+    /// Runs the engine until a line is due.
+    pub(super) fn wait_for(&mut self, line: &Line, replay: &mut Replay) {
+        let ms = match line {
+            Line::Act(act) if self.is_active => act.ms,
+            Line::Snapshot(snapshot) if snapshot.unsettled => snapshot.ms,
+            _ => return,
+        };
+        if let Some((reference_ms, reference_time)) = self.reference {
+            let due = reference_time + Millis(ms.saturating_sub(reference_ms) as i64);
+            while replay.cluster().now < due && replay.advance(due) {}
+        }
+        self.reference = Some((ms, replay.cluster().now));
+    }
+
+    /// Nothing flows in a settled cluster, so the time that it took to settle does not count.
+    pub(super) fn restart_after(&mut self, line: &Line, replay: &Replay) {
+        if let Line::Snapshot(snapshot) = line {
+            self.reference = Some((snapshot.ms, replay.cluster().now));
+        }
+    }
+}
+
+impl Replay {
+    /// For a `Reassigned` wait: how many ms the partition's last completed reassignment took on the engine.
+    pub(super) fn move_duration(&mut self, condition: &WaitCondition) -> Option<u64> {
+        let WaitCondition::Reassigned { partition } = condition else { return None };
+        let partition = self.partition(partition).ok()?;
+        let (mut began, mut duration) = (None, None);
+        let end = self.runner.history.position();
+        self.runner.history.each_step(0, end, &mut |_, world| {
+            let Some(record) = world.cluster.registration(partition) else { return };
+            let now = world.cluster.now;
+            if !(record.adding_replicas.is_empty() && record.removing_replicas.is_empty()) {
+                began = began.or(Some(now));
+                duration = None;
+            } else if let Some(began) = began.take() {
+                duration = Some((now.0 - began.0) / 1000);
+            }
+        });
+        duration
+    }
+}

@@ -1,0 +1,55 @@
+//! Full disks and retention: limits a broker's disk, and waits for the halts and deletions that brokers decide on their own.
+
+use lab::act::Act;
+use lab::recording::{RETENTION_CHECK_INTERVAL, WaitCondition};
+use replication::base::id::BrokerId;
+
+use super::{Driver, producing};
+use crate::error::LabResult;
+
+/// A story that sets a longer interval does not want to wait for the retention check.
+const LONGEST_CHECK_INTERVAL_MS: u32 = 5_000;
+
+impl Driver<'_> {
+    pub(super) async fn set_capacity(&mut self, brokers: &[BrokerId], bytes: Option<u64>) -> LabResult<()> {
+        for broker in brokers {
+            self.act(Act::Capacity { broker: broker.0, bytes }).await?;
+        }
+        Ok(())
+    }
+
+    /// A batch that halts its leader is retried on the next leader, and may halt that too. Waits until this has ended.
+    pub(super) async fn await_halts(&mut self) -> LabResult<()> {
+        while self.is_stale && !self.cluster.processes.spec.on_tmpfs.is_empty() {
+            if self.clients.have_work(self.cluster) {
+                self.wait(WaitCondition::Rest).await?;
+                producing::collect(self).await?;
+                producing::send(self, true).await?;
+            }
+            self.wait(WaitCondition::Rest).await?;
+            let down = self.brokers_awaiting_fencing();
+            for &broker in &down {
+                self.wait(WaitCondition::Fenced { broker }).await?;
+            }
+            // Also ends if a wait has timed out.
+            if self.brokers_awaiting_fencing() == down {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// The interval of the retention check, in a story with retention settings.
+    pub(super) fn retention_check_ms(&self) -> Option<u32> {
+        self.cluster.processes.spec.properties.get(RETENTION_CHECK_INTERVAL)?.parse().ok()
+    }
+
+    /// Lets every broker check retention, so that a snapshot does not depend on when it is taken. A follower may need a
+    /// second check, after it has learnt the high watermark.
+    pub(super) async fn await_retention(&mut self) -> LabResult<()> {
+        match self.retention_check_ms().filter(|ms| *ms <= LONGEST_CHECK_INTERVAL_MS) {
+            Some(ms) => self.wait(WaitCondition::Time { for_ms: 2 * ms }).await,
+            None => Ok(()),
+        }
+    }
+}
