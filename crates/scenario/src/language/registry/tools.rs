@@ -80,7 +80,7 @@ const DESCRIBE_CONFIGS: Spec = Spec {
     help: "Prints what kafka-configs --describe prints.",
     example: "describe-configs topics orders",
     menu: &[],
-    lab: Lab::Skips,
+    lab: Lab::Runs,
     build: describe_configs,
 };
 
