@@ -24,11 +24,11 @@ export function endpointsOf(message: MessageView) {
 
 /**
  * A message's progress from 0 (sender) to 1 (receiver). One that is not moving is drawn halfway. Under a bandwidth limit, the
- * progress is the share of its bytes that has been transferred.
+ * engine says how far it has come.
  */
 export function progress({ view, boardTime }: Flight, time: number, reducedMotion: boolean): number {
-  const { transfer, bytes, deliverAt } = view;
-  const [since, done] = transfer && bytes ? [boardTime, 1 - transfer.bytesLeft / bytes] : [view.sentAt, 0];
+  const { transfer, deliverAt } = view;
+  const [since, done] = transfer ? [boardTime, transfer.progress / 1000] : [view.sentAt, 0];
   if (reducedMotion || view.held || deliverAt === null) return transfer ? done : 0.5;
   return 1 - (1 - done) * remainingShare({ since, until: deliverAt }, time);
 }

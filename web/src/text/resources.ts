@@ -9,7 +9,7 @@ export function amount(bytes: number): string {
   return `${Number((rounded / 1000 ** power).toPrecision(3))} ${(['B', 'KB', 'MB', 'GB', 'TB'] as const)[power]}`;
 }
 
-const wholeSeconds = (micros: number) => duration(Math.max(1, Math.ceil(micros / 1e6)) * 1e6);
+const wholeSeconds = (micros: number) => duration(Math.max(1, Math.round(micros / 1e6)) * 1e6);
 
 export const resourceText = {
   rackState: { up: '', 'partly-down': 'partly down', down: 'down' },

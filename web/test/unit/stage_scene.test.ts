@@ -97,7 +97,7 @@ describe('messages', () => {
   it('under a bandwidth limit are as far as their bytes, and stand there while nothing is transferred', () => {
     const [fetch] = scene(boards.pulled).messages;
     if (!fetch) throw new Error('no message');
-    const transfer = { bytesLeft: 750, rate: 1000, bottleneck: null };
+    const transfer = { progress: 250, bytesLeft: 750, rate: 1000, bottleneck: null };
     const limited = (deliverAt: number | null) => ({
       ...fetch,
       boardTime: 1000,

@@ -45,12 +45,12 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
   const entity: Entity = { kind: 'broker', id: broker.id };
   const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
   const empty = (column: number, words: string) =>
-    html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}>${words}</div>`;
+    html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}><span>${words}</span></div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${highlighted} ${styled(box(card))}>
     <div class="st-broker" role="rowheader" aria-selected=${isSelected(frame, entity) || nothing} ${styled(box(name, card))}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} .interaction=${{ entity }}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
-        <span class="st-state" title=${state}>${state}</span>
+        <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${state}>${state}</span>
       </span>
       <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? others : nothing}</span>
     </div>

@@ -250,8 +250,11 @@ function placeBelow(hasButton: boolean, { body, em, width, height }: StageLayout
 }
 
 function producerOf(producer: ProducerView): Client {
-  const { node, acks } = producer;
-  return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records: sentRecords([producer]) };
+  const { node, acks, latency } = producer;
+  const records = sentRecords([producer]);
+  const newest = records.findLast(({ isDone }) => isDone);
+  if (newest && latency !== undefined) newest.words = text.took(newest.words, latency);
+  return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
 }
 
 /** A consumer's text: its next offsets, its committed offsets if the caption is about them, and the records that it has read. */

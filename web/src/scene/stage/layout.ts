@@ -40,8 +40,8 @@ interface Reserved {
   body: number;
   /** The space above each row, for the heading of a rack or a network split. */
   above: number[];
-  /** The height of the gauges at the bottom of each row. */
-  gauges: number;
+  /** For each row, the height of the gauges at its bottom. */
+  gauges: number[];
 }
 
 /**
@@ -106,7 +106,7 @@ function reservedOf(contents: StageContents, width: number): Reserved {
     aside: 0,
     body: 0,
     above: [],
-    gauges: 0,
+    gauges: [],
     readers,
     ...contents.reserve?.(shapeOf(width), width),
   };
@@ -135,7 +135,7 @@ function heightFor(width: number, em: number, contents: StageContents, row: numb
   const each =
     Math.max(row + nameLineOf(shape, contents), shape === 'narrow' ? 5.6 : 0) + (contents.hasBands ? BAND : 0);
   const { head, body, foot, above, gauges } = reservedOf(contents, width / em);
-  const rows = contents.brokers * (each + gauges) + sum(above);
+  const rows = contents.brokers * each + sum([...above, ...gauges]);
   return (head + HEADING + Math.max(body, rows) + foot + footOf(shape, contents)) * em;
 }
 
@@ -182,7 +182,7 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     height: height - (head + HEADING + foot + footOf(shape, contents)) * em,
   };
 
-  const share = (body.height - sum(above) * em) / Math.max(1, contents.brokers) - gauges * em;
+  const share = (body.height - sum([...above, ...gauges]) * em) / Math.max(1, contents.brokers);
   const flat = shape !== 'narrow' && share < 6.4 * em;
   const isTight = flat || shape === 'narrow';
   const gap = (isTight ? 0.4 : 0.8) * em;
@@ -206,12 +206,13 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     height: HEADING * em,
   }));
   const rows = Array.from({ length: contents.brokers }, (_, index): RowPlace => {
-    const y = body.y + index * (rowHeight + gauges * em + gap) + sum(above.slice(0, index + 1)) * em;
+    const y = body.y + index * (rowHeight + gap) + sum([...above.slice(0, index + 1), ...gauges.slice(0, index)]) * em;
+    const strip = (gauges[index] ?? 0) * em;
     const card = { ...body, y, height: rowHeight };
     const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (contents.hasBands ? BAND * em : inset) };
     return {
-      card: { ...card, height: rowHeight + gauges * em },
-      gauges: { ...card, y: y + rowHeight, height: gauges * em },
+      card: { ...card, height: rowHeight + strip },
+      gauges: { ...card, y: y + rowHeight, height: strip },
       name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
       panels: headings.map((heading) => ({ ...heading, ...level })),
       folded: Array.from({ length: folded }, (_, column) => ({

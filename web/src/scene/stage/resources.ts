@@ -137,12 +137,16 @@ function bandwidthGauge(bandwidth: NonNullable<BrokerView['bandwidth']>): Gauge 
 export function withResourceSpace(contents: StageContents, frame: Frame): StageContents {
   const { brokers } = brokersOnStage(frame);
   const above = dividersOf(frame.board, brokers).map(({ length }) => length * DIVIDER);
-  const count = Math.max(0, ...brokers.map((broker) => gaugesOf(frame, broker).length));
+  const counts = brokers.map((broker) => gaugesOf(frame, broker).length);
   const reserve: StageContents['reserve'] = (shape, width) => {
     const inner = contents.reserve?.(shape, width);
     // On a wide stage, clients take about 23 em beside the rows.
     const columns = Math.max(1, Math.floor((width - (shape === 'wide' ? 23 : 0) - (inner?.aside ?? 0)) / GAUGE_WIDTH));
-    return { ...inner, above, gauges: Math.min(MAX_GAUGE_LINES, Math.ceil(count / columns)) * GAUGE };
+    return {
+      ...inner,
+      above,
+      gauges: counts.map((count) => Math.min(MAX_GAUGE_LINES, Math.ceil(count / columns)) * GAUGE),
+    };
   };
   return { ...contents, reserve };
 }
@@ -175,10 +179,10 @@ export function withResources(scene: StageScene, frame: Frame): ResourceScene {
       };
     });
   });
-  // A large message says its size.
-  const sized = scene.messages.map((one) => ({
-    ...one,
-    label: one.label || (one.view.bytes ? amount(one.view.bytes) : ''),
-  }));
+  // A large message shows its size. If it is drawn in several columns, the one with records gets the label.
+  const sized = scene.messages.map((one) => {
+    const main = scene.messages.find(({ view, recordLabels }) => view === one.view && recordLabels.length > 0) ?? one;
+    return one.view.bytes && one === main ? { ...one, label: one.label || amount(one.view.bytes) } : one;
+  });
   return { ...scene, dividers, gauges, messages: dedupeLabels(sized) };
 }

@@ -31,6 +31,8 @@ export interface RowScene extends RowPlace {
   broker: BrokerView;
   /** The broker's abnormal conditions; empty if it is healthy. */
   state: string;
+  /** The row is too low for a line between the name and the button, so only screen readers get `state`. */
+  hidesState: boolean;
   /** The action on the broker's button; null if there is no button. */
   verb: keyof typeof text.verbs | null;
   highlighted: boolean;
@@ -151,6 +153,7 @@ function brokerWords(frame: Frame, broker: BrokerView, place: Rect, layout: Stag
   const state = wordings.find((words) => words !== '' && fitsBelowName(words, place, canAct, layout));
   return {
     state: broker.state === 'down' ? text.down : (state ?? (wordings[2] || wordings[1] || '')),
+    hidesState: layout.shape === 'narrow' && canAct && place.height < 44 + 2.5 * layout.em,
     verb: canAct ? verbFor(broker.state) : null,
     highlighted: isHighlighted(frame, broker.node),
   };

@@ -70,7 +70,8 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
         ...wait,
         kind,
         x: cell.x - 0.3 * em,
-        y: cell.y + 0.2 * em,
+        // In a small cell the ring would cover the record's name.
+        y: cell.y + (shape === 'narrow' && owner.grid.top > 2.6 * em ? 0 : 0.2 * em),
         radius: 0.4 * em,
         label:
           isLast && owner.grid.top > 2.6 * em && fitsInPanel(text.ackWaits, cell.x, owner, em) ? text.ackWaits : '',
