@@ -22,11 +22,10 @@ pub struct Choices {
     /// Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
     pub ignored_topics: Vec<String>,
     pub controllers: Option<Controllers>,
-    /// The network bandwidth of each broker as typed, such as `100MB/s`. This and the next two are empty if not given.
+    // Rates as typed, such as `100MB/s`, or empty: each broker's network bandwidth, the writes to all topics together (or a list
+    // such as `orders=20MB/s,payments=1MB/s`), and the replication throttle.
     pub bandwidth: String,
-    /// The rate of writes to all topics together, or a list such as `orders=20MB/s,payments=1MB/s`.
     pub write_rate: String,
-    /// The replication throttle for moves.
     pub throttle: String,
 }
 

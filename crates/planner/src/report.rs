@@ -26,7 +26,7 @@ pub struct Request {
     pub gone: Vec<String>,
     pub lag: Vec<String>,
     pub ignore_topic: Vec<String>,
-    /// As in [`Choices`].
+    // Rates as typed. See `Choices`.
     pub bandwidth: String,
     pub write_rate: String,
     pub throttle: String,

@@ -16,19 +16,7 @@ racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Ar
 /**
  * Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
  */
-ignoredTopics: Array<string>, controllers: Controllers | null, 
-/**
- * The network bandwidth of each broker as typed, such as `100MB/s`. This and the next two are empty if not given.
- */
-bandwidth: string, 
-/**
- * The rate of writes to all topics together, or a list such as `orders=20MB/s,payments=1MB/s`.
- */
-writeRate: string, 
-/**
- * The replication throttle for moves.
- */
-throttle: string, };
+ignoredTopics: Array<string>, controllers: Controllers | null, bandwidth: string, writeRate: string, throttle: string, };
 
 export type CaughtUp = { broker: number, 
 /**
@@ -162,11 +150,7 @@ export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-res
 /**
  * A broker's id, a rack's name, or `rack:` and a name.
  */
-restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, 
-/**
- * As in [`Choices`].
- */
-bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
+restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
 
 export type LossRequest = { source: LossSource, 
 /**

@@ -130,6 +130,27 @@ test('every form is read from a file, also in UTF-16 with CRLF and other blanks'
     }
   }));
 
+test('typed rates give a move its throttle and duration, and a throttle that is too low is warned of', () =>
+  withPage(site, laptop, async (/** @type {Page} */ page) => {
+    const sizes =
+      '{"brokers":[{"broker":4,"logDirs":[{"partitions":[{"partition":"billing-0","size":900000000000}]}]}]}';
+    await paste(page, `${cluster}${sizes}\n{"partitions":[{"topic":"billing","partition":0,"replicas":[4,3,2]}]}`);
+    /** @param {string} label @param {string} text */
+    const type = async (label, text) => {
+      await page.getByLabel(label, { exact: true }).fill(text);
+      await page.keyboard.press('Enter');
+    };
+    await type('Bandwidth of a broker', '1 Gbit/s');
+    await page.locator('.steps').getByText('--throttle 63000000').waitFor();
+    assert.match((await page.locator('.headline').textContent()) ?? '', /Copying 900 GB takes about 4 h/);
+    await type('Writes to all topics', '20 mb/s');
+    await type('Throttle', 'slow');
+    await page.getByRole('alert').getByText('The throttle "slow" is not valid').waitFor();
+    await type('Writes to all topics', 'billing=20 MB/s');
+    await type('Throttle', '5MB/s');
+    await page.locator('.headline').getByText('Not with this throttle.').waitFor();
+  }));
+
 test('a text that cannot be read stays in the field, and a second paste can be added to the first', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
     await paste(page, form('02-4x-filter-rows-without-header.txt'));

@@ -11,7 +11,8 @@ use crate::copying::CopyAdvice;
 
 impl Planner {
     /// The steps of a plan, followed by requests for what is missing to tell how long they take.
-    pub(crate) fn steps_of(&self, plan: &Plan<'_>) -> Result<Vec<Step>, String> {
+    /// The forecast of a move is not repeated if the answer's `reason` has it.
+    pub(crate) fn steps_of(&self, plan: &Plan<'_>, reason: &str) -> Result<Vec<Step>, String> {
         let (mut steps, mut lacks_sizes, mut lacks_throttle) = (Vec::new(), false, false);
         // The partitions whose move has a duration already, and the brokers that were started with an empty disk.
         let (mut moved, mut replaced) = (BTreeSet::new(), BTreeSet::new());
@@ -21,6 +22,9 @@ impl Planner {
                 (Action::Reassign { moves, .. }, Some(before)) => {
                     advice = self.advise_moves(before, moves)?;
                     moved.extend(advice.partitions.iter().copied());
+                    if reason.contains(advice.forecast.trim_start()) {
+                        advice.forecast.clear();
+                    }
                 }
                 (Action::AwaitIsr { broker, partitions }, _) => {
                     let mut partitions = partitions.clone();

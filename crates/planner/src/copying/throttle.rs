@@ -130,7 +130,8 @@ impl Planner {
         if never_ends(&estimate) && throttle.is_some() {
             let raised = self.estimate(transfer, Some(self.suggested_throttle(transfer)))?;
             if let Some(raised) = raised.filter(|raised| !never_ends(raised)) {
-                (advice.forecast, advice.replaces_throttle, estimate) = (self.describe_stall(&estimate), true, raised);
+                (advice.forecast, advice.replaces_throttle, estimate) =
+                    (self.describe_stall(&estimate) + " The steps use a higher throttle.", true, raised);
             }
         }
         advice.forecast += &self.describe_estimate(transfer, &estimate, receiver);

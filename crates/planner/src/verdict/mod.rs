@@ -132,7 +132,8 @@ impl Planner {
 
         answer.steps = self.lookup_step(lookups).into_iter().collect();
         let plan = chosen.and_then(|at| drafts[at].plan.as_ref());
-        answer.steps.extend(plan.map_or(Ok(Vec::new()), |plan| self.steps_of(plan))?);
+        let steps = plan.map_or(Ok(Vec::new()), |plan| self.steps_of(plan, &answer.reason))?;
+        answer.steps.extend(steps);
         let further = drafts[chosen.unwrap_or(0)].answer.steps.iter();
         answer.steps.extend(further.filter(|step| step.action.is_none() || chosen.is_some()).cloned());
         Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })

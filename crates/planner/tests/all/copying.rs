@@ -47,9 +47,9 @@ fn find_step(answer: &Answer, is_wanted: fn(&Action) -> bool) -> &Step {
     answer.steps.iter().find(|step| step.action.as_ref().is_some_and(is_wanted)).unwrap_or_else(|| panic!("{answer:#}"))
 }
 
-/// The "about 90 s" or "about 3 min" of a step.
-fn predicted_seconds(step: &Step) -> u64 {
-    let words = Vec::from_iter(step.text.split(' '));
+/// The "about 90 s" or "about 3 min" of a step, or else of the answer's reason.
+fn predicted_seconds(answer: &Answer, step: &Step) -> u64 {
+    let words = Vec::from_iter(step.text.split(' ').chain(answer.reason.split(' ')));
     let seconds = words.windows(3).find_map(|words| match words {
         ["about", number, "s"] => number.parse().ok(),
         ["about", number, "min"] => Some(number.parse::<u64>().ok()? * 60),
@@ -68,7 +68,7 @@ fn assert_moves_as_predicted(operator: &mut Operator, answer: &Answer, step: &St
     operator
         .play("run until orders-0 reassigning=false max=10min\nrun until orders-1 reassigning=false max=10min")
         .unwrap();
-    let (predicted, took) = (predicted_seconds(step), operator.seconds() - start);
+    let (predicted, took) = (predicted_seconds(answer, step), operator.seconds() - start);
     assert!(predicted.abs_diff(took) * 5 <= took, "it took {took} s: {}", step.text);
     assert!(operator.output_of(DESCRIBE_BROKER_SETTINGS).contains("throttled.rate"));
     operator.run_commands(find_step(answer, |action| matches!(action, Action::AwaitMoves(_)))).unwrap();
@@ -145,7 +145,7 @@ fn a_late_replica_catches_up_in_the_predicted_time() {
     let start = operator.seconds();
     operator.play("run until orders-0 isr=1,2,3 max=10min\nrun until orders-1 isr=1,2,3 max=10min").unwrap();
     let took = operator.seconds() - start;
-    assert!(predicted_seconds(step).abs_diff(took) * 4 <= took, "it took {took} s: {}", step.text);
+    assert!(predicted_seconds(&answer, step).abs_diff(took) * 4 <= took, "it took {took} s: {}", step.text);
 }
 
 /// One partition of 3.6 TB on broker 1, and a plan that moves it to broker 2.
@@ -161,7 +161,7 @@ Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1
 fn terabytes_are_extrapolated_and_assumptions_are_stated() {
     let answer = planner(LARGE).answer(&Question::Reassignment).unwrap();
     // 3.6 TB at exactly 50 MB/s would take 20 h.
-    assert!((18..=22).contains(&(predicted_seconds(find_step(&answer, is_reassign)) / 3_600)), "{answer:#}");
+    assert!((18..=22).contains(&(predicted_seconds(&answer, find_step(&answer, is_reassign)) / 3_600)), "{answer:#}");
     for expected in [
         "Copying 3.6 TB takes about",
         "at the throttle of 50 MB/s",
