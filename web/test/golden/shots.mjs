@@ -1,6 +1,6 @@
 // What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a page may show.
 
-import { waitForEngine, openEmbed, openPage, shown } from '../browser/site.mjs';
+import { openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { useBundledFonts } from './fonts.mjs';
 
 const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 844] };
