@@ -2,16 +2,16 @@
 narration-request-refused = La petición fue rechazada.
 # en: bdceeacf
 narration-unanswered = La petición no tuvo respuesta.
-# en: 60f0fbb7
+# en: 0a5d2c2c
 narration-unanswered-text = Se perdió la conexión o se agotó el tiempo. Su emisor no sabe si se llevó a cabo.
 # en: e8dc52bd
 narration-tool = Ejecutaste { $program }.
-# en: 1f7d43f7
+# en: 3a352212
 narration-tool-text = La salida de la herramienta dice si funcionó.
 # en: 3a5c4571
 narration-other = Cambiaste la ejecución.
-# en: 43ce4078
-narration-other-text = Desde aquí sigue su propio camino.
+# en: 7b33e537
+narration-other-text = Desde aquí difiere de la historia.
 # en: a2c80b31
 narration-crash = Tumbaste { NODE($nodes) }.
 # en: fe9e08ef
@@ -29,7 +29,7 @@ narration-start-text = { COUNT($nodes) ->
 }
 # en: 20af2acd
 narration-roll = Reiniciaste { NODE($nodes) }.
-# en: 2edfbde1
+# en: cc97ab7c
 narration-roll-text = { COUNT($nodes) ->
     [1] Se detiene, se inicia y se espera a que vuelva.
    *[other] Uno tras otro se detiene, se inicia y se espera a que vuelva.
@@ -43,15 +43,15 @@ narration-pause-text = Así se ve una recolección de basura larga. { COUNT($nod
 }
 # en: 1b0b4d93
 narration-resume = Reanudaste { NODE($nodes) }.
-# en: 41bb511f
+# en: 693caafa
 narration-resume-text = { COUNT($nodes) ->
-    [1] Aún cree lo que creía antes. Mira cómo se entera de lo que cambió.
-   *[other] Aún creen lo que creían antes. Mira cómo se enteran de lo que cambió.
+    [1] Sus metadatos son de antes de la pausa. Mira cómo se entera de lo que cambió.
+   *[other] Sus metadatos son de antes de la pausa. Mira cómo se enteran de lo que cambió.
 }
-# en: b22b1b73
-narration-power-loss = Corte de luz en { NODE($nodes) }: se perdió todo lo no volcado.
-# en: 668e2c11
-narration-power-loss-text = Kafka casi no vuelca a disco por su cuenta: son las otras réplicas las que conservan los registros. { COUNT($nodes) ->
+# en: fd1caaee
+narration-power-loss = Corte de luz en { NODE($nodes) }. Los registros no volcados se perdieron.
+# en: 474b5068
+narration-power-loss-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. { COUNT($nodes) ->
     [1] Mira dónde acaba su log cuando vuelva.
    *[other] Mira dónde acaban sus logs cuando vuelvan.
 }
@@ -60,18 +60,18 @@ narration-lose-disk = { COUNT($nodes) ->
     [1] { CAPITAL_NODE($nodes) } perdió su disco. No queda nada.
    *[other] { CAPITAL_NODE($nodes) } perdieron sus discos. No queda nada.
 }
-# en: c4763c12
+# en: bf8a08a1
 narration-lose-disk-text = { COUNT($nodes) ->
     [1] Al arrancar tendrá que copiarlo todo de los líderes.
    *[other] Al arrancar tendrán que copiarlo todo de los líderes.
-} Mira si hay alguno.
+} Para eso hace falta un líder que aún tenga los registros.
 # en: 7a7cc9a5
 narration-isolate = Aislaste { NODE($nodes) }.
-# en: 898b3f54
+# en: 25851784
 narration-isolate-text = { COUNT($nodes) ->
-    [1] No llega a otros brokers ni a un controlador; los clientes aún llegan a él. Si lideraba, lo sigue creyendo:
-   *[other] No llegan a otros brokers ni a un controlador; los clientes aún llegan a ellos. Donde lideraban, lo siguen creyendo:
-} mira cuánto valen los registros.
+    [1] No llega a otros brokers ni a un controlador; los clientes aún llegan a él. Si lideraba, sigue actuando como líder:
+   *[other] No llegan a otros brokers ni a un controlador; los clientes aún llegan a ellos. Donde lideraban, siguen actuando como líderes:
+} mira qué pasa con los registros que se envían allí.
 # en: 4271d416
 narration-slow-disk = { $by ->
     [0] El disco ya no va lento en { NODE($nodes) }.
@@ -106,8 +106,8 @@ narration-cut = Cortaste la red { $link }.
 narration-cut-text = No se avisa a nadie. Lo enviado espera hasta que se repare el corte o se cierre la conexión. Mira quién tiene que esperarlo.
 # en: 81fb651d
 narration-heal = Reparaste la red { $link }.
-# en: 7c951b7f
-narration-goes-on = Lo que esperaba sigue su camino.
+# en: dc88face
+narration-goes-on = Se entregan los mensajes que esperaban.
 # en: 06c0cb50
 narration-slow = { $by ->
     [0] Los mensajes { $link } ya no van lentos.
@@ -170,7 +170,7 @@ narration-consume = Pediste a { $node } que lea { $name }.
 narration-consume-text = Solo recibe registros hasta el high watermark.
 # en: de16fc22
 narration-commit = Pediste a { $node } que guarde su offset.
-# en: aa87da96
+# en: 73efe9d8
 narration-commit-text = Podrá seguir desde ahí tras un reinicio. El offset de un grupo cuenta cuando __consumer_offsets lo ha replicado.
 # en: 63041fe5
 narration-reset-offsets = Pediste restablecer los offsets del grupo { $group }.
@@ -210,10 +210,10 @@ narration-delete-topic = { $done ->
 }
 # en: 241b02b4
 narration-delete-topic-text = Sus registros se van con él. Cada broker borra sus logs cuando se entera.
-# en: f763b827
+# en: 275e7ce2
 narration-unregister = { $done ->
-    [true] El controlador olvidó al broker { $broker }.
-   *[false] Pediste al controlador que olvide al broker { $broker }.
+    [true] El controlador dio de baja al broker { $broker }.
+   *[false] Pediste al controlador que dé de baja al broker { $broker }.
 }
 # en: 27b55800
 narration-unregister-text = Sus réplicas le siguen asignadas. No participa hasta que arranque de nuevo.
@@ -279,9 +279,9 @@ narration-change-voter-text = El cambio es un registro del log de metadatos. Deb
 narration-alias = Desde aquí, { $name } es { NODE($node) }.
 # en: 9e1aea58
 narration-alias-text = Es solo un nombre: nada cambia en el clúster.
-# en: 31e13a20
+# en: c0797c68
 narration-followed = { $name ->
-    [none] lo que sigue
+    [none] sus particiones
    *[other] { $name }
 }
 # en: e40d1661
@@ -300,17 +300,17 @@ narration-retention = Hiciste vencer en { NODE($node) } los registros de { $name
 narration-retention-text = Un broker solo borra lo que está bajo su high watermark. Los demás registros conservan sus offsets.
 # en: 36fb01b7
 narration-configure = Fijaste { AND($settings) } para { NODE($node) }.
-# en: 46af5a1d
-narration-configure-text = Cuenta desde la próxima vez que el proceso lo lea.
-# en: 62dd751d
+# en: 1a0a0f03
+narration-configure-text = Surte efecto la próxima vez que el proceso lo lea.
+# en: 9e7523dd
 narration-rule = { $on ->
     [true] La regla { $rule } vuelve a regir.
-   *[false] Quitaste la regla { $rule }.
+   *[false] Desactivaste la regla { $rule }.
 }
-# en: 302c05ba
+# en: c36abe17
 narration-rule-text = { $on ->
-    [true] Lo que salió mal sin ella queda como está.
-   *[false] Desde aquí, esto no es Kafka. Mira para qué servía.
+    [true] El daño hecho mientras estuvo desactivada permanece.
+   *[false] Desde aquí, esto no es Kafka. Mira qué evitaba la regla.
 }
 # en: 700d743e
 narration-no-coordinator = El grupo { $name } aún no tiene coordinador.
@@ -362,9 +362,9 @@ narration-txn-stopped = { $down ->
     [true] { $node } está caído.
    *[false] { $node } está en pausa.
 }
-# en: 6c5b508f
+# en: 6bcc292d
 narration-txn-stopped-text = { $held ->
-    [none] Ninguna transacción suya frena a un lector.
+    [none] Ninguna transacción suya bloquea a un consumidor.
    *[other] Su transacción sigue abierta hasta que venza o vuelva { $node }: { narration-readers-wait }.
 }
 # en: 4e9e9f19
@@ -428,8 +428,8 @@ narration-candidate = { CAPITAL_NODE($node) } pide votos en la época { $epoch }
 narration-candidate-text = Necesita { $majority }, contando el suyo. Nadie vota por un log más atrasado que el propio.
 # en: 20a5bbf9
 narration-prospective = { CAPITAL_NODE($node) } pregunta si los demás votarían por él.
-# en: 398e4c81
-narration-prospective-text = Este prevoto aún no cambia nada. Un votante que aún cuenta con su líder dice que no.
+# en: b0b50bad
+narration-prospective-text = Este prevoto aún no cambia nada. Un votante que aún tiene noticias de su líder lo rechaza.
 # en: 97ea6112
 narration-no-commit = Ningún controlador puede confirmar aún un cambio.
 # en: 25659829

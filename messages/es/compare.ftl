@@ -11,7 +11,7 @@ compare-label-rule = { $state ->
     [off] sin la regla { $name }
    *[both] en parte sin la regla { $name }
 }
-# en: 412c6894
+# en: 70f0faf2
 compare-headline = { $what ->
     [lost] Las mismas acciones. Un cambio decide qué se pierde.
     [read] Las mismas acciones. Un cambio decide si se leyó un registro perdido.
@@ -86,9 +86,9 @@ compare-waits = { $median ->
 }
 # en: 94759675
 compare-no-wait = ninguna
-# en: d2b37f51
-compare-fact-leaderless = Tiempo sin líder nombrado
-# en: 9e4fb986
+# en: babb545a
+compare-fact-leaderless = Tiempo sin líder
+# en: 2f340db4
 compare-leaderless = { $time ->
     [0] ninguno
    *[other] { $still ->
@@ -126,7 +126,7 @@ compare-more-notes = { $count ->
     [one] Hay { $count } nota más como esta.
    *[other] Hay { $count } notas más como estas.
 }
-# en: 93ee8dd7
+# en: 6a50378b
 compare-unknown-change = “{ $text }” no es un cambio que se pueda comparar. Elige uno de la lista.
 # en: 00603dc3
 compare-impossible = { COUNT($notes) ->

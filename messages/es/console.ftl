@@ -1,6 +1,6 @@
 # en: 4805a176
 console-offset = Offset { $offset } en la partición { $partition } de { $topic }. Con --time latest es el high watermark: los registros anteriores se pueden leer. Con --time earliest es el inicio del log.
-# en: 33bb1eda
+# en: a2454efc
 console-meaning = { $kind ->
     [Topic] El nombre del topic, { $value }.
     [TopicId] Un id aleatorio, asignado al crear el topic. Un topic que se borra y se vuelve a crear recibe otro.
@@ -43,7 +43,7 @@ console-meaning = { $kind ->
     [move-in-progress] Una réplica añadida aún no está en el ISR.
     [move-completed] Las réplicas coinciden con el plan, en su orden.
     [no-move] No hay ninguna reasignación en curso, y las réplicas no coinciden con el plan.
-    [throttles] La herramienta quita los límites de velocidad del traslado. Este modelo no los tiene.
+    [throttles] La herramienta quita los límites de velocidad del traslado de los brokers y de los topics.
     [move] Una partición en traslado: sus réplicas actuales y futuras, las que se añaden y las que se quitarán.
     [created] El controlador anotó el topic. Los brokers se enteran por el log de metadatos.
     [metric-names] En los nombres de métricas, ambos caracteres pasan a ser guiones bajos.

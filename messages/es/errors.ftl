@@ -1,11 +1,11 @@
-# en: 8f9f0ef6
+# en: d5df76a6
 error-explained = { $error ->
     [NONE] { $error }: sin error.
     [OFFSET_OUT_OF_RANGE] { $error }: el log de este broker no tiene ese offset.
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }: este broker no conoce la partición, o aún no.
     [LEADER_NOT_AVAILABLE] { $error }: la partición no tiene líder ahora.
     [NOT_LEADER_OR_FOLLOWER] { $error }: este broker no lidera la partición. Los productores y consumidores vuelven entonces a buscar al líder.
-    [REQUEST_TIMED_OUT] { $error }: no lo tuvieron a tiempo suficientes réplicas. Lo escrito sigue escrito.
+    [REQUEST_TIMED_OUT] { $error }: la petición no se completó a tiempo. Los registros ya añadidos quedan en el log.
     [NETWORK_EXCEPTION] { $error }: la conexión se perdió antes de la respuesta. No se sabe si la petición se llevó a cabo.
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }: el coordinador aún carga su log, o el broker espera más ids de productor. La petición se reintenta.
     [COORDINATOR_NOT_AVAILABLE] { $error }: la partición del coordinador no tiene líder, o no replicó a tiempo una escritura.
@@ -21,15 +21,16 @@ error-explained = { $error ->
     [FENCED_MEMBER_EPOCH] { $error }: la época del miembro no es la del coordinador. Cede sus particiones y vuelve a unirse.
     [STALE_MEMBER_EPOCH] { $error }: el commit viene de una época en la que el miembro no tenía la partición.
     [UNSTABLE_OFFSET_COMMIT] { $error }: una transacción abierta hizo commit de un offset de esta partición. La petición se reintenta.
-    [INVALID_VOTER_KEY] { $error }: este controlador no está en el disco que indica el conjunto de votantes.
+    [INVALID_VOTER_KEY] { $error }: el id de directorio de este controlador no es el del conjunto de votantes.
     [DUPLICATE_VOTER] { $error }: ya hay un votante con este id. Quítalo primero, aunque su disco ya no exista.
     [VOTER_NOT_FOUND] { $error }: no es votante, o es el último.
+    [KAFKA_STORAGE_ERROR] { $error }: el broker no pudo escribir en su disco. Este intento no escribió nada.
     [MESSAGE_TOO_LARGE] { $error }: el lote es mayor de lo que acepta el broker.
     [NOT_ENOUGH_REPLICAS] { $error }: el ISR tiene menos miembros de los que pide min.insync.replicas. Este intento no escribió nada.
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }: el ISR bajó de min.insync.replicas después de escribirse los registros. Quedan en el log.
-    [INVALID_REQUIRED_ACKS] { $error }: acks puede ser 0, 1 o all.
+    [INVALID_REQUIRED_ACKS] { $error }: acks debe ser 0, 1 o all.
     [INVALID_TIMESTAMP] { $error }: la marca de tiempo está fuera de lo que permite el topic.
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: el lote no sigue al último que el líder tiene de este productor. Este intento no escribió nada.
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }: el número de secuencia del lote no es el siguiente que el líder espera de este productor. Este intento no escribió nada.
     [INVALID_PRODUCER_EPOCH] { $error }: aquí ya escribió una época posterior del mismo productor. Este intento no escribió nada.
     [INVALID_TXN_STATE] { $error }: la petición no encaja con el estado de la transacción de su productor. Este intento no escribió nada.
     [TRANSACTION_COORDINATOR_FENCED] { $error }: aquí ya escribió un coordinador posterior de la transacción. Este intento no escribió nada.

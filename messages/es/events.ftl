@@ -2,7 +2,7 @@
 event-tool-run = Un operador ejecutó { $program }.
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: db94750c
+# en: 86b44866
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->
@@ -32,6 +32,14 @@ event-acted = { $command ->
     }.
     [power-loss] Corte de luz en { NODE($nodes) }: se perdió todo lo no volcado.
     [lose-disk] Se borró el disco en { NODE($nodes) }.
+    [capacity] { $value ->
+        [none] Se quitó el límite de espacio en disco para { NODE($nodes) }.
+       *[other] El espacio en disco se fijó en { $value } para { NODE($nodes) }.
+    }
+    [bandwidth] { $value ->
+        [none] Se quitó el límite para { event-device } en { NODE($nodes) }.
+       *[other] Un operador limitó { event-device } a { $value } en { NODE($nodes) }.
+    }
     [slow-disk] { $value ->
         [0] El disco ya no va lento en { NODE($nodes) }.
        *[other] Cada escritura en { NODE($nodes) } tarda ahora { DURATION($value) } más.
@@ -43,6 +51,7 @@ event-acted = { $command ->
     [add-controller] { event-actors } se añadió como observador.
     [alias] La historia creó un alias para { NODE($nodes) }.
     [isolate] Se cortó la red entre { NODE($nodes) } y los demás brokers y controladores.
+    [split] Se dividió la red: { NODE($nodes) } a un lado, { NODE($value) } al otro.
     [cut] Se cortó la red { $link }.
     [heal] Se reparó la red { $link }.
     [slow] { $value ->
@@ -92,11 +101,13 @@ event-acted = { $command ->
     [reassign] Un operador pidió mover { $name } a las réplicas { $value }.
     [reassign-plan] Un operador pidió mover { AND($name) }.
     [reassign-cancel] Un operador pidió cancelar el traslado de { AND($name) }.
+    [reassign-verify] Un operador verificó el traslado de { AND($name) }.
     [unregister] Un operador pidió dar de baja { NODE($nodes) }.
     [add-voter] Un operador pidió añadir { NODE($nodes) } a los votantes.
     [remove-voter] Un operador pidió quitar { NODE($nodes) } de los votantes.
     [config-topic] Un operador pidió fijar { AND($value) } para { $name }.
     [config-cluster] Un operador pidió fijar { AND($value) } para todo el clúster.
+    [config-broker] Un operador pidió fijar { AND($value) } para { NODE($nodes) }.
     [config-process] { event-configured }
     [config-producer] { event-configured }
     [config-consumer] { event-configured }
@@ -166,8 +177,8 @@ event-answered = { $error ->
 }
 # en: 494f9830
 event-copied = El broker { $broker } copió { $what } del broker { $leader }. El broker { $leader } aún no lo sabe.
-# en: 8e735799
-event-fetched-first = El broker { $broker } pidió desde el offset { $fetch_offset }: su primer fetch en esta época. Ahora el broker { $leader } sabe por dónde va.
+# en: 207be94e
+event-fetched-first = El broker { $broker } pidió desde el offset { $fetch_offset }: su primer fetch en esta época. Ahora el broker { $leader } conoce su offset final.
 # en: 9d2c0396
 event-fetched-more = El broker { $broker } pidió desde el offset { $fetch_offset }. Así supo el broker { $leader } que tiene todo lo anterior: { $knew } → { $fetch_offset }.
 # en: 3b24a1f0
@@ -251,7 +262,7 @@ event-log-removed = El broker { $broker } eliminó el directorio de su réplica 
 event-stray-log-found = El broker { $broker } encontró un log de { $partition } que ya no es suyo y lo renombró como huérfano (stray). Queda en disco hasta que un operador lo borre.
 # en: 5aa60467
 event-log-start-moved = El broker { $broker } borró los primeros registros de { $partition }: su log empieza en { $to } en vez de { $from }.
-# en: 5b809291
+# en: 151b28fc
 event-log-start-restored = El broker { $broker } vuelve a tener registros borrados de { $partition }: su log empieza en { $to } en vez de { $from }. El offset inicial aún no estaba en disco cuando cayó.
 # en: a1dee693
 event-broker-registered = El broker { $broker } se registró en el controlador y recibió la época de broker { $epoch }.
@@ -414,5 +425,11 @@ event-voters-changed = { $added ->
 event-controller-found = El broker { $broker } supo que { NODE($controller) } lidera el quórum.
 # en: dca7a399
 event-not-controller = { CAPITAL_NODE($asker) } recibió NOT_CONTROLLER desde { NODE($controller) }. Volverá a preguntar.
-# en: 65be530a
-event-raft-halted = { CAPITAL_NODE($node) } se abortó. Lo que le dijo el quórum contradice su propio disco.
+# en: 6050851b
+event-raft-halted = { CAPITAL_NODE($node) } se paró en seco. El log del quórum contradice el de su disco.
+# en: b0241bbc
+event-device = { $name ->
+    [network] la red
+    [disk] el disco
+   *[both] la red y el disco
+}

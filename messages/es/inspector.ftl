@@ -53,8 +53,8 @@ means-stopping = Está en apagado controlado: el controlador mueve antes sus lid
 means-paused = El proceso está en pausa. Conserva memoria y conexiones, y no se avisa a nadie.
 # en: f3037e80
 means-down = El proceso no está en marcha. Arrancará con lo que haya en su disco.
-# en: 3d008a62
-means-is-fenced = Según el controlador. Un broker excluido no puede liderar ni entrar en un ISR.
+# en: 58bc404e
+means-is-fenced = Si el controlador lo ha excluido. Un broker excluido no puede liderar ni entrar en un ISR.
 # en: e06da6a8
 value-session-ends = acaba en { DURATION($micros) }
 # en: f2abd9c7
@@ -123,10 +123,10 @@ means-quorum-role = { $role ->
 means-quorum-epoch = Sube con cada elección en el quórum. Cada época tiene como mucho un líder.
 # en: 4f404be6
 means-vote = Su voto en esa elección. Se guarda en disco.
-# en: 479ae6b0
-means-quorum-log-end = Un quórum ocioso añade registros vacíos, que el escenario omite.
-# en: 2f84e845
-means-quorum-high-watermark = Por lo que sabe, una mayoría tiene todo lo anterior.
+# en: df6a0428
+means-quorum-log-end = Dónde acaba su log de metadatos. Un quórum ocioso añade registros vacíos, que el escenario omite.
+# en: 5be1c2d5
+means-quorum-high-watermark = Por lo que sabe, una mayoría de los votantes tiene todos los registros anteriores a este offset.
 # en: b0493735
 inspect-metadata-changes = Últimos cambios en su log de metadatos
 # en: 2bee8eb1
@@ -180,8 +180,8 @@ means-isr = Réplicas sincronizadas: acks=all las espera, y el próximo líder e
 means-elr = Réplicas elegibles: fuera del ISR, pero se sabe que tienen todos los registros confirmados.
 # en: d0db1190
 means-last-known-elr = El broker que lideraba cuando la partición perdió a su último líder.
-# en: fbe52085
-value-capped-min-isr = { $configured }, que cuenta como { $effective }: no hay más asignadas
+# en: 5cd220c3
+value-capped-min-isr = { $configured }, que cuenta como { $effective }: la partición no tiene más réplicas
 # en: 8b0e602f
 means-min-isr = Con menos en el ISR, acks=all se rechaza y el high watermark no puede avanzar.
 # en: bbeb814c
@@ -197,14 +197,14 @@ inspect-replica-follows = { $leader ->
 }
 # en: d75455a3
 inspect-replica-stale-leader = Aún cree que lidera.
-# en: 4c0aaba5
-means-role-leader = El rol según sus propios metadatos: acepta escrituras.
-# en: aaf7857a
-means-role-follower = El rol según sus propios metadatos: copia del líder.
+# en: 941fc6fa
+means-role-leader = Su rol según los metadatos de este broker: acepta escrituras.
+# en: 716c550b
+means-role-follower = Su rol según los metadatos de este broker: copia del líder.
 # en: edb240ca
 means-role-offline = Su proceso está caído, o aún no creó la réplica. El log mostrado es el que hay en su disco.
-# en: f87f7b64
-means-replica-epoch = La época de líder según sus propios metadatos.
+# en: a1b31244
+means-replica-epoch = La época de líder según los metadatos de este broker.
 # en: 8ab7bdd8
 means-in-isr = Está en el ISR.
 # en: 84ab761e
@@ -223,16 +223,16 @@ means-preferred = Es la primera de la asignación.
 means-log-start-offset = El primer offset que sigue en su log.
 # en: 826a233e
 means-log-end-offset = El offset que recibirá su próximo registro.
-# en: 5f6dec20
-means-high-watermark = Según lo conoce esta réplica. A un seguidor le llega con un fetch de retraso.
+# en: 81769fe1
+means-high-watermark = Según lo conoce esta réplica. A un seguidor le llega con la próxima respuesta a un fetch.
 # en: 788d2029
 means-last-stable-offset = Donde paran los consumidores read_committed.
-# en: 6fb0d7b3
-means-recovery-point = Todo lo anterior está volcado a disco. acks espera a las copias, no a esto.
+# en: cebb6477
+means-recovery-point = Todo lo anterior está volcado a disco. acks espera a la replicación, no al volcado.
 # en: 3a6d0f30
 label-leader-knows = logEndOffset según el líder
-# en: f5b0d6b9
-value-not-heard = aún sin noticias
+# en: 1d52fc92
+value-not-heard = aún sin fetch
 # en: eeb76086
 means-leader-knows = Su posición según la conoce el líder: el offset de su último fetch.
 # en: 1725d8b5
@@ -278,10 +278,10 @@ label-header = cabecera { $key }
 means-header = Se guarda junto al valor. Los brokers no la leen.
 # en: e249661f
 value-timestamp = { $millis } ms
-# en: f4084f52
+# en: eba0c7d6
 means-timestamp = Cuándo lo creó el productor, desde el inicio de la historia.
-# en: c73397e9
-means-flushed = En el disco de este broker, o solo en su caché de páginas.
+# en: 09634123
+means-flushed = Si está en el disco de este broker, o solo en la caché de páginas.
 # en: cc47c40c
 value-sender = { $producer }, registro { $n }
 # en: 792eb2a8
@@ -314,8 +314,8 @@ inspect-parked-consumer-fetch = Lo envió { NODE($from) }. El fetch de un consum
 label-waiting-for = ha esperado
 # en: b301afd7
 label-ends-in = acaba en
-# en: 4dd9da3d
-means-produce-timeout = Entonces la respuesta es REQUEST_TIMED_OUT; lo escrito sigue escrito.
+# en: 952a8905
+means-produce-timeout = Entonces la respuesta es REQUEST_TIMED_OUT. Los registros quedan en el log.
 # en: d77ea8d1
 means-fetch-timeout = Entonces la respuesta sale con lo que haya.
 # en: 042b47d7
@@ -339,8 +339,8 @@ means-link-cut = No pasa nada por ella, y no se avisa a nadie.
 means-link-held = Los mensajes se retienen justo antes de entregarse.
 # en: 01bc39e9
 means-link-slow = Cada mensaje tarda más.
-# en: 5da467d4
-inspect-producer = Un productor Java: agrupa en lotes, reintenta y solo conoce los offsets por las respuestas.
+# en: d36d0378
+inspect-producer = Un productor Java. Agrupa los registros en lotes y reintenta las peticiones fallidas.
 # en: 1336d88a
 means-acks = { $acks ->
     [0] No espera respuesta y nunca sabe qué fue de sus registros.
@@ -353,8 +353,8 @@ label-sent = enviados
 means-sent = Entregados a send() hasta ahora.
 # en: 8c1a14a4
 label-acknowledged = con ack
-# en: 8268c538
-means-acknowledged = Se le dijo que están guardados.
+# en: df64f574
+means-acknowledged = Registros que han recibido el ack de un broker.
 # en: 846ef972
 label-failed = fallidos
 # en: 2bd00fde
@@ -373,20 +373,20 @@ inspect-transaction = Su transacción
 means-transactional-id = Un productor nuevo con este id excluye al anterior.
 # en: 9a3e05aa
 means-producer-state = El estado del propio productor.
-# en: 19608e0a
-means-exception = Lo que lanzó su última llamada.
+# en: 8bd3d5f0
+means-exception = La excepción que lanzó su última llamada transaccional.
 # en: bb93d098
 inspect-at-coordinator = En su coordinador, el broker { $broker }
 # en: 66fb5b3e
 means-transaction-state = Se guarda en { $partition }.
-# en: d644bf77
-means-producer-id = Lo identifica en los logs.
-# en: 10d5a5df
-means-producer-epoch = Los lotes con una anterior se rechazan.
+# en: c1e7b8cc
+means-producer-id = Identifica al productor en los lotes que escribe.
+# en: 0b584b9a
+means-producer-epoch = Los lotes con una época de productor anterior se rechazan.
 # en: b3b0e16e
 means-transaction-partitions = Cada una recibe un marcador al terminar la transacción.
-# en: 8b5e513c
-inspect-consumer = Un consumidor Java. Solo lee bajo el high watermark. Leer un registro o guardar un offset no crea una copia del registro.
+# en: 3dae84f9
+inspect-consumer = Un consumidor Java. Solo lee bajo el high watermark. Leer un registro no le añade una réplica.
 # en: aa20d47a
 means-isolation = { $isolation ->
     [read_committed] Lee hasta el último offset estable.
@@ -439,13 +439,13 @@ means-coordinator = { $loading ->
 label-owner = dueño
 # en: 0d7b0b40
 value-nobody = nadie
-# en: be0e8165
-means-owner = Según el coordinador.
+# en: e5fa70fe
+means-owner = El miembro al que la asignó el coordinador.
 # en: 5cb7dd3d
 means-current-offset = El offset confirmado del grupo, desde el que sigue el próximo dueño.
 # en: 7e4a035d
 label-pending = pendiente
-# en: 2e107538
-means-pending = Se guarda si su transacción se confirma.
+# en: d528ce59
+means-pending = Un offset que solo se guarda si su transacción se confirma.
 # en: 815ff2cb
 means-group-lag = El high watermark menos el offset guardado. Cuentan los marcadores y los registros abortados.

@@ -1,7 +1,7 @@
-# en: 91107283
+# en: 83212a45
 loss-request-reached-nobody = { $sent_to ->
-    [none] Su petición no llegó a nadie, y con acks=0 el productor no espera respuesta.
-   *[other] Su petición al broker { $sent_to } no llegó a nadie, y con acks=0 el productor no espera respuesta.
+    [none] Su petición no llegó a ningún broker, y con acks=0 el productor no espera respuesta.
+   *[other] Su petición no llegó al broker { $sent_to }, y con acks=0 el productor no espera respuesta.
 }
 # en: 453d33cc
 loss-not-appended = { $led ->
@@ -50,14 +50,14 @@ remedies-title = { $count ->
     [1] Esto lo habría cambiado:
    *[other] Cualquiera de estos lo habría cambiado:
 }
-# en: b83bb666
-remedies-not-needed = No faltó ningún ajuste: una aplicación que recibe un fallo vuelve a enviar.
+# en: a993e833
+remedies-not-needed = No faltó ningún ajuste: el productor no informó de éxito, así que la aplicación puede volver a enviarlo.
 # en: 02ed2726
 remedy-setting = { $name }={ $value }
 # en: f2e8ff31
 remedy-rule = regla { $name }
-# en: 02e65f6b
-remedy-rule-reason = como en Kafka.
+# en: 24a49565
+remedy-rule-reason = Kafka siempre aplica esta regla.
 # en: 2a8ffb78
 remedy-acks-all = el productor solo recibe el ack cuando lo tienen todas las réplicas sincronizadas; hasta entonces lo reenvía, también al siguiente líder.
 # en: 56cf66e3
@@ -70,8 +70,8 @@ remedy-clean-election = la partición sigue offline hasta que vuelve una réplic
 remedy-replication-factor = otros dos brokers también lo tienen, y uno de ellos lidera.
 # en: c510c997
 remedy-flush = cada registro se vuelca a disco al añadirse.
-# en: 041da602
-remedy-elr = una réplica que salió completa del ISR puede liderar en lugar de una que perdió registros.
+# en: 5b5fa11d
+remedy-elr = una réplica que salió del ISR con todos los registros confirmados puede liderar en lugar de una que perdió registros.
 # en: d70aee10
 remedy-idempotence = el líder reconoce el lote por su número de secuencia y no lo añade otra vez.
 # en: b6cfb042
@@ -97,25 +97,25 @@ ledger-count-lost = { $count ->
     [1] { $count } perdido
    *[other] { $count } perdidos
 }
-# en: 4e610cfd
+# en: 75438312
 ledger-count-lost-after-success = { $promised ->
     [0] { $count ->
         [1] { $count } perdido
        *[other] { $count } perdidos
-    }, sin promesa previa
+    }, sin ack previo
    *[other] { $count ->
         [1] { $count } perdido
        *[other] { $count } perdidos
     }, { $promised } tras recibir el ack
 }
-# en: 8b4a6319
+# en: e6fc603e
 ledger-count-duplicated = { $count ->
     [1] { $count } duplicado
    *[other] { $count } duplicados
 }
 # en: aa83e83b
 ledger-count-aborted = { $count } en transacciones abortadas
-# en: 9802e28e
+# en: d28dcfb5
 ledger-omitted = { $count ->
     [1] { $count } registro anterior no tiene fila;
    *[other] { $count } registros anteriores no tienen fila;
@@ -131,18 +131,18 @@ history-at = { $before_begin ->
 }
 # en: b1760d0d
 history-sent = { $producer } lo envió { $at }, con acks={ $acks }.
-# en: 72043ddc
-history-sent-repeatedly = { history-sent } Lo llevaron { $attempts } peticiones, una tras otra.
-# en: a85b442d
-history-not-sent-yet = { history-sent } Aún no lo ha llevado ninguna petición.
-# en: 1cc1fbbb
-history-told-nothing = Su productor aún no ha recibido respuesta.
-# en: abdf3ec8
-history-told-success = Su productor recibió el ack { DURATION($after) } después, con el offset { $offset }.
+# en: 6949a3ac
+history-sent-repeatedly = { history-sent } Hicieron falta { $attempts } intentos.
+# en: 02e11b11
+history-not-sent-yet = { history-sent } Aún no ha salido del productor.
+# en: e6a21210
+history-told-nothing = Su productor aún no tiene resultado.
+# en: b7f019b8
+history-told-success = Su productor informó de éxito { DURATION($after) } después, con el offset { $offset }.
 # en: 3778c1ff
 history-told-unasked = Con acks=0 contó como listo { DURATION($after) } después, al enviarse. Ningún broker le dijo nada al productor.
-# en: e8632d02
-history-told-failure = Su productor recibió un fallo { DURATION($after) } después. { error-explained }
+# en: 31caba00
+history-told-failure = Su productor informó de un fallo { DURATION($after) } después. { error-explained }
 # en: 5f318ae2
 history-told-failure-but-stored = { history-told-failure } Aun así, el registro está guardado.
 # en: 778e1505
@@ -150,8 +150,8 @@ history-timed-out = Su productor lo abandonó { DURATION($after) } después (Tim
     [true] Se había enviado, así que el productor no puede saber si está guardado.
    *[false] Nunca se había enviado.
 }
-# en: f84b8b81
-history-connection-lost = La conexión se perdió antes de la respuesta, y nadie reintenta.
+# en: aeb59866
+history-connection-lost = La conexión se perdió antes de la respuesta, y la petición no se reintenta.
 # en: 0db2a0f6
 history-never-appended = Ningún líder llegó a añadirlo.
 # en: 244e3ee4
@@ -168,8 +168,8 @@ history-holder = { $down ->
 }
 # en: 91191cea
 history-flushed = Volcado a disco en { broker-list }.
-# en: d97c2cc1
-history-in-page-cache = Solo en la caché de páginas, en { broker-list }: un corte de luz allí puede llevárselo.
+# en: f71fbae6
+history-in-page-cache = Solo en la caché de páginas, en { broker-list }: un corte de luz allí se lo llevaría.
 # en: ca997e9d
 history-committed = Confirmado { $at }: el high watermark lo había pasado. { history-readers }
 # en: 61dc06a8
@@ -207,8 +207,8 @@ history-lost = Perdido desde los { CLOCK($time) } s. { $cause } { $belief }
 history-belief-none = No se prometió nada: a su productor no se le dijo que está guardado.
 # en: 10137492
 history-belief-assumed = Su productor supone que está guardado.
-# en: 71787136
-history-belief-success = Su productor recibió el ack, y nunca sabrá de la pérdida.
+# en: 2d4c34d2
+history-belief-success = Su productor informó de éxito, y nunca sabrá de la pérdida.
 # en: 6fb49487
 history-duplicated = { COUNT($offsets) ->
     [2] Está dos veces, en los offsets { AND($offsets) }:
@@ -216,3 +216,5 @@ history-duplicated = { COUNT($offsets) ->
 } la respuesta a una petición anterior no llegó, así que se reenvió. Los consumidores lo leen cada vez.
 # en: 293ae425
 history-duplicated-and-acknowledged = { history-duplicated } Su productor solo sabe del offset { $offset }.
+# en: e698552b
+loss-leader-halted = El broker { $broker } se paró con el disco lleno

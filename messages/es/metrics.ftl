@@ -1,4 +1,4 @@
-# en: 4e92ba69
+# en: 1b715b29
 metric-meaning = { $name ->
     [UnderReplicatedPartitions] Particiones lideradas aquí con alguna réplica fuera del ISR. 0 cuando todo va bien.
     [UnderMinIsrPartitionCount] Particiones lideradas aquí cuyo ISR está por debajo de min.insync.replicas: las escrituras con acks=all se rechazan.
@@ -21,6 +21,11 @@ metric-meaning = { $name ->
     [GlobalPartitionCount] Particiones del clúster.
     [UncleanLeaderElectionsPerSec] Líderes elegidos fuera del ISR y del ELR: pueden perderse registros confirmados. No se cuenta un segundo antes de que la partición se recupere.
     [ElectionFromEligibleLeaderReplicasPerSec] Líderes elegidos del ELR, porque en el ISR nadie podía liderar.
+    [BrokerState] 1 arrancando, 2 recuperando sus logs o esperando ser readmitido, 3 en marcha, 6 en apagado controlado, 7 apagándose.
+    [byte-rate] { $variant ->
+        [LeaderReplication] Bytes por segundo que las réplicas limitadas han enviado a sus seguidores, en la ventana de la cuota.
+       *[FollowerReplication] Bytes por segundo que las réplicas limitadas han copiado de sus líderes, en la ventana de la cuota.
+    }
     [PurgatorySize] { $variant ->
         [Produce] Peticiones Produce en espera aquí hasta que el ISR tenga sus registros, contadas una vez por partición.
        *[Fetch] Peticiones Fetch en espera aquí hasta que lleguen registros, contadas una vez por partición.

@@ -82,7 +82,7 @@ narration-back-with-tail = { $alone ->
     [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
    *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
 }
-# en: 2758363f
+# en: 8d6e1115
 narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch muestra que sus logs se separan en el offset { $offset }.
 # en: 2fa79f4f
 narration-cuts-tail = { $alone ->
@@ -102,15 +102,15 @@ narration-tail-gone = { $alone ->
     [true] Lo que solo él tenía se perdió para siempre.
    *[false] Truncó lo que el líder no tiene.
 }
-# en: d693747c
-narration-sets-out = Tu registro sale hacia el líder.
+# en: eb56cda6
+narration-sets-out = Tu registro va camino del líder.
 # en: 310243fe
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
     [1] Con acks=1, el productor espera al líder.
    *[all] Con acks=all, el productor espera a todas las copias al día.
 }
-# en: a3a44928
+# en: 36a1a706
 narration-turned-away = Un broker lo rechazó, así que el productor busca al líder y reintenta.
 # en: d28a8e0e
 narration-leader-obstacle = { $obstacle ->
@@ -136,8 +136,8 @@ narration-done-without-copy = Con acks={ $acks }, el productor ya terminó, aunq
 narration-fetch-tells = Un seguidor dice al líder que tiene un registro al pedir el siguiente.
 # en: 2ec6eb28
 narration-stands-still = Hay muy pocas copias al día: el high watermark se detiene, y ningún consumidor puede leerlo.
-# en: 4a1d4600
-narration-counts-on = No está a salvo mientras el líder aún cuente con { broker-list }.
+# en: dfcbde2d
+narration-counts-on = No está a salvo mientras el líder aún espere por { broker-list }.
 # en: f545108d
 narration-follower-obstacle = { $obstacle ->
     [cut] El líder espera al broker { $broker }, que está aislado de él.
@@ -171,7 +171,7 @@ narration-duplicate = { $count ->
     [2] El registro { $name } está dos veces en el log.
    *[other] El registro { $name } está { $count } veces en el log.
 }
-# en: f4bab3ab
+# en: 38bfe8bb
 narration-duplicate-why = El productor no recibió el ack y lo reenvió. No es idempotente, así que el líder no distingue un reintento de un registro nuevo.
 # en: 1bc46822
 narration-refused = Rechazado: hay muy pocas copias al día.
@@ -181,8 +181,8 @@ narration-refused-why = acks=all necesita { $needed } (min.insync.replicas). No 
 narration-send-failed = Tu registro fue rechazado.
 # en: 9fe534b9
 narration-gave-up = El productor abandonó tu registro.
-# en: 8ceaf309
-narration-gave-up-why = No recibió el ack a tiempo, y se lo dice a su aplicación.
+# en: 7dd6278f
+narration-gave-up-why = Ningún intento tuvo éxito a tiempo, así que informa de un fallo a su aplicación.
 # en: 22da8f16
 narration-no-leader-for-record = No hay líder que acepte tu registro.
 # en: 63f1be73
@@ -191,7 +191,7 @@ narration-keeps-trying = El productor lo conserva, y reintenta hasta que respond
 narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
 # en: f15ced26
 narration-undecided = Aún no se sabe qué será del registro { $name }.
-# en: e050167e
+# en: d3855fce
 narration-undecided-why = Solo se conserva si el próximo líder lo tiene.
 # en: aa1f81a9
 narration-safe-now = El registro { $name }, que iba en camino, ya está a salvo.
@@ -210,10 +210,10 @@ narration-lost-count = { $exact ->
 narration-records-lost = Se perdieron { narration-lost-count } registros.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.
-# en: c35a5619
+# en: 5d09bed4
 narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
-   *[other] El productor recibió el ack (acks={ $acks }), y nunca se entera.
+   *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
 # en: 1f3b9a73
 narration-partitions = { $more ->
@@ -250,7 +250,7 @@ narration-change-elected = { $why ->
 narration-was-elected = { CAPITAL_NODE($node) } fue elegido líder de { $partitions }
 # en: c16c32f0
 narration-change-controller = { CAPITAL_NODE($node) } pasó a ser el controlador activo: lo eligió la mayoría de los votantes.
-# en: 3284f117
+# en: 42acfbf7
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } truncó { $partitions } ({ OFFSETS($first, $count) }), para coincidir con el log del líder.
     [power-loss] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }) con el corte de luz: no estaba volcada a disco.

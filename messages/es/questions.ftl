@@ -26,10 +26,10 @@ ask-membership = { $partition ->
     [none] ¿Está el broker { $broker } en el ISR, y por qué?
    *[other] ¿Está el broker { $broker } en el ISR de { $partition }, y por qué?
 }
-# en: 9a7d0cfa
+# en: ad9c5ec0
 ask-last-stable-offset = { $partition ->
-    [none] ¿Quién frena el último offset estable?
-   *[other] ¿Quién frena el último offset estable de { $partition }?
+    [none] ¿Qué frena el último offset estable?
+   *[other] ¿Qué frena el último offset estable de { $partition }?
 }
 # en: 77a02d3f
 ask-lag = ¿Tiene lag el grupo { $group } en { $partition }, y por qué?
@@ -69,8 +69,8 @@ asked-where-offset = ¿Dónde está { $record }?
 asked-has-read = ¿Leyó { $consumer } el offset { $offset }?
 # en: ce421567
 asked-may-read = ¿Puede { $consumer } leer { $record }?
-# en: af34aad5
-asked-not-told = ¿Por qué el productor aún no sabe nada sobre { $record }?
+# en: 2d442509
+asked-not-told = ¿Por qué el productor aún no tiene resultado para { $record }?
 # en: a1d2b6dc
 asked-told = ¿Qué se le dijo al productor sobre { $record }?
 # en: 89be40a1

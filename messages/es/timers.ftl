@@ -8,12 +8,16 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) } ({ $partition })
 }
-# en: 94ec84b3
+# en: 118cfac9
 timer-name = { $kind ->
     [broker-heartbeat] latido
     [initial-registration] fin de initial.broker.registration.timeout.ms
     [controlled-shutdown] fin del apagado controlado
     [log-deletion] eliminación de un log borrado
+    [log-retention] revisión de la retención
+    [segment-deletion] eliminación de segmentos borrados
+    [log-recovery] fin de la recuperación del log
+    [transfer] fin de una transferencia
     [isr-expiration] revisión del ISR
     [delayed-produce] vencimiento de una escritura en espera
     [delayed-delete-records] vencimiento de un DeleteRecords en espera
@@ -38,43 +42,47 @@ timer-name = { $kind ->
     [quorum-timeout] vencimiento en el quórum
     [begin-quorum-epoch] BeginQuorumEpoch
     [metadata-write] escritura en el log de metadatos
-    [quorum-shutdown] fin del apagado
+    [quorum-shutdown] fin del apagado de un controlador
     [max-block] fin de max.block.ms
     [coordinator-load] carga de un coordinador
     [coordinator-write] vencimiento de una escritura del coordinador
     [group-deadline] vencimiento en un grupo
     [group-poll] latido o commit de un miembro
     [producer-id-retry] petición de un id de productor
-    [txn-timeout-check] revisión de transacciones
+    [txn-timeout-check] revisión de transacciones vencidas
     [txn-retry] reintento en una transacción
     [txn-max-block] fin de una llamada transaccional
-    [producer-id-expiration] revisión de productores por olvidar
+    [producer-id-expiration] caducidad de ids de productor
     [log-start-checkpoint] checkpoint de los offsets iniciales
     [directory-assignment] aviso de un disco nuevo
     [rebootstrap] revisión de metadatos que no llegan
     [admin-retry] reintento de una llamada de administración
     [feed] próximo registro
-    [late] llamada que esperaba
+    [late] llamada aplazada
    *[other] { $kind }
 }
-# en: 1544a5b5
+# en: e64e1ff5
 timer-effect = { $kind ->
-    [broker-heartbeat] broker.heartbeat.interval.ms después del anterior.
+    [broker-heartbeat] El broker envía uno cada broker.heartbeat.interval.ms.
     [initial-registration] Un broker que no se haya registrado para entonces termina.
     [controlled-shutdown] El broker se detiene sin permiso del controlador.
-    [log-deletion] log.segment.delete.delay.ms después de renombrarlo.
+    [log-deletion] Su directorio se elimina log.segment.delete.delay.ms después de renombrarlo.
+    [log-retention] Se borran los segmentos que superan retention.bytes o retention.ms: log.retention.check.interval.ms.
+    [segment-deletion] Su espacio queda libre log.segment.delete.delay.ms después de borrarlos.
+    [log-recovery] El broker ha revisado sus logs, y pide ser readmitido.
+    [transfer] Se ha transferido el último byte de los registros, a la velocidad actual.
     [isr-expiration] Se propone sacar a los miembros atrasados más de replica.lag.time.max.ms.
     [delayed-produce] Lo no replicado para entonces recibe REQUEST_TIMED_OUT.
     [delayed-delete-records] Recibe REQUEST_TIMED_OUT si el log de una réplica viva aún empieza antes del offset.
     [delayed-fetch] Se responde con lo que haya.
     [alter-partition-retry] El líder vuelve a proponer su ISR.
     [fetch-backoff] El seguidor vuelve a pedir la partición.
-    [fetch-timeout] Se abandonaría tras request.timeout.ms.
+    [fetch-timeout] Un fetch sin respuesta falla tras request.timeout.ms.
     [high-watermark-checkpoint] Se escriben en disco: replica.high.watermark.checkpoint.interval.ms.
     [recovery-point-checkpoint] Se escriben en disco: log.flush.offset.checkpoint.interval.ms.
-    [request-timeout] Se abandonaría, y se cerraría su conexión.
+    [request-timeout] Una petición sin respuesta falla, y se cierra su conexión.
     [metadata-fetch-retry] Se reintenta tras una conexión perdida.
-    [fence-stale-broker] Se excluiría a un broker sin noticias durante broker.session.timeout.ms.
+    [fence-stale-broker] Se excluye a un broker sin latidos durante broker.session.timeout.ms.
     [preferred-leader-check] El liderazgo vuelve a las réplicas preferidas: leader.imbalance.check.interval.seconds.
     [unclean-election-check] Las particiones sin líder reciben uno donde unclean.leader.election.enable lo permite.
     [delayed-metadata-fetch] Se responde con lo que haya.
@@ -87,7 +95,7 @@ timer-effect = { $kind ->
     [quorum-timeout] Un votante sin líder pide votos; un líder sin mayoría renuncia.
     [begin-quorum-epoch] El líder se anuncia a los votantes que no hacen fetch.
     [metadata-write] El líder escribe lo que ha reunido, o un registro NoOp.
-    [quorum-shutdown] Termina sin haber visto un sucesor.
+    [quorum-shutdown] El controlador termina, aunque no se haya elegido un sucesor.
     [max-block] Un send() que aún espera metadatos falla.
     [coordinator-load] El nuevo líder leyó su log y atiende a los clientes.
     [coordinator-write] El cliente recibe un error. El registro queda en el log.
@@ -104,6 +112,6 @@ timer-effect = { $kind ->
     [admin-retry] Se reenvía hasta que pase default.api.timeout.ms.
     [feed] La aplicación lo entrega a su productor.
     [message] Llega.
-    [late] El proceso la recibe ahora que vuelve a funcionar.
+    [late] La llamada se hizo con el proceso en pausa, y se atiende ahora.
    *[other] { "" }
 }

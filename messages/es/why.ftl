@@ -87,8 +87,8 @@ why-flushed-nowhere = Ningún broker lo volcó a disco: Kafka deja eso al sistem
 why-flushed-everywhere = Todas las copias están volcadas a disco.
 # en: 13d8230d
 why-flushed-on = Está volcado a disco en { broker-list }.
-# en: 99646989
-why-lies-nowhere = Ya no está en el log de ninguna réplica, o nunca lo estuvo: nadie tiene el offset { $offset } de { $partition }.
+# en: 61f2e6f8
+why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
 # en: eaa727c1
 why-never-stored = Ningún líder lo escribió. Solo { $producer } puede tener aún una copia.
 # en: cc2e5fd3
@@ -118,7 +118,7 @@ why-has-more-than-leader-knows = { $leader_knows ->
     [-1] Su propio log ya acaba en { $log_end_offset }. El líder no conoce su posición, y la sabrá por su próximo fetch.
    *[other] Su propio log ya acaba en { $log_end_offset }. El líder sabe de { $leader_knows }, y sabrá el resto por su próximo fetch.
 }
-# en: cde0b3cf
+# en: 918ab913
 why-follower-high-watermark = El high watermark del broker { $broker } es { $high_watermark }; su líder, el broker { $leader }, está en { $leaders }. Un seguidor solo se entera con la respuesta a un fetch.
 # en: fb08fce3
 why-follower-has-high-watermark = El broker { $broker } conoce el high watermark de su líder, { $high_watermark }. Sabrá el siguiente con la respuesta a su fetch.
@@ -162,8 +162,8 @@ why-fetch-parked = El fetch del broker { $broker } para { $partition } en { $fet
 why-fetch-without-it = El fetch actual del broker { $broker } se envió al broker { $leader } antes de que tuviera que copiar { $partition }. El siguiente la incluirá.
 # en: dd806814
 why-fetching-stopped = El broker { $broker } dejó de copiar { $partition } tras un error. Volverá a empezar con otra época de líder.
-# en: c87c3258
-why-replica-held-back = El broker { $broker } está frenado en { $partition }, como por trabajo acumulado o un límite de velocidad. Volverá a hacer fetch cuando sueltes la réplica.
+# en: 344db746
+why-replica-held-back = El broker { $broker } está frenado en { $partition } por hold-replica. Volverá a hacer fetch cuando sueltes la réplica.
 # en: 401d2316
 why-fetch-waits = Aún no hay registro en el { $fetch_offset } de { $partition }. El primero se enviará enseguida; si no llega, la respuesta sale vacía en { DURATION($ends_in) }.
 # en: e0483936
@@ -196,8 +196,8 @@ why-leaving = { $caught_up_ago ->
 why-needs-high-watermark = Primero debe alcanzar el high watermark, { $high_watermark }. Está en { $log_end_offset }.
 # en: 84668669
 why-needs-epoch-start = Primero debe alcanzar el { $epoch_start_offset }, donde empezó la época del líder. Está en { $log_end_offset }.
-# en: 941d6bbe
-why-never-fetched-in-epoch = El broker { $broker } aún no ha hecho fetch en la época { $epoch }, así que el líder no sabe por dónde va.
+# en: 6a4bcb12
+why-never-fetched-in-epoch = El broker { $broker } aún no ha hecho fetch en la época { $epoch }, así que el líder no conoce su offset final.
 # en: c12ae519
 why-fetched-as-former = El último fetch que el líder recibió del broker { $broker } es anterior al reinicio de este. No cuenta.
 # en: 2ada7c20
@@ -257,8 +257,8 @@ why-ground-last-known-leader = ISR y ELR estaban vacíos, y era el último líde
 why-ground-unclean = Fue una elección no limpia: no estaba en el ISR ni en el ELR, y pueden faltarle registros confirmados.
 # en: 7c66a0dd
 why-ground-without-consent = No estaba en el ISR ni en el ELR, y nadie lo permitió: Kafka no lo habría elegido.
-# en: e523e89a
-why-does-not-act-yet = Para el controlador, el broker { $broker } es el líder de { $partition } en la época { $epoch }, pero el broker no actúa como tal.
+# en: 0f147172
+why-does-not-act-yet = El controlador eligió al broker { $broker } líder de { $partition } en la época { $epoch }, pero el broker no actúa como tal.
 # en: c6466887
 why-still-acts = El broker { $broker } aún cree que lidera { $partition }, en la época { $epoch }. Seguirá así hasta nuevo aviso.
 # en: 24e9ef05

@@ -2,16 +2,16 @@
 narration-request-refused = 请求被拒绝了。
 # en: bdceeacf
 narration-unanswered = 请求没有得到响应。
-# en: 60f0fbb7
+# en: 0a5d2c2c
 narration-unanswered-text = 连接断开或超时了。发送方不知道它是否已执行。
 # en: e8dc52bd
 narration-tool = 你运行了 { $program }。
-# en: 1f7d43f7
+# en: 3a352212
 narration-tool-text = 是否成功，请看工具的输出。
 # en: 3a5c4571
 narration-other = 你改变了这次运行。
-# en: 43ce4078
-narration-other-text = 从这里起，它会走向不同的方向。
+# en: 7b33e537
+narration-other-text = 从这里起，它与故事不同。
 # en: a2c80b31
 narration-crash = 你让 { NODE($nodes) } 崩溃了。
 # en: fe9e08ef
@@ -26,7 +26,7 @@ narration-start = 你启动了 { NODE($nodes) }。
 narration-start-text = 先向控制器注册，再复制各副本缺少的记录，之后才能加入 ISR。
 # en: 20af2acd
 narration-roll = 你重启了 { NODE($nodes) }。
-# en: 2edfbde1
+# en: cc97ab7c
 narration-roll-text = { COUNT($nodes) ->
     [1] 先停止，再启动，然后等它恢复。
    *[other] 逐个停止、启动并等待恢复。
@@ -37,26 +37,26 @@ narration-pause = 你暂停了 { NODE($nodes) }。
 narration-pause-text = 长时间的垃圾回收就是这个样子。连接保持打开；会话结束时，控制器会将其隔离。
 # en: 1b0b4d93
 narration-resume = 你恢复了 { NODE($nodes) }。
-# en: 41bb511f
+# en: 693caafa
 narration-resume-text = { COUNT($nodes) ->
-    [1] 它仍然相信之前的状态。看看它如何得知变化。
-   *[other] 它们仍然相信之前的状态。看看它们如何得知变化。
+    [1] 它的元数据还停留在暂停之时。看看它如何得知变化。
+   *[other] 它们的元数据还停留在暂停之时。看看它们如何得知变化。
 }
-# en: b22b1b73
-narration-power-loss = { CAPITAL_NODE($nodes) } 断电了，未刷盘的内容全部丢失。
-# en: 668e2c11
-narration-power-loss-text = Kafka 自己几乎不刷盘：保住记录的是其他副本。看看恢复后日志止于哪里。
+# en: fd1caaee
+narration-power-loss = { CAPITAL_NODE($nodes) } 断电了。未刷盘的记录丢失了。
+# en: 474b5068
+narration-power-loss-text = Kafka 自己几乎不刷盘：持久性来自其他副本。看看恢复后日志止于哪里。
 # en: 1d018893
 narration-lose-disk = { CAPITAL_NODE($nodes) } 的磁盘丢失了，什么都没剩下。
-# en: c4763c12
-narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。看看还有没有 Leader。
+# en: bf8a08a1
+narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
 narration-isolate = 你孤立了 { NODE($nodes) }。
-# en: 898b3f54
+# en: 25851784
 narration-isolate-text = { COUNT($nodes) ->
-    [1] 它连不上其他 Broker 和控制器；客户端仍能连上它。如果它原来是 Leader，它会继续这样认为：
-   *[other] 它们连不上其他 Broker 和控制器；客户端仍能连上它们。原来是 Leader 的会继续这样认为：
-}看看这时写入的记录是否靠得住。
+    [1] 它连不上其他 Broker 和控制器；客户端仍能连上它。如果它原来是 Leader，它仍会以 Leader 身份行事：
+   *[other] 它们连不上其他 Broker 和控制器；客户端仍能连上它们。原来是 Leader 的仍会以 Leader 身份行事：
+}看看发往那里的记录会怎样。
 # en: 4271d416
 narration-slow-disk = { $by ->
     [0] { NODE($nodes) } 的磁盘不再减速。
@@ -91,7 +91,7 @@ narration-cut = 你切断了 { $link }的网络。
 narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。看看谁不得不等它。
 # en: 81fb651d
 narration-heal = 你修复了 { $link }的网络。
-# en: 7c951b7f
+# en: dc88face
 narration-goes-on = 等待中的消息继续传递。
 # en: 06c0cb50
 narration-slow = { $by ->
@@ -152,7 +152,7 @@ narration-consume = 你让 { $node } 读取 { $name }。
 narration-consume-text = 它只能得到高水位之前的记录。
 # en: de16fc22
 narration-commit = 你让 { $node } 保存偏移量。
-# en: aa87da96
+# en: 73efe9d8
 narration-commit-text = 重启后它可以从那里继续。消费组的偏移量在 __consumer_offsets 中完成复制后才生效。
 # en: 63041fe5
 narration-reset-offsets = 你请求重置消费组 { $group } 的偏移量。
@@ -192,7 +192,7 @@ narration-delete-topic = { $done ->
 }
 # en: 241b02b4
 narration-delete-topic-text = 它的记录随之删除。各 Broker 得知后会移除相应的日志。
-# en: f763b827
+# en: 275e7ce2
 narration-unregister = { $done ->
     [true] 控制器已注销 Broker { $broker }。
    *[false] 你请求控制器注销 Broker { $broker }。
@@ -261,9 +261,9 @@ narration-change-voter-text = 这项变更是元数据日志中的一条记录�
 narration-alias = 从这里起，{ $name } 代表 { NODE($node) }。
 # en: 9e1aea58
 narration-alias-text = 这只是一个名字：集群没有任何变化。
-# en: 31e13a20
+# en: c0797c68
 narration-followed = { $name ->
-    [none] 它跟随的分区
+    [none] 它的分区
    *[other] { $name }
 }
 # en: e40d1661
@@ -282,17 +282,17 @@ narration-retention = 你让 { NODE($node) } 上 { $name } 中偏移量 { $below
 narration-retention-text = Broker 只删除低于其高水位的记录。其他记录的偏移量不变。
 # en: 36fb01b7
 narration-configure = 你为 { NODE($node) } 设置了 { AND($settings) }。
-# en: 46af5a1d
+# en: 1a0a0f03
 narration-configure-text = 进程下一次读取它时生效。
-# en: 62dd751d
+# en: 9e7523dd
 narration-rule = { $on ->
     [true] 规则 { $rule } 重新生效。
-   *[false] 你去掉了规则 { $rule }。
+   *[false] 你关闭了规则 { $rule }。
 }
-# en: 302c05ba
+# en: c36abe17
 narration-rule-text = { $on ->
-    [true] 没有它时出的错不会复原。
-   *[false] 从这里起，这就不是 Kafka 了。看看这条规则有什么用。
+    [true] 它关闭期间造成的损害不会复原。
+   *[false] 从这里起，这就不是 Kafka 了。看看这条规则原本防止了什么。
 }
 # en: 700d743e
 narration-no-coordinator = 消费组 { $name } 还没有协调器。
@@ -344,9 +344,9 @@ narration-txn-stopped = { $down ->
     [true] { $node } 已宕机。
    *[false] { $node } 已暂停。
 }
-# en: 6c5b508f
+# en: 6bcc292d
 narration-txn-stopped-text = { $held ->
-    [none] 它没有事务挡住读者。
+    [none] 它没有事务挡住消费者。
    *[other] 它的事务要到超时或 { $node } 回来才会结束：{ narration-readers-wait }。
 }
 # en: 4e9e9f19
@@ -409,8 +409,8 @@ narration-candidate = { CAPITAL_NODE($node) } 在 epoch { $epoch } 中请求投�
 narration-candidate-text = 它需要 { $majority } 票，包括自己的一票。谁都不会投给日志比自己旧的候选者。
 # en: 20a5bbf9
 narration-prospective = { CAPITAL_NODE($node) } 询问其他控制器是否愿意投票给它。
-# en: 398e4c81
-narration-prospective-text = 这种预投票还不会改变什么。仍然认可现任 Leader 的投票者会拒绝。
+# en: b0b50bad
+narration-prospective-text = 这种预投票还不会改变什么。仍能收到 Leader 消息的投票者会拒绝。
 # en: 97ea6112
 narration-no-commit = 还没有控制器能提交变更。
 # en: 25659829

@@ -11,7 +11,7 @@ compare-label-rule = { $state ->
     [off] 没有规则 { $name }
    *[both] 部分时间没有规则 { $name }
 }
-# en: 412c6894
+# en: 70f0faf2
 compare-headline = { $what ->
     [lost] 操作相同。一处改动决定了丢失什么。
     [read] 操作相同。一处改动决定了丢失的记录是否被读过。
@@ -71,11 +71,11 @@ compare-waits = { $median ->
 }
 # en: 94759675
 compare-no-wait = 无
-# en: d2b37f51
-compare-fact-leaderless = 未指定 Leader 的时间
-# en: 9e4fb986
+# en: babb545a
+compare-fact-leaderless = 没有 Leader 的时间
+# en: 2f340db4
 compare-leaderless = { $time ->
-    [0] 完全没有
+    [0] 无
    *[other] { $still ->
         [true] { DURATION($time) }，直到结束
        *[false] { DURATION($time) }
@@ -108,7 +108,7 @@ compare-note-refused = “{ $line }”得到的答复是 { $error }。
 compare-note-no-copy = “{ $line }”已执行，但 Broker { $broker } 上没有副本。
 # en: 02c88ca8
 compare-more-notes = 还有 { $count } 条这样的说明。
-# en: 93ee8dd7
+# en: 6a50378b
 compare-unknown-change = “{ $text }”不是可以对比的改动。请从列表中选择一个。
 # en: 00603dc3
 compare-impossible = { COUNT($notes) ->

@@ -1,6 +1,6 @@
 # en: 4805a176
 console-offset = { $topic } 分区 { $partition } 中的偏移量 { $offset }。使用 --time latest 时它是高水位：低于它的记录可读。使用 --time earliest 时它是日志的起点。
-# en: 33bb1eda
+# en: a2454efc
 console-meaning = { $kind ->
     [Topic] 主题的名称：{ $value }。
     [TopicId] 创建主题时分配的随机 ID。删除后重建的主题会得到新的 ID。
@@ -43,7 +43,7 @@ console-meaning = { $kind ->
     [move-in-progress] 有新增的副本还不在 ISR 中。
     [move-completed] 副本与方案一致，顺序也相同。
     [no-move] 没有进行中的重分配，副本也与方案不一致。
-    [throttles] 工具移除迁移的限流设置。本模型没有限流。
+    [throttles] 工具从 Broker 和主题上移除迁移的限流设置。
     [move] 正在迁移的分区：它现在和将来的副本、正在添加的副本，以及将被移除的副本。
     [created] 控制器已记录这个主题。Broker 从元数据日志中得知。
     [metric-names] 在指标名称中，这两个字符都会变成下划线。

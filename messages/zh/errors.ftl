@@ -1,11 +1,11 @@
-# en: 8f9f0ef6
+# en: d5df76a6
 error-explained = { $error ->
     [NONE] { $error }：没有错误。
     [OFFSET_OUT_OF_RANGE] { $error }：这个 Broker 的日志中没有该偏移量。
     [UNKNOWN_TOPIC_OR_PARTITION] { $error }：这个 Broker 不知道该分区，或者还不知道。
     [LEADER_NOT_AVAILABLE] { $error }：分区目前没有 Leader。
     [NOT_LEADER_OR_FOLLOWER] { $error }：这个 Broker 不是分区的 Leader。生产者和消费者随后会重新查找 Leader。
-    [REQUEST_TIMED_OUT] { $error }：没有足够的副本及时得到它。已写入的内容仍然保留。
+    [REQUEST_TIMED_OUT] { $error }：请求没有及时完成。已追加的记录留在日志里。
     [NETWORK_EXCEPTION] { $error }：响应到来之前连接断了。不知道请求是否已执行。
     [COORDINATOR_LOAD_IN_PROGRESS] { $error }：协调器还在加载日志，或 Broker 在等待更多生产者 ID。请求会重试。
     [COORDINATOR_NOT_AVAILABLE] { $error }：协调器的分区没有 Leader，或没有及时复制一次写入。
@@ -21,15 +21,16 @@ error-explained = { $error ->
     [FENCED_MEMBER_EPOCH] { $error }：成员的 epoch 与协调器的不同。它会放弃分区并重新加入。
     [STALE_MEMBER_EPOCH] { $error }：这次提交来自该成员并不持有此分区的 epoch。
     [UNSTABLE_OFFSET_COMMIT] { $error }：一个未结束的事务为此分区提交了偏移量。请求会重试。
-    [INVALID_VOTER_KEY] { $error }：这个控制器不在投票者集合所登记的磁盘上。
+    [INVALID_VOTER_KEY] { $error }：这个控制器的目录 ID 与投票者集合中的不同。
     [DUPLICATE_VOTER] { $error }：已有这个 ID 的投票者。即使它的磁盘已经没了，也要先移除它。
     [VOTER_NOT_FOUND] { $error }：它不是投票者，或者是最后一个。
+    [KAFKA_STORAGE_ERROR] { $error }：Broker 无法写入磁盘。这次尝试没有写入任何内容。
     [MESSAGE_TOO_LARGE] { $error }：批次超过了 Broker 接受的大小。
     [NOT_ENOUGH_REPLICAS] { $error }：ISR 的成员少于 min.insync.replicas 的要求。这次尝试没有写入任何内容。
     [NOT_ENOUGH_REPLICAS_AFTER_APPEND] { $error }：记录写入之后，ISR 降到了 min.insync.replicas 以下。记录留在日志里。
     [INVALID_REQUIRED_ACKS] { $error }：acks 只能是 0、1 或 all。
     [INVALID_TIMESTAMP] { $error }：时间戳超出了主题允许的范围。
-    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }：批次没有紧接 Leader 所存的这个生产者的上一个批次。这次尝试没有写入任何内容。
+    [OUT_OF_ORDER_SEQUENCE_NUMBER] { $error }：批次的序列号不是 Leader 期待这个生产者发来的下一个。这次尝试没有写入任何内容。
     [INVALID_PRODUCER_EPOCH] { $error }：同一生产者更新的 epoch 已在这里写入过。这次尝试没有写入任何内容。
     [INVALID_TXN_STATE] { $error }：请求与其生产者的事务状态不符。这次尝试没有写入任何内容。
     [TRANSACTION_COORDINATOR_FENCED] { $error }：该事务更新的协调器已在这里写入过。这次尝试没有写入任何内容。

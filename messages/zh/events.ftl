@@ -2,7 +2,7 @@
 event-tool-run = 运维人员运行了 { $program }。
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: db94750c
+# en: 86b44866
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。
@@ -14,6 +14,14 @@ event-acted = { $command ->
     [resume] { event-actors } 恢复了。
     [power-loss] { event-actors } 断电了，未刷盘的内容全部丢失。
     [lose-disk] { NODE($nodes) } 的磁盘被清空。
+    [capacity] { $value ->
+        [none] { NODE($nodes) } 的磁盘空间限制已取消。
+       *[other] { NODE($nodes) } 的磁盘空间被设为 { $value }。
+    }
+    [bandwidth] { $value ->
+        [none] { NODE($nodes) } 的{ event-device }限速已取消。
+       *[other] 运维人员把 { NODE($nodes) } 的{ event-device }限制为 { $value }。
+    }
     [slow-disk] { $value ->
         [0] { NODE($nodes) } 的磁盘不再减速。
        *[other] { NODE($nodes) } 的每次追加现在多花 { DURATION($value) }。
@@ -25,6 +33,7 @@ event-acted = { $command ->
     [add-controller] { event-actors } 以观察者身份加入。
     [alias] 故事给 { NODE($nodes) } 起了别名。
     [isolate] { NODE($nodes) } 与其他 Broker 和控制器之间的网络被切断。
+    [split] 网络被分割：一侧是 { NODE($nodes) }，另一侧是 { NODE($value) }。
     [cut] { $link }的网络被切断。
     [heal] { $link }的网络已修复。
     [slow] { $value ->
@@ -74,11 +83,13 @@ event-acted = { $command ->
     [reassign] 运维人员请求把 { $name } 迁到副本 { $value }。
     [reassign-plan] 运维人员请求迁移 { AND($name) }。
     [reassign-cancel] 运维人员请求取消 { AND($name) } 的迁移。
+    [reassign-verify] 运维人员验证了 { AND($name) } 的迁移。
     [unregister] 运维人员请求注销 { NODE($nodes) }。
     [add-voter] 运维人员请求把 { NODE($nodes) } 加入投票者。
     [remove-voter] 运维人员请求把 { NODE($nodes) } 移出投票者。
     [config-topic] 运维人员请求为 { $name } 设置 { AND($value) }。
     [config-cluster] 运维人员请求为整个集群设置 { AND($value) }。
+    [config-broker] 运维人员请求为 { NODE($nodes) } 设置 { AND($value) }。
     [config-process] { event-configured }
     [config-producer] { event-configured }
     [config-consumer] { event-configured }
@@ -138,8 +149,8 @@ event-answered = { $error ->
 }
 # en: 494f9830
 event-copied = Broker { $broker } 追加了从 Broker { $leader } 复制的{ $what }。Broker { $leader } 还不知道。
-# en: 8e735799
-event-fetched-first = Broker { $broker } 从偏移量 { $fetch_offset } 拉取：这是它在本 epoch 的第一次拉取。现在 Broker { $leader } 知道了它的进度。
+# en: 207be94e
+event-fetched-first = Broker { $broker } 从偏移量 { $fetch_offset } 拉取：这是它在本 epoch 的第一次拉取。现在 Broker { $leader } 知道了它的日志末端偏移量。
 # en: 9d2c0396
 event-fetched-more = Broker { $broker } 从偏移量 { $fetch_offset } 拉取。Broker { $leader } 由此得知之前的记录它都有了：{ $knew } → { $fetch_offset }。
 # en: 3b24a1f0
@@ -222,7 +233,7 @@ event-log-removed = Broker { $broker } 移除了 { $partition } 已删除副本�
 event-stray-log-found = Broker { $broker } 发现 { $partition } 的一条日志已不属于自己，把它重命名为残留（stray）日志。它会留在磁盘上，直到运维人员删除。
 # en: 5aa60467
 event-log-start-moved = Broker { $broker } 删除了 { $partition } 最早的记录：日志起点从 { $from } 变为 { $to }。
-# en: 5b809291
+# en: 151b28fc
 event-log-start-restored = Broker { $broker } 上 { $partition } 已删除的记录重现了：日志起点从 { $from } 变为 { $to }。它崩溃时，日志起始偏移量还没有写入磁盘。
 # en: a1dee693
 event-broker-registered = Broker { $broker } 向控制器注册，得到 Broker epoch { $epoch }。
@@ -379,5 +390,11 @@ event-voters-changed = { $added ->
 event-controller-found = Broker { $broker } 得知 { NODE($controller) } 是仲裁组的 Leader。
 # en: dca7a399
 event-not-controller = { CAPITAL_NODE($asker) } 从 { NODE($controller) } 收到 NOT_CONTROLLER。它会再次请求。
-# en: 65be530a
-event-raft-halted = { CAPITAL_NODE($node) } 终止了。仲裁组告诉它的内容与它自己的磁盘矛盾。
+# en: 6050851b
+event-raft-halted = { CAPITAL_NODE($node) } 终止了。仲裁组的日志与它磁盘上的日志冲突。
+# en: b0241bbc
+event-device = { $name ->
+    [network] 网络
+    [disk] 磁盘
+   *[both] 网络和磁盘
+}

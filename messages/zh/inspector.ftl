@@ -53,8 +53,8 @@ means-stopping = 它正在受控关闭：控制器先把它的 Leader 身份移�
 means-paused = 进程已暂停。它保留内存和连接，没有谁得到通知。
 # en: f3037e80
 means-down = 进程没有运行。它将从磁盘上的内容重新启动。
-# en: 3d008a62
-means-is-fenced = 以控制器为准。被隔离的 Broker 既不能担任 Leader，也不能加入 ISR。
+# en: 58bc404e
+means-is-fenced = 控制器是否已隔离它。被隔离的 Broker 既不能担任 Leader，也不能加入 ISR。
 # en: e06da6a8
 value-session-ends = { DURATION($micros) } 后结束
 # en: f2abd9c7
@@ -123,10 +123,10 @@ means-quorum-role = { $role ->
 means-quorum-epoch = 仲裁组每选举一次就增大。每个 epoch 最多一个 Leader。
 # en: 4f404be6
 means-vote = 它在那次选举中投的票，保存在磁盘上。
-# en: 479ae6b0
-means-quorum-log-end = 空闲的仲裁组会追加空记录，舞台不显示它们。
-# en: 2f84e845
-means-quorum-high-watermark = 据它所知，多数派拥有此前的全部记录。
+# en: df6a0428
+means-quorum-log-end = 它的元数据日志的末端。空闲的仲裁组会追加空记录，舞台不显示它们。
+# en: 5be1c2d5
+means-quorum-high-watermark = 据它所知，多数投票者拥有此偏移量之前的全部记录。
 # en: b0493735
 inspect-metadata-changes = 元数据日志中的最新变更
 # en: 2bee8eb1
@@ -180,8 +180,8 @@ means-isr = 同步副本：acks=all 等待它们，下一任 Leader 也出自其
 means-elr = 有资格当选的副本：不在 ISR 中，但已知拥有全部已提交记录。
 # en: d0db1190
 means-last-known-elr = 分区失去最后一任 Leader 时担任 Leader 的 Broker。
-# en: fbe52085
-value-capped-min-isr = { $configured }，按 { $effective } 计：没有分配更多副本
+# en: 5cd220c3
+value-capped-min-isr = { $configured }，按 { $effective } 计：分区只有这么多副本
 # en: 8b0e602f
 means-min-isr = ISR 成员少于此值时，acks=all 被拒绝，高水位无法前进。
 # en: bbeb814c
@@ -197,14 +197,14 @@ inspect-replica-follows = { $leader ->
 }
 # en: d75455a3
 inspect-replica-stale-leader = 它仍认为自己是 Leader。
-# en: 4c0aaba5
-means-role-leader = 它自己的元数据中的角色：接受写入。
-# en: aaf7857a
-means-role-follower = 它自己的元数据中的角色：从 Leader 拉取。
+# en: 941fc6fa
+means-role-leader = 它在这个 Broker 的元数据中的角色：接受写入。
+# en: 716c550b
+means-role-follower = 它在这个 Broker 的元数据中的角色：从 Leader 拉取。
 # en: edb240ca
 means-role-offline = 它的进程已停止，或还没有创建这个副本。显示的是它磁盘上的日志。
-# en: f87f7b64
-means-replica-epoch = 它自己的元数据中的 Leader epoch。
+# en: a1b31244
+means-replica-epoch = 这个 Broker 的元数据中的 Leader epoch。
 # en: 8ab7bdd8
 means-in-isr = 它在 ISR 中。
 # en: 84ab761e
@@ -223,16 +223,16 @@ means-preferred = 它排在分配列表首位。
 means-log-start-offset = 它的日志中现存的第一个偏移量。
 # en: 826a233e
 means-log-end-offset = 它的下一条记录将得到的偏移量。
-# en: 5f6dec20
-means-high-watermark = 这个副本所知的值。Follower 晚一次拉取才得知。
+# en: 81769fe1
+means-high-watermark = 这个副本所知的值。Follower 从下一个拉取响应中得知。
 # en: 788d2029
 means-last-stable-offset = read_committed 消费者停下的位置。
-# en: 6fb0d7b3
-means-recovery-point = 它之前的记录都已刷盘。acks 等的是副本，不是它。
+# en: cebb6477
+means-recovery-point = 它之前的记录都已刷盘。acks 等的是复制，不是刷盘。
 # en: 3a6d0f30
 label-leader-knows = Leader 所知的 logEndOffset
-# en: f5b0d6b9
-value-not-heard = 尚未得知
+# en: 1d52fc92
+value-not-heard = 尚未拉取
 # en: eeb76086
 means-leader-knows = Leader 所知的它的位置，即它上一次拉取的偏移量。
 # en: 1725d8b5
@@ -278,9 +278,9 @@ label-header = 消息头 { $key }
 means-header = 与值存在一起。Broker 不读取它。
 # en: e249661f
 value-timestamp = { $millis } ms
-# en: f4084f52
+# en: eba0c7d6
 means-timestamp = 生产者创建它的时间，从故事开始算起。
-# en: c73397e9
+# en: 09634123
 means-flushed = 已在这个 Broker 的磁盘上，还是只在页缓存中。
 # en: cc47c40c
 value-sender = { $producer }，记录 { $n }
@@ -314,8 +314,8 @@ inspect-parked-consumer-fetch = 来自 { NODE($from) }。消费者的拉取在�
 label-waiting-for = 已等待
 # en: b301afd7
 label-ends-in = 剩余
-# en: 4dd9da3d
-means-produce-timeout = 届时返回 REQUEST_TIMED_OUT；已写入的内容仍然保留。
+# en: 952a8905
+means-produce-timeout = 届时返回 REQUEST_TIMED_OUT。记录留在日志里。
 # en: d77ea8d1
 means-fetch-timeout = 届时有多少就返回多少。
 # en: 042b47d7
@@ -339,8 +339,8 @@ means-link-cut = 什么都通不过，也没有谁得到通知。
 means-link-held = 消息在送达前一刻被扣留。
 # en: 01bc39e9
 means-link-slow = 每条消息耗时更长。
-# en: 5da467d4
-inspect-producer = Java 生产者：它组批、重试，只能从响应中得知偏移量。
+# en: d36d0378
+inspect-producer = Java 生产者。它把记录组成批次，并重试失败的请求。
 # en: 1336d88a
 means-acks = { $acks ->
     [0] 它不等待响应，永远不知道记录的结局。
@@ -353,8 +353,8 @@ label-sent = 已发送
 means-sent = 迄今交给 send() 的记录。
 # en: 8c1a14a4
 label-acknowledged = 已确认
-# en: 8268c538
-means-acknowledged = 它已得知这些记录已存储。
+# en: df64f574
+means-acknowledged = 已得到 Broker 确认的记录。
 # en: 846ef972
 label-failed = 失败
 # en: 2bd00fde
@@ -373,20 +373,20 @@ inspect-transaction = 它的事务
 means-transactional-id = 使用这个 ID 的新生产者会隔离旧的。
 # en: 9a3e05aa
 means-producer-state = 生产者自己的状态。
-# en: 19608e0a
-means-exception = 它上一次调用抛出的异常。
+# en: 8bd3d5f0
+means-exception = 它上一次事务调用抛出的异常。
 # en: bb93d098
 inspect-at-coordinator = 在协调器 Broker { $broker } 上
 # en: 66fb5b3e
 means-transaction-state = 存储在 { $partition } 中。
-# en: d644bf77
-means-producer-id = 在日志中标识它。
-# en: 10d5a5df
-means-producer-epoch = 带着旧值的批次会被拒绝。
+# en: c1e7b8cc
+means-producer-id = 在生产者写入的批次中标识它。
+# en: 0b584b9a
+means-producer-epoch = 带着较旧生产者 epoch 的批次会被拒绝。
 # en: b3b0e16e
 means-transaction-partitions = 事务结束时，每个分区都得到一个事务标记。
-# en: 8b5e513c
-inspect-consumer = Java 消费者。它只读取低于高水位的记录。读取记录或保存偏移量都不会产生记录的副本。
+# en: 3dae84f9
+inspect-consumer = Java 消费者。它只读取低于高水位的记录。读取记录不会增加它的副本。
 # en: aa20d47a
 means-isolation = { $isolation ->
     [read_committed] 它读到最后稳定偏移量为止。
@@ -439,13 +439,13 @@ means-coordinator = { $loading ->
 label-owner = 持有者
 # en: 0d7b0b40
 value-nobody = 无
-# en: be0e8165
-means-owner = 以协调器为准。
+# en: e5fa70fe
+means-owner = 协调器把它分配给的成员。
 # en: 5cb7dd3d
 means-current-offset = 消费组的已提交偏移量，下一个持有者从这里继续。
 # en: 7e4a035d
 label-pending = 待定
-# en: 2e107538
-means-pending = 它的事务提交后才会保存。
+# en: d528ce59
+means-pending = 只有所在事务提交后才算提交的偏移量。
 # en: 815ff2cb
 means-group-lag = 高水位减去已存偏移量。事务标记和已中止的记录也计入。

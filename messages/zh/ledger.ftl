@@ -1,6 +1,6 @@
-# en: 91107283
+# en: 83212a45
 loss-request-reached-nobody = { $sent_to ->
-    [none] 它的请求没有到达任何地方，而 acks=0 时生产者不等待响应。
+    [none] 它的请求没有到达任何 Broker，而 acks=0 时生产者不等待响应。
    *[other] 它发往 Broker { $sent_to } 的请求没有到达，而 acks=0 时生产者不等待响应。
 }
 # en: 453d33cc
@@ -47,14 +47,14 @@ remedies-title = { $count ->
     [1] 这样做可以改变结果：
    *[other] 以下任何一项都可以改变结果：
 }
-# en: b83bb666
-remedies-not-needed = 不缺任何设置：应用得知失败后会重发。
+# en: a993e833
+remedies-not-needed = 不缺任何设置：生产者没有报告成功，所以应用可以重发。
 # en: 02ed2726
 remedy-setting = { $name }={ $value }
 # en: f2e8ff31
 remedy-rule = 规则 { $name }
-# en: 02e65f6b
-remedy-rule-reason = 与 Kafka 的做法一致。
+# en: 24a49565
+remedy-rule-reason = Kafka 始终遵守这条规则。
 # en: 2a8ffb78
 remedy-acks-all = 每个同步副本都有了它，生产者才得到答复；在此之前它会重发，也会发给下一任 Leader。
 # en: 56cf66e3
@@ -67,8 +67,8 @@ remedy-clean-election = 分区保持离线，直到拥有它的副本回来。
 remedy-replication-factor = 另外两个 Broker 也有它，其中一个会成为 Leader。
 # en: c510c997
 remedy-flush = 每条记录在追加时强制刷盘。
-# en: 041da602
-remedy-elr = 完整退出 ISR 的副本可以代替丢了记录的副本当选。
+# en: 5b5fa11d
+remedy-elr = 带着全部已提交记录退出 ISR 的副本可以代替丢了记录的副本当选。
 # en: d70aee10
 remedy-idempotence = Leader 凭序列号认出这个批次，不再追加。
 # en: b6cfb042
@@ -88,16 +88,16 @@ ledger-count-undecided = { $count } 条未定
 ledger-count-not-stored = { $count } 条未存储
 # en: f51a2764
 ledger-count-lost = { $count } 条丢失
-# en: 4e610cfd
+# en: 75438312
 ledger-count-lost-after-success = { $promised ->
-    [0] { $count } 条丢失（均未曾承诺）
-   *[other] { $count } 条丢失（其中 { $promised } 条曾答复成功）
+    [0] { $count } 条丢失（均未确认）
+   *[other] { $count } 条丢失（其中 { $promised } 条已确认）
 }
-# en: 8b4a6319
+# en: e6fc603e
 ledger-count-duplicated = { $count } 条重复
 # en: aa83e83b
 ledger-count-aborted = { $count } 条属于已中止的事务
-# en: 9802e28e
+# en: d28dcfb5
 ledger-omitted = { $count } 条较早的记录未列出；{ $harmed ->
     [0] 其中没有丢失或重复的。
    *[other] 其中 { $harmed } 条丢失或重复。
@@ -109,18 +109,18 @@ history-at = { $before_begin ->
 }
 # en: b1760d0d
 history-sent = { $producer } { $at }以 acks={ $acks } 发送了它。
-# en: 72043ddc
-history-sent-repeatedly = { history-sent }先后有 { $attempts } 个请求携带过它。
-# en: a85b442d
-history-not-sent-yet = { history-sent }还没有请求携带过它。
-# en: 1cc1fbbb
-history-told-nothing = 它的生产者还没有得到答复。
-# en: abdf3ec8
-history-told-success = 它的生产者在 { DURATION($after) } 后得知成功，偏移量为 { $offset }。
+# en: 6949a3ac
+history-sent-repeatedly = { history-sent }一共尝试了 { $attempts } 次。
+# en: 02e11b11
+history-not-sent-yet = { history-sent }它还没有离开生产者。
+# en: e6a21210
+history-told-nothing = 它的生产者还没有结果。
+# en: b7f019b8
+history-told-success = 它的生产者在 { DURATION($after) } 后报告成功，偏移量为 { $offset }。
 # en: 3778c1ff
 history-told-unasked = 使用 acks=0，它在 { DURATION($after) } 后发出时就算完成。没有 Broker 给过生产者任何答复。
-# en: e8632d02
-history-told-failure = 它的生产者在 { DURATION($after) } 后得知失败。{ error-explained }
+# en: 31caba00
+history-told-failure = 它的生产者在 { DURATION($after) } 后报告失败。{ error-explained }
 # en: 5f318ae2
 history-told-failure-but-stored = { history-told-failure }记录却还是存下了。
 # en: 778e1505
@@ -128,8 +128,8 @@ history-timed-out = 它的生产者在 { DURATION($after) } 后放弃了它（Ti
     [true] 它已经发出，所以生产者无法知道它是否已存储。
    *[false] 它从未发出。
 }
-# en: f84b8b81
-history-connection-lost = 响应到来之前连接断了，也没有谁重试。
+# en: aeb59866
+history-connection-lost = 响应到来之前连接断了，请求也不会重试。
 # en: 0db2a0f6
 history-never-appended = 从没有 Leader 追加过它。
 # en: 244e3ee4
@@ -146,8 +146,8 @@ history-holder = { $down ->
 }
 # en: 91191cea
 history-flushed = 已在 { broker-list } 上刷盘。
-# en: d97c2cc1
-history-in-page-cache = 在 { broker-list } 上只存在于页缓存中：那里断电就可能丢失。
+# en: f71fbae6
+history-in-page-cache = 在 { broker-list } 上只存在于页缓存中：那里断电就会丢失。
 # en: ca997e9d
 history-committed = { $at }提交：高水位越过了它。{ history-readers }
 # en: 61dc06a8
@@ -185,9 +185,11 @@ history-lost = 自 { CLOCK($time) } s 起丢失。{ $cause }{ $belief }
 history-belief-none = 没有过承诺：它的生产者没有得到已存储的答复。
 # en: 10137492
 history-belief-assumed = 它的生产者假定它已存储。
-# en: 71787136
-history-belief-success = 它的生产者得到的答复是成功，永远不会知道它丢失了。
+# en: 2d4c34d2
+history-belief-success = 它的生产者报告了成功，永远不会知道它丢失了。
 # en: 6fb49487
 history-duplicated = 它出现了 { COUNT($offsets) } 次，位于偏移量 { AND($offsets) }：之前一个请求的响应没有到达，所以它被重发了。消费者每次都会读到它。
 # en: 293ae425
 history-duplicated-and-acknowledged = { history-duplicated }它的生产者只知道偏移量 { $offset }。
+# en: e698552b
+loss-leader-halted = Broker { $broker } 就因磁盘已满而终止了

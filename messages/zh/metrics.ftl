@@ -1,4 +1,4 @@
-# en: 4e92ba69
+# en: 1b715b29
 metric-meaning = { $name ->
     [UnderReplicatedPartitions] Leader 在此处、且有副本不在 ISR 中的分区数。一切正常时为 0。
     [UnderMinIsrPartitionCount] Leader 在此处、且 ISR 低于 min.insync.replicas 的分区数：acks=all 的生产请求被拒绝。
@@ -21,6 +21,11 @@ metric-meaning = { $name ->
     [GlobalPartitionCount] 集群的分区数。
     [UncleanLeaderElectionsPerSec] 从 ISR 和 ELR 之外选出 Leader 的次数：已提交记录可能丢失。分区恢复之前的第二次不计入。
     [ElectionFromEligibleLeaderReplicasPerSec] 因 ISR 中无人可当选而从 ELR 选出 Leader 的次数。
+    [BrokerState] 1 启动中，2 正在恢复日志或等待解除隔离，3 运行中，6 受控关闭中，7 关闭中。
+    [byte-rate] { $variant ->
+        [LeaderReplication] 配额窗口内，被限流副本每秒发给 Follower 的字节数。
+       *[FollowerReplication] 配额窗口内，被限流副本每秒从 Leader 拉取的字节数。
+    }
     [PurgatorySize] { $variant ->
         [Produce] 挂起在此处、等待 ISR 得到其记录的生产请求数，每个请求按分区各计一次。
        *[Fetch] 挂起在此处、等待记录到来的拉取请求数，每个请求按分区各计一次。

@@ -76,7 +76,7 @@ narration-back-with-tail = { $alone ->
     [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
    *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
 }
-# en: 2758363f
+# en: 8d6e1115
 narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取表明，两者的日志在偏移量 { $offset } 分叉。
 # en: 2fa79f4f
 narration-cuts-tail = { $alone ->
@@ -96,7 +96,7 @@ narration-tail-gone = { $alone ->
     [true] 只有它才有的记录永远没了。
    *[false] 它已截断 Leader 没有的记录。
 }
-# en: d693747c
+# en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
 # en: 310243fe
 narration-waits-for = { $acks ->
@@ -104,7 +104,7 @@ narration-waits-for = { $acks ->
     [1] 使用 acks=1，生产者等待 Leader。
    *[all] 使用 acks=all，生产者等待每个同步副本。
 }
-# en: a3a44928
+# en: 36a1a706
 narration-turned-away = 一个 Broker 拒绝了它，所以生产者查找 Leader 并重试。
 # en: d28a8e0e
 narration-leader-obstacle = { $obstacle ->
@@ -130,7 +130,7 @@ narration-done-without-copy = 使用 acks={ $acks }，生产者已经完事，�
 narration-fetch-tells = Follower 通过拉取下一条记录，告诉 Leader 自己已有这一条。
 # en: 2ec6eb28
 narration-stands-still = 同步副本太少：高水位停止前进，没有消费者能读到它。
-# en: 4a1d4600
+# en: dfcbde2d
 narration-counts-on = 只要 Leader 还在等 { broker-list }，它就还不安全。
 # en: f545108d
 narration-follower-obstacle = { $obstacle ->
@@ -165,8 +165,8 @@ narration-duplicate = { $count ->
     [2] 记录 { $name } 在日志里出现了两次。
    *[other] 记录 { $name } 在日志里出现了 { $count } 次。
 }
-# en: f4bab3ab
-narration-duplicate-why = 生产者没有得到成功的答复，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
+# en: 38bfe8bb
+narration-duplicate-why = 生产者没有得到确认，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
 # en: 1bc46822
 narration-refused = 被拒绝：同步副本太少。
 # en: 0a1f3125
@@ -175,8 +175,8 @@ narration-refused-why = acks=all 需要 { $needed } 个（min.insync.replicas）
 narration-send-failed = 你的记录被拒绝了。
 # en: 9fe534b9
 narration-gave-up = 生产者放弃了你的记录。
-# en: 8ceaf309
-narration-gave-up-why = 它没有及时得到成功的答复，并把这一点告诉了应用。
+# en: 7dd6278f
+narration-gave-up-why = 没有一次尝试及时成功，所以它向应用报告失败。
 # en: 22da8f16
 narration-no-leader-for-record = 没有 Leader 来接收你的记录。
 # en: 63f1be73
@@ -185,7 +185,7 @@ narration-keeps-trying = 生产者留着它，不断重试，直到有 Leader �
 narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
 # en: f15ced26
 narration-undecided = 记录 { $name } 的结局还未确定。
-# en: e050167e
+# en: d3855fce
 narration-undecided-why = 只有下一任 Leader 有它，它才会留下。
 # en: aa1f81a9
 narration-safe-now = 之前在途的记录 { $name } 现在安全了。
@@ -204,10 +204,10 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-lost-count } 条记录丢失了。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。
-# en: c35a5619
+# en: 5d09bed4
 narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
-   *[other] 生产者得到的答复是成功（acks={ $acks }），它永远不会知道。
+   *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
 # en: 1f3b9a73
 narration-partitions = { $more ->
@@ -244,7 +244,7 @@ narration-change-elected = { $why ->
 narration-was-elected = { CAPITAL_NODE($node) } 当选为 { $partitions } 的 Leader
 # en: c16c32f0
 narration-change-controller = { CAPITAL_NODE($node) } 成为活跃控制器：多数投票者选了它。
-# en: 3284f117
+# en: 42acfbf7
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } 截断了 { $partitions } 的{ OFFSETS($first, $count) }，以与 Leader 的日志一致。
     [power-loss] { CAPITAL_NODE($node) } 因断电丢失了 { $partitions } 的{ OFFSETS($first, $count) }：这部分还没有刷盘。

@@ -26,10 +26,10 @@ ask-membership = { $partition ->
     [none] Broker { $broker } 在 ISR 中吗？为什么？
    *[other] Broker { $broker } 在 { $partition } 的 ISR 中吗？为什么？
 }
-# en: 9a7d0cfa
+# en: ad9c5ec0
 ask-last-stable-offset = { $partition ->
-    [none] 谁挡住了最后稳定偏移量？
-   *[other] 谁挡住了 { $partition } 的最后稳定偏移量？
+    [none] 是什么挡住了最后稳定偏移量？
+   *[other] 是什么挡住了 { $partition } 的最后稳定偏移量？
 }
 # en: 77a02d3f
 ask-lag = 消费组 { $group } 在 { $partition } 中滞后吗？为什么？
@@ -69,8 +69,8 @@ asked-where-offset = { $record } 在哪里？
 asked-has-read = { $consumer } 读过偏移量 { $offset } 吗？
 # en: ce421567
 asked-may-read = { $consumer } 能否读取{ $record }？
-# en: af34aad5
-asked-not-told = 生产者为什么还没有得到关于{ $record } 的答复？
+# en: 2d442509
+asked-not-told = 生产者为什么还没有得到{ $record } 的结果？
 # en: a1d2b6dc
 asked-told = 关于{ $record }，生产者得到了什么答复？
 # en: 89be40a1

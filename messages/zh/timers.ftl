@@ -8,12 +8,16 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) }（{ $partition }）
 }
-# en: 94ec84b3
+# en: 118cfac9
 timer-name = { $kind ->
     [broker-heartbeat] 心跳
     [initial-registration] initial.broker.registration.timeout.ms 到期
     [controlled-shutdown] 受控关闭到期
     [log-deletion] 移除已删除的日志
+    [log-retention] 保留策略检查
+    [segment-deletion] 移除已删除的日志段
+    [log-recovery] 日志恢复结束
+    [transfer] 传输结束
     [isr-expiration] 检查 ISR
     [delayed-produce] 挂起的生产请求超时
     [delayed-delete-records] 挂起的 DeleteRecords 超时
@@ -38,43 +42,47 @@ timer-name = { $kind ->
     [quorum-timeout] 仲裁组超时
     [begin-quorum-epoch] BeginQuorumEpoch
     [metadata-write] 写入元数据日志
-    [quorum-shutdown] 停止中的控制器退出
+    [quorum-shutdown] 控制器关闭到期
     [max-block] max.block.ms 到期
     [coordinator-load] 协调器加载
     [coordinator-write] 协调器写入超时
     [group-deadline] 消费组超时
     [group-poll] 成员的心跳或提交
     [producer-id-retry] 申请生产者 ID
-    [txn-timeout-check] 检查事务
+    [txn-timeout-check] 检查超时的事务
     [txn-retry] 事务中的重试
     [txn-max-block] 事务调用到期
-    [producer-id-expiration] 检查过期的生产者
+    [producer-id-expiration] 生产者 ID 过期
     [log-start-checkpoint] 写日志起始偏移量检查点
     [directory-assignment] 报告新磁盘
     [rebootstrap] 检查迟迟未到的元数据
     [admin-retry] 重试管理调用
     [feed] 下一条记录
-    [late] 等待中的调用
+    [late] 延后的调用
    *[other] { $kind }
 }
-# en: 1544a5b5
+# en: e64e1ff5
 timer-effect = { $kind ->
-    [broker-heartbeat] 距上一次 broker.heartbeat.interval.ms。
+    [broker-heartbeat] Broker 每隔 broker.heartbeat.interval.ms 发送一次。
     [initial-registration] 届时还没有注册的 Broker 会退出。
     [controlled-shutdown] Broker 不经控制器允许就停止。
-    [log-deletion] 在重命名的 log.segment.delete.delay.ms 之后。
+    [log-deletion] 它的目录在重命名的 log.segment.delete.delay.ms 之后被移除。
+    [log-retention] 超出 retention.bytes 或 retention.ms 的日志段被删除：log.retention.check.interval.ms。
+    [segment-deletion] 它们的空间在删除的 log.segment.delete.delay.ms 之后释放。
+    [log-recovery] Broker 扫描完日志，请求解除隔离。
+    [transfer] 按当前速率，记录的最后一个字节传输完毕。
     [isr-expiration] 滞后超过 replica.lag.time.max.ms 的成员会被提议移除。
     [delayed-produce] 届时还没有复制完成的，返回 REQUEST_TIMED_OUT。
     [delayed-delete-records] 如果仍有存活副本的日志起点低于该偏移量，就返回 REQUEST_TIMED_OUT。
     [delayed-fetch] 有多少就返回多少。
     [alter-partition-retry] Leader 再次提议它的 ISR。
     [fetch-backoff] Follower 再次拉取该分区。
-    [fetch-timeout] 超过 request.timeout.ms 就会被放弃。
+    [fetch-timeout] 没有响应的拉取在 request.timeout.ms 之后失败。
     [high-watermark-checkpoint] 把它们写入磁盘：replica.high.watermark.checkpoint.interval.ms。
     [recovery-point-checkpoint] 把它们写入磁盘：log.flush.offset.checkpoint.interval.ms。
-    [request-timeout] 超时的请求会被放弃，其连接被关闭。
+    [request-timeout] 没有响应的请求即告失败，其连接被关闭。
     [metadata-fetch-retry] 连接断开后再次尝试。
-    [fence-stale-broker] 超过 broker.session.timeout.ms 没有消息的 Broker 会被隔离。
+    [fence-stale-broker] 超过 broker.session.timeout.ms 没有心跳的 Broker 会被隔离。
     [preferred-leader-check] Leader 身份回到首选副本：leader.imbalance.check.interval.seconds。
     [unclean-election-check] 只要 unclean.leader.election.enable 允许，没有 Leader 的分区就会得到一个。
     [delayed-metadata-fetch] 有多少就返回多少。
@@ -87,7 +95,7 @@ timer-effect = { $kind ->
     [quorum-timeout] 没有 Leader 的投票者请求投票；没有多数派的 Leader 卸任。
     [begin-quorum-epoch] Leader 向不来拉取的投票者宣告自己。
     [metadata-write] Leader 写入收集到的记录，或一条 NoOp 记录。
-    [quorum-shutdown] 它没见到继任者就退出。
+    [quorum-shutdown] 即使还没有选出继任者，控制器也会退出。
     [max-block] 仍在等待元数据的 send() 即告失败。
     [coordinator-load] 新 Leader 读完日志，开始服务客户端。
     [coordinator-write] 客户端得到错误。记录留在日志里。
@@ -104,6 +112,6 @@ timer-effect = { $kind ->
     [admin-retry] 持续重发，直到 default.api.timeout.ms 结束。
     [feed] 应用把它交给生产者。
     [message] 消息到达。
-    [late] 进程恢复运行，现在收到它。
+    [late] 调用发生在进程暂停期间，现在才处理。
    *[other] { "" }
 }

@@ -81,8 +81,8 @@ why-flushed-nowhere = 没有 Broker 把它刷盘：Kafka 把这件事交给操�
 why-flushed-everywhere = 每个副本都已刷盘。
 # en: 13d8230d
 why-flushed-on = 它已在 { broker-list } 上刷盘。
-# en: 99646989
-why-lies-nowhere = 已经没有副本的日志包含它，或者从来就没有：谁都没有 { $partition } 的偏移量 { $offset }。
+# en: 61f2e6f8
+why-lies-nowhere = 没有哪个副本的日志包含 { $partition } 的偏移量 { $offset }。
 # en: eaa727c1
 why-never-stored = 从没有 Leader 写入过它。只有 { $producer } 可能还留着一份。
 # en: cc2e5fd3
@@ -112,7 +112,7 @@ why-has-more-than-leader-knows = { $leader_knows ->
     [-1] 它自己的日志已经到了 { $log_end_offset }。Leader 不知道它的位置，要从它的下一次拉取中得知。
    *[other] 它自己的日志已经到了 { $log_end_offset }。Leader 所知的是 { $leader_knows }，其余要从它的下一次拉取中得知。
 }
-# en: cde0b3cf
+# en: 918ab913
 why-follower-high-watermark = Broker { $broker } 的高水位是 { $high_watermark }；它的 Leader（Broker { $leader }）的是 { $leaders }。Follower 只能从拉取的响应中得知高水位。
 # en: fb08fce3
 why-follower-has-high-watermark = Broker { $broker } 知道 Leader 的高水位 { $high_watermark }。下一个值会随拉取的响应传来。
@@ -153,8 +153,8 @@ why-fetch-parked = Broker { $broker } 从 { $fetch_offset } 对 { $partition } �
 why-fetch-without-it = Broker { $broker } 当前的拉取发往 Broker { $leader } 时，它还不需要拉取 { $partition }。下一次拉取会包含它。
 # en: dd806814
 why-fetching-stopped = Broker { $broker } 出错后停止了拉取 { $partition }。有了新的 Leader epoch，它会重新开始。
-# en: c87c3258
-why-replica-held-back = Broker { $broker } 在 { $partition } 中被拖住，就像遇到积压或限流。你让这个副本追上时，它才恢复拉取。
+# en: 344db746
+why-replica-held-back = Broker { $broker } 在 { $partition } 中被 hold-replica 拖住。你让这个副本追上时，它才恢复拉取。
 # en: 401d2316
 why-fetch-waits = { $partition } 的 { $fetch_offset } 处还没有记录。第一条记录一到就会发出；否则 { DURATION($ends_in) } 后发出空响应。
 # en: e0483936
@@ -184,8 +184,8 @@ why-leaving = { $caught_up_ago ->
 why-needs-high-watermark = 它必须先到达高水位 { $high_watermark }。它现在位于 { $log_end_offset }。
 # en: 84668669
 why-needs-epoch-start = 它必须先到达 Leader 的 epoch 起点 { $epoch_start_offset }。它现在位于 { $log_end_offset }。
-# en: 941d6bbe
-why-never-fetched-in-epoch = Broker { $broker } 在 epoch { $epoch } 还没有拉取过，所以 Leader 不知道它的进度。
+# en: 6a4bcb12
+why-never-fetched-in-epoch = Broker { $broker } 在 epoch { $epoch } 还没有拉取过，所以 Leader 不知道它的日志末端偏移量。
 # en: c12ae519
 why-fetched-as-former = Leader 上一次收到 Broker { $broker } 的拉取是在后者重启之前，那次不算数。
 # en: 2ada7c20
@@ -245,8 +245,8 @@ why-ground-last-known-leader = ISR 和 ELR 当时都为空，而它是最后已�
 why-ground-unclean = 这是 Unclean 选举：它既不在 ISR 中，也不在 ELR 中，可能缺少已提交记录。
 # en: 7c66a0dd
 why-ground-without-consent = 它既不在 ISR 中，也不在 ELR 中，也没有人允许这样做：Kafka 不会选举它。
-# en: e523e89a
-why-does-not-act-yet = 控制器把 Broker { $broker } 记为 { $partition } 在 epoch { $epoch } 的 Leader，但这个 Broker 并没有履行这个角色。
+# en: 0f147172
+why-does-not-act-yet = 控制器已选 Broker { $broker } 为 { $partition } 在 epoch { $epoch } 的 Leader，但这个 Broker 并没有履行这个角色。
 # en: c6466887
 why-still-acts = Broker { $broker } 仍认为自己是 { $partition } 在 epoch { $epoch } 的 Leader。得到新消息之前，它会一直如此。
 # en: 24e9ef05
