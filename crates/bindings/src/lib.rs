@@ -234,7 +234,7 @@ impl Session {
         self.view.by_hand()
     }
 
-    /// The messages delivered between two positions, at most `limit` of them.
+    /// Up to `limit` messages that are in flight at `from` or sent by `to`. Routine ones are included only with `idle`.
     pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }

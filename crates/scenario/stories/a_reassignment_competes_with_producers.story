@@ -4,17 +4,17 @@ cluster brokers=2
 topic orders assignment=1,2 min.insync.replicas=2
 topic archive assignment=1
 producer shop linger.ms=0
-produce archive a{n} count=8 size=1MB from=shop
+produce archive a{n} count=6 size=1MB from=shop
 settle
 bandwidth b1 1MB/s only=network
 run 1s
 begin
-say start "Broker 1 can send 1 MB a second." "It leads orders, which broker 2 copies. It also has the only copy of archive: eight records of 1 MB each."
+say start "Broker 1 can send 1 MB a second." "It leads orders, which broker 2 copies. It also has the only copy of archive: six records of 1 MB each."
 focus b1 orders-0 archive-0
-expect archive-0 size=8MB..8.001MB replicas=1
+expect archive-0 size=6MB..6.001MB replicas=1
 run 20ms
 produce orders o1 from=shop
-run until shop acknowledged=9
+run until shop acknowledged=7
 say quick "o1 is acknowledged in a few milliseconds." "With acks=all the producer waits until broker 2 has the record. o1 is small, and the network is idle."
 focus orders-0@0 archive-0 shop
 expect shop latency=0ms..5ms
@@ -25,7 +25,7 @@ say moving "A reassignment gives broker 2 a copy of archive." "Broker 2 fetches 
 focus archive-0 orders-0 b2
 show for 300ms
 expect archive-0 reassigning=true
-expect b2.archive-0 backlog=7MB..7.001MB
+expect b2.archive-0 backlog=5MB..5.001MB
 run 400ms
 produce orders o2 from=shop
 run until b1.orders-0 leo=2
@@ -33,7 +33,7 @@ say waiting "Broker 1 has o2, and the producer waits." "Broker 2 fetches both to
 focus orders-0@1 archive-0 shop
 show for 400ms
 expect orders-0 hw=1 isr=1,2
-run until shop acknowledged=10
+run until shop acknowledged=8
 say slow "o2 took more than a second." "Nothing has failed, and orders is not being moved. It only shares a network with the copying."
 focus orders-0@1 archive-0 shop
 expect shop latency=1s..2.2s
@@ -46,14 +46,14 @@ show for 3s
 expect b1 leader-throttle=200KB
 run 5s
 produce orders o3 from=shop
-run until shop acknowledged=11
-say quick-again "o3 falls into a pause, and is quick again." "A write that meets a megabyte on its way still waits for it. The throttle makes that the exception."
+run until shop acknowledged=9
+say quick-again "o3 is sent during a pause, and is quick again." "A write that meets a megabyte on its way still waits for it. The throttle makes that the exception."
 focus orders-0@2 archive-0 shop
 expect shop latency=0ms..5ms
 expect archive-0 reassigning=true
 label throttled
 run until archive-0 reassigning=false
-say end "The move is complete, later than it could have been." "A throttle trades the speed of a move for the latency of everything else. Remove it afterwards, with the tool's --verify."
+say end "The move is complete, later than it could have been." "A throttle trades the speed of a move for the latency of everything else. It stays set until you verify the move."
 focus archive-0 orders-0
 show until b1.archive-0 isr=1,2
 expect time since=throttled at=5s..
@@ -120,36 +120,30 @@ run 20ms
    8.697271  b1 (leader) orders-0: hw 2 → 3
    8.697271  b1 answers the produce of shop to orders-0: NONE
    8.697570  shop is told: 1 record acknowledged, from 2 of orders-0
-   8.697570    -- o3 falls into a pause, and is quick again.
+   8.697570    -- o3 is sent during a pause, and is quick again.
    9.197605  b2 (follower) orders-0: hw 2 → 3
   10.199527  b1 hears that b2 is at 4 of archive-0 (knew 3)
   11.248437  b2 copies 4 of archive-0: leo 5, hw 5, epoch 0
   11.248437  b2 (follower) archive-0: hw 4 → 5
   15.254871  b1 hears that b2 is at 5 of archive-0 (knew 4)
-  16.303781  b2 copies 5 of archive-0: leo 6, hw 6, epoch 0
-  16.303781  b2 (follower) archive-0: hw 5 → 6
-  21.812471  b1 hears that b2 is at 6 of archive-0 (knew 5)
-  22.861381  b2 copies 6 of archive-0: leo 7, hw 7, epoch 0
-  22.861381  b2 (follower) archive-0: hw 6 → 7
-  26.867815  b1 hears that b2 is at 7 of archive-0 (knew 6)
-  27.868233  b2 copies 7 of archive-0: leo 8, hw 8, epoch 0
-  27.868233  b2 (follower) archive-0: hw 7 → 8
-  27.868651  b1 hears that b2 is at 8 of archive-0 (knew 7)
-  27.868651  b1 asks for isr 1 → 1,2 of archive-0
-  27.869104  c1 archive-0: isr 1 → 1,2
-  27.869104    -- The move is complete, later than it could have been.
-  27.869104  > reassign verify archive-0=1,2
+  16.255289  b2 copies 5 of archive-0: leo 6, hw 6, epoch 0
+  16.255289  b2 (follower) archive-0: hw 5 → 6
+  16.255707  b1 hears that b2 is at 6 of archive-0 (knew 5)
+  16.255707  b1 asks for isr 1 → 1,2 of archive-0
+  16.256160  c1 archive-0: isr 1 → 1,2
+  16.256160    -- The move is complete, later than it could have been.
+  16.256160  > reassign verify archive-0=1,2
 Status of partition reassignment:
 Reassignment of partition archive-0 is completed.
 
 Clearing broker-level throttles on brokers 1,2
 Clearing topic-level throttles on topic archive
-  27.869876  c1 sets the leader throttle of b1: unlimited
-  27.869876  c1 sets the follower throttle of b1: unlimited
-  27.870493  admin has the answer to IncrementalAlterConfigs
-  27.871542  c1 sets the leader throttle of b2: unlimited
-  27.871542  c1 sets the follower throttle of b2: unlimited
-  27.872125  admin has the answer to IncrementalAlterConfigs
-  27.872858  c1 sets leader.replication.throttled.replicas=
-  27.872858  c1 sets follower.replication.throttled.replicas=
-  27.873227  admin has the answer to IncrementalAlterConfigs
+  16.256932  c1 sets the leader throttle of b1: unlimited
+  16.256932  c1 sets the follower throttle of b1: unlimited
+  16.257549  admin has the answer to IncrementalAlterConfigs
+  16.258598  c1 sets the leader throttle of b2: unlimited
+  16.258598  c1 sets the follower throttle of b2: unlimited
+  16.259181  admin has the answer to IncrementalAlterConfigs
+  16.259914  c1 sets leader.replication.throttled.replicas=
+  16.259914  c1 sets follower.replication.throttled.replicas=
+  16.260283  admin has the answer to IncrementalAlterConfigs

@@ -21,7 +21,7 @@ expect orders-0 isr=1,2
 run 10s
 start b3
 run until b3 state=running
-say ready "Broker 3 has opened its port, so its pod is ready." "But it lacks those 6 MB, and copies 400 KB a second. It will be out of sync for another 15 seconds."
+say ready "Broker 3 has opened its port, so its pod is ready." "But it lacks those 6 MB, and copies 400 KB a second. It will be out of sync for about 15 seconds more."
 focus orders-0 b3 isr
 show for 1s
 expect b3.orders-0 backlog=6MB..6.001MB

@@ -1,8 +1,8 @@
 # Two topics have three replicas each. When a zone fails, the one with a replica in every zone goes on, and the other refuses writes.
 # Source: StripedReplicaPlacer; Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); KIP-36.
 cluster brokers=4 racks=a,a,b,c
-topic orders assignment=1,3,4 min.insync.replicas=2
-topic payments assignment=2,1,3 min.insync.replicas=2
+topic orders assignment=2,3,4 min.insync.replicas=2
+topic payments assignment=1,2,3 min.insync.replicas=2
 producer shop
 producer till
 produce orders o0 from=shop
@@ -10,7 +10,7 @@ produce payments p0 from=till
 settle
 run 6s
 begin
-say start "Four brokers are in three zones, which Kafka calls racks." "Both topics have three replicas and need two in sync. orders has one in each zone; payments has two in zone a."
+say start "Four brokers are in three zones, which Kafka calls racks." "Both topics have three replicas and need two in sync. The topic orders has one in each zone, while payments has two in zone a."
 focus orders-0 payments-0 racks
 run 20ms
 crash rack=a
@@ -28,13 +28,13 @@ expect payments-0 log=p0
 run 1s
 produce orders o1 from=shop
 run until shop acknowledged=2
-say written "orders accepts o1." "Brokers 3 and 4 both have it, in two different zones."
+say written "The topic orders accepts o1." "Brokers 3 and 4 both have it, in two different zones."
 focus orders-0@1 payments-0 shop racks
 run 100ms
 produce payments p1 from=till
 run 2s
-say refused "payments refuses p1, and its producer keeps retrying." "One replica in sync is fewer than min.insync.replicas asks for. Two of its three copies failed together."
-focus orders-0 payments-0 till racks
+say refused "The topic payments refuses p1, and its producer keeps retrying." "One replica in sync is fewer than min.insync.replicas asks for. Two of its three copies failed together."
+focus payments-0 orders-0 till racks
 expect payments-0 leo=1
 expect till acknowledged=1 failed=0
 run 20ms
@@ -42,8 +42,8 @@ start rack=a
 run until till acknowledged=2
 settle
 say end "Zone a is back, and p1 is written." "With broker.rack set, Kafka spreads a new topic over the zones by itself. It does not check replicas that you assign, or move existing ones."
-focus orders-0 payments-0@1 racks
-expect orders-0 isr=1,3,4
+focus payments-0@1 orders-0 racks
+expect orders-0 isr=2,3,4
 expect payments-0 isr=1,2,3 log=p0,p1
 run 20ms
 ---
@@ -52,76 +52,80 @@ run 20ms
    0.020000  b1 crashes
    0.020000  b2 crashes
    0.020000    -- Zone a fails, with brokers 1 and 2.
-   9.130227  c1 orders-0: isr 1,3,4 → 3,4
-   9.130227  c1 orders-0: leader b1 → b3 in epoch 1, partition epoch 1
-   9.130227  c1 payments-0: isr 2,1,3 → 2,3
-   9.130227  c1 fences b1
-   9.130479  b4 is follower of orders-0 in epoch 1: leo 1, hw 1
-   9.130560  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
-   9.130749  b3 hears that b4 is at 1 of orders-0 (knew -1)
-   9.140227  c1 payments-0: isr 2,3 → 3
-   9.140227  c1 payments-0: elr none → 2
-   9.140227  c1 payments-0: leader b2 → b3 in epoch 1, partition epoch 2
-   9.140227  c1 fences b2
-   9.140560  b3 is leader of payments-0 in epoch 1: leo 1, hw 1
-   9.140560    -- Broker 3 leads both partitions, and no record is lost.
-  10.140560  > produce orders o1 from=shop
-  10.147095  shop sends 1 record of orders-0 to b3
-  10.147574  b3 appends 1 of orders-0: leo 2, hw 1, epoch 1
-  10.147790  b4 copies 1 of orders-0: leo 2, hw 1, epoch 1
-  10.148060  b3 hears that b4 is at 2 of orders-0 (knew 1)
-  10.148060  b3 (leader) orders-0: hw 1 → 2
-  10.148060  b3 answers the produce of shop to orders-0: NONE
-  10.148443  shop is told: 1 record acknowledged, from 1 of orders-0
-  10.148443    -- orders accepts o1.
-  10.248443  > produce payments p1 from=till
-  10.254696  till sends 1 record of payments-0 to b3
-  10.255042  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  10.342072  till sends 1 record of payments-0 to b3
-  10.342418  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  10.517721  till sends 1 record of payments-0 to b3
-  10.518067  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  10.648276  b4 (follower) orders-0: hw 1 → 2
-  10.941831  till sends 1 record of payments-0 to b3
-  10.942177  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  11.690411  till sends 1 record of payments-0 to b3
-  11.690757  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  12.248443    -- payments refuses p1, and its producer keeps retrying.
-  12.268443  > start rack=a
-  12.268443  b1 starts
-  12.268443  b2 starts
-  12.268896  c1 registers b1, broker epoch 25
-  12.268918  c1 payments-0: elr 2 → none
-  12.268918  c1 registers b2, broker epoch 26
-  12.280888  b1 is follower of orders-0 in epoch 1: leo 1, hw 1
-  12.280888  b1 (follower) orders-0: hw 0 → 1
-  12.280888  b1 is follower of payments-0 in epoch 1: leo 1, hw 1
-  12.280888  b1 (follower) payments-0: hw 0 → 1
-  12.281008  b2 is follower of payments-0 in epoch 1: leo 1, hw 1
-  12.281008  b2 (follower) payments-0: hw 0 → 1
-  12.281189  b3 hears that b1 is at 1 of orders-0 (knew -1)
-  12.281189  b3 hears that b1 is at 1 of payments-0 (knew -1)
-  12.281341  c1 unfences b1
-  12.281392  b3 hears that b2 is at 1 of payments-0 (knew -1)
-  12.281392  b1 copies 1 of orders-0: leo 2, hw 2, epoch 1
-  12.281392  b1 (follower) orders-0: hw 1 → 2
-  12.281483  c1 unfences b2
-  12.281693  b3 hears that b1 is at 2 of orders-0 (knew 1)
-  12.281693  b3 asks for isr 3,4 → 1,3,4 of orders-0
-  12.281693  b3 asks for isr 3 → 1,3 of payments-0
-  12.282109  c1 orders-0: isr 3,4 → 1,3,4
-  12.282858  c1 payments-0: isr 3 → 1,3
-  12.633892  till sends 1 record of payments-0 to b3
-  12.634238  b3 appends 1 of payments-0: leo 2, hw 1, epoch 1
-  12.634441  b1 copies 1 of payments-0: leo 2, hw 1, epoch 1
-  12.634527  b2 copies 1 of payments-0: leo 2, hw 1, epoch 1
-  12.634742  b3 hears that b1 is at 2 of payments-0 (knew 1)
-  12.634911  b3 hears that b2 is at 2 of payments-0 (knew 1)
-  12.634911  b3 asks for isr 1,3 → 1,2,3 of payments-0
-  12.634911  b3 (leader) payments-0: hw 1 → 2
-  12.634911  b3 answers the produce of till to payments-0: NONE
-  12.635188  till is told: 1 record acknowledged, from 1 of payments-0
-  12.635327  c1 payments-0: isr 1,3 → 1,2,3
-  13.134945  b1 (follower) payments-0: hw 1 → 2
-  13.135200  b2 (follower) payments-0: hw 1 → 2
-  13.135200    -- Zone a is back, and p1 is written.
+   9.130109  c1 payments-0: isr 1,2,3 → 2,3
+   9.130109  c1 payments-0: leader b1 → b2 in epoch 1, partition epoch 1
+   9.130109  c1 fences b1
+   9.130442  b3 is follower of payments-0 in epoch 1: leo 1, hw 1
+   9.140109  c1 orders-0: isr 2,3,4 → 3,4
+   9.140109  c1 orders-0: leader b2 → b3 in epoch 1, partition epoch 1
+   9.140109  c1 payments-0: isr 2,3 → 3
+   9.140109  c1 payments-0: elr none → 2
+   9.140109  c1 payments-0: leader b2 → b3 in epoch 2, partition epoch 2
+   9.140109  c1 fences b2
+   9.140361  b4 is follower of orders-0 in epoch 1: leo 1, hw 1
+   9.140442  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
+   9.140442  b3 is leader of payments-0 in epoch 2: leo 1, hw 1
+   9.140442    -- Broker 3 leads both partitions, and no record is lost.
+   9.140631  b3 hears that b4 is at 1 of orders-0 (knew -1)
+  10.140442  > produce orders o1 from=shop
+  10.146792  shop sends 1 record of orders-0 to b3
+  10.147271  b3 appends 1 of orders-0: leo 2, hw 1, epoch 1
+  10.147487  b4 copies 1 of orders-0: leo 2, hw 1, epoch 1
+  10.147757  b3 hears that b4 is at 2 of orders-0 (knew 1)
+  10.147757  b3 (leader) orders-0: hw 1 → 2
+  10.147757  b3 answers the produce of shop to orders-0: NONE
+  10.148140  shop is told: 1 record acknowledged, from 1 of orders-0
+  10.148140    -- The topic orders accepts o1.
+  10.248140  > produce payments p1 from=till
+  10.254380  till sends 1 record of payments-0 to b3
+  10.254726  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.341756  till sends 1 record of payments-0 to b3
+  10.342102  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.517405  till sends 1 record of payments-0 to b3
+  10.517751  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  10.647973  b4 (follower) orders-0: hw 1 → 2
+  10.941515  till sends 1 record of payments-0 to b3
+  10.941861  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  11.690095  till sends 1 record of payments-0 to b3
+  11.690441  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  12.248140    -- The topic payments refuses p1, and its producer keeps retrying.
+  12.268140  > start rack=a
+  12.268140  b1 starts
+  12.268140  b2 starts
+  12.268593  c1 registers b1, broker epoch 25
+  12.268615  c1 payments-0: elr 2 → none
+  12.268615  c1 registers b2, broker epoch 26
+  12.280585  b1 is follower of payments-0 in epoch 2: leo 1, hw 1
+  12.280585  b1 (follower) payments-0: hw 0 → 1
+  12.280705  b2 is follower of orders-0 in epoch 1: leo 1, hw 1
+  12.280705  b2 (follower) orders-0: hw 0 → 1
+  12.280705  b2 is follower of payments-0 in epoch 2: leo 1, hw 1
+  12.280705  b2 (follower) payments-0: hw 0 → 1
+  12.280886  b3 hears that b1 is at 1 of payments-0 (knew -1)
+  12.281038  c1 unfences b1
+  12.281089  b3 hears that b2 is at 1 of orders-0 (knew -1)
+  12.281089  b3 hears that b2 is at 1 of payments-0 (knew -1)
+  12.281180  c1 unfences b2
+  12.281378  b2 copies 1 of orders-0: leo 2, hw 2, epoch 1
+  12.281378  b2 (follower) orders-0: hw 1 → 2
+  12.281762  b3 hears that b2 is at 2 of orders-0 (knew 1)
+  12.633576  till sends 1 record of payments-0 to b3
+  12.633922  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
+  12.781390  b3 asks for isr 3 → 1,3 of payments-0
+  12.781806  c1 payments-0: isr 3 → 1,3
+  12.782435  b3 asks for isr 3,4 → 2,3,4 of orders-0
+  12.782435  b3 asks for isr 1,3 → 1,2,3 of payments-0
+  12.782851  c1 orders-0: isr 3,4 → 2,3,4
+  12.783600  c1 payments-0: isr 1,3 → 1,2,3
+  13.561854  till sends 1 record of payments-0 to b3
+  13.562200  b3 appends 1 of payments-0: leo 2, hw 1, epoch 2
+  13.562403  b1 copies 1 of payments-0: leo 2, hw 1, epoch 2
+  13.562489  b2 copies 1 of payments-0: leo 2, hw 1, epoch 2
+  13.562704  b3 hears that b1 is at 2 of payments-0 (knew 1)
+  13.562873  b3 hears that b2 is at 2 of payments-0 (knew 1)
+  13.562873  b3 (leader) payments-0: hw 1 → 2
+  13.562873  b3 answers the produce of till to payments-0: NONE
+  13.563150  till is told: 1 record acknowledged, from 1 of payments-0
+  14.062907  b1 (follower) payments-0: hw 1 → 2
+  14.063162  b2 (follower) payments-0: hw 1 → 2
+  14.063162    -- Zone a is back, and p1 is written.

@@ -16,7 +16,7 @@ show for 1s
 run until b1.orders-0 isr=1,2
 produce orders o1 from=shop
 run until shop acknowledged=2
-say east "The east goes on alone, and accepts o1." "Its two controllers are a majority, and have taken the western brokers out of the ISR. For now only one site has o1."
+say east "The east goes on alone, and accepts o1." "Its two controllers are a majority, and stop waiting for the west."
 focus orders-0@1 racks quorum
 expect quorum state=active
 expect b3.orders-0 leo=1
@@ -35,7 +35,7 @@ focus orders-0 rack=east quorum
 run 1s
 produce orders o2 from=shop
 run 15s
-say stuck "Nobody is elected, and o2 cannot be written." "Only a majority of the controllers can name a leader. The west has one of three."
+say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader. The west has one of three."
 focus orders-0 c3 shop racks quorum
 expect quorum state=no-majority
 expect orders-0 leader=1
@@ -156,7 +156,7 @@ run 20ms
   12.377305    -- The east loses two brokers and two controllers.
   13.377305  > produce orders o2 from=shop
   14.224839  c3 is prospective in quorum epoch 1
-  28.377305    -- Nobody is elected, and o2 cannot be written.
+  28.377305    -- Nobody is elected, and nothing can be written.
   28.397305  > start c2
   28.397305  c2 starts
   28.397305  c2 is follower in quorum epoch 1

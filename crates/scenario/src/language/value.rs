@@ -197,6 +197,7 @@ impl Kind {
             Kind::OffsetSpec => "latest, earliest, max-timestamp or a timestamp in ms".into(),
             Kind::Word(words) => match words {
                 [one] => (*one).into(),
+                _ if words.iter().any(|word| word.contains(',')) => words.join(" or "),
                 _ => format!("one of {}", choices(words)),
             },
             Kind::Subject => {
