@@ -18,7 +18,8 @@ report(pages.flatMap((page) => missing(page, read(page))));
 function missing(page, text) {
   const found = (pattern) =>
     [...text.matchAll(pattern)].map((match) => ({ name: match[1], at: place(page, text, match.index) }));
-  const paths = [...found(/`([\w.-]*\/[\w./-]*)`/g), ...found(/\]\((?!\w+:|#)([^)#\s]+)/g)];
+  // A rate such as `10MB/s` is not a path.
+  const paths = [...found(/`(?![\d.]+\w*\/s`)([\w.-]*\/[\w./-]*)`/g), ...found(/\]\((?!\w+:|#)([^)#\s]+)/g)];
   return [
     ...paths.filter(({ name }) => !exists(page, name)).map(({ name, at }) => `${at}: there is no ${name}`),
     ...found(/npm (?:run )?(start|test|(?<=run )[\w:]+)/g)
