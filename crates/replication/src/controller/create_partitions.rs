@@ -1,8 +1,8 @@
 //! CreatePartitions: adds partitions to a topic. Existing partitions and their records are unchanged.
 //!
 //! New partitions get the replication factor of the existing ones, and start like those of a new topic. A key may map
-//! to another partition afterwards, because the partitioner uses the partition count and records are never moved. Not
-//! modelled: quotas, `validateOnly`, several topics in one request.
+//! to another partition afterwards, because the partitioner uses the partition count and records are never moved.
+//! Not modelled: quotas, `validateOnly`, several topics in one request.
 //!
 //! Source: ReplicationControlManager.createPartitions; KIP-195.
 
