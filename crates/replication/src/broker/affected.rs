@@ -23,6 +23,7 @@ impl Broker {
     /// Replaces the contents of `affected` with the partitions that `input` may change or create here, sorted.
     pub fn affected_partitions(&self, disk: &Disk, input: &Input<'_>, affected: &mut Vec<TopicPartition>) {
         affected.clear();
+        // False if the input may change any replica.
         let is_bounded = match input {
             Input::Message(envelope) => self.affected_by_message(disk, &envelope.body, affected),
             Input::Timer(Timer::IsrExpiration) => {
@@ -45,7 +46,8 @@ impl Broker {
         if !is_bounded {
             affected.extend(disk.logs.keys());
             if !self.metadata.published {
-                let assigned = self.metadata.image.partitions.iter().filter(|(_, of)| of.replicas.contains(&self.id));
+                let assigned =
+                    self.metadata.image.partitions.iter().filter(|(_, entry)| entry.replicas.contains(&self.id));
                 affected.extend(assigned.map(|(id, _)| *id));
             }
         }
@@ -102,6 +104,7 @@ impl Broker {
         true
     }
 
+    /// Like `affected_by_message`, for metadata records.
     fn affected_by_records(&self, records: &[Arc<MetadataRecord>], affected: &mut Vec<TopicPartition>) -> bool {
         // With a quorum, the first records open the logs.
         let opens_logs = self.quorum.is_some() && !self.metadata.published;

@@ -136,10 +136,10 @@ impl Broker {
         if !self.alter_partition.awaits(correlation) {
             return;
         }
-        let of_partition = |id| response.partitions.iter().find(|result| result.partition == id);
-        let not_controller = response.error == ErrorCode::NotController
+        let result_for = |id| response.partitions.iter().find(|result| result.partition == id);
+        let is_not_controller = response.error == ErrorCode::NotController
             || response.partitions.iter().any(|result| result.error == ErrorCode::NotController);
-        if not_controller {
+        if is_not_controller {
             return self.alter_partition_disconnected(context);
         }
         context.out.cancel_timer(Timer::RequestTimeout(correlation));
@@ -151,7 +151,7 @@ impl Broker {
         }
         for proposal in &in_flight.request.partitions {
             // What the answer leaves out stays queued and goes out again.
-            if let Some(result) = of_partition(proposal.partition) {
+            if let Some(result) = result_for(proposal.partition) {
                 self.alter_partition.queued.remove(&proposal.partition);
                 self.alter_partition.last_answer.insert(proposal.partition, result.error);
                 self.proposal_answered(context, proposal, result);
@@ -160,6 +160,7 @@ impl Broker {
         self.propagate_isr_changes(context);
     }
 
+    /// Applies the controller's answer to one proposal, and counts the outcome in the metrics.
     fn proposal_answered(&mut self, context: &mut Context<'_>, proposal: &ProposedIsr, result: &AlteredPartition) {
         let id = proposal.partition;
         let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
@@ -167,10 +168,10 @@ impl Broker {
             return;
         };
         let partition = Arc::make_mut(partition);
-        let before = partition.as_leader().map_or(0, |leader| leader.isr_state.isr().len());
+        let old_isr_size = partition.as_leader().map_or(0, |leader| leader.isr_state.isr().len());
         match partition.handle_alter_partition_result(proposal, result, log.log_end_offset(), &partition_ctx) {
             ProposalOutcome::Committed { high_watermark_rose } => {
-                let shrunk = proposal.new_isr.len() < before;
+                let shrunk = proposal.new_isr.len() < old_isr_size;
                 self.meters.isr_shrinks += u32::from(shrunk);
                 self.meters.isr_expands += u32::from(!shrunk);
                 if high_watermark_rose {

@@ -78,6 +78,7 @@ impl Broker {
         unknown
     }
 
+    /// Builds the response, including the errors of the `unknown` partitions, and counts it against the leader quota.
     fn answer_fetch(
         &mut self,
         context: &Context<'_>,
@@ -192,6 +193,7 @@ impl Broker {
         self.answer_fetch(context, request, partitions, unknown)
     }
 
+    /// Turns the result of a read into that partition's entry in the response.
     fn fetched(&self, requested: &FetchPartition, read: Result<LogReadInfo, ErrorCode>) -> FetchedPartition {
         let partition = requested.partition;
         match read {

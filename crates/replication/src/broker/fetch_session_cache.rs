@@ -114,6 +114,7 @@ impl FetchSession {
         !self.active.contains(&id) && self.partitions.contains_key(&id)
     }
 
+    /// Followers outrank consumers; within each kind, a session with more partitions ranks higher.
     fn rank(&self) -> (bool, usize) {
         (self.privileged, self.partitions.len())
     }
@@ -178,11 +179,13 @@ impl FetchSessionCache {
         if (shard.clone().count() as i32) < slots / SHARDS {
             return Some(Slot { id, evict: None });
         }
-        let is_long = |from: SimTime, to: SimTime| to.since(from) > MIN_EVICTION_AGE.micros();
-        let stale =
-            shard.clone().min_by_key(|(_, old)| old.last_used).filter(|(_, old)| is_long(old.last_used, new.created));
+        let exceeds_eviction_age = |from: SimTime, to: SimTime| to.since(from) > MIN_EVICTION_AGE.micros();
+        let stale = shard
+            .clone()
+            .min_by_key(|(_, old)| old.last_used)
+            .filter(|(_, old)| exceeds_eviction_age(old.last_used, new.created));
         let outranked = shard
-            .filter(|(_, old)| is_long(old.created, old.last_used) || (new.privileged && !old.privileged))
+            .filter(|(_, old)| exceeds_eviction_age(old.created, old.last_used) || (new.privileged && !old.privileged))
             .min_by_key(|(_, old)| old.rank())
             .filter(|(_, old)| old.rank() < new.rank());
         stale.or(outranked).map(|(evicted, _)| Slot { id, evict: Some(*evicted) })

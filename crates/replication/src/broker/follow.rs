@@ -449,6 +449,8 @@ fn sleep(context: &mut Context<'_>, source: BrokerId, fetcher: &mut Fetcher) {
     }
 }
 
+/// Applies one partition of a Fetch response: appends its records, and adopts the leader's high watermark and log start
+/// offset.
 /// Source: AbstractFetcherThread.processFetchRequest, ReplicaFetcherThread.processPartitionData.
 fn process_partition(
     partitions: &mut crate::base::map::Map<TopicPartition, Arc<Partition>>,
@@ -468,7 +470,7 @@ fn process_partition(
     }
     let id = fetched.partition;
     // When the disk fills up in the middle of a write, recovery keeps the batches that were written completely.
-    let fitting = match context.disk.capacity {
+    let fitting_batches = match context.disk.capacity {
         Some(_) => context.count_fitting(id, &mut fetched.records.iter().map(|batch| batch.size)),
         None => fetched.records.len(),
     };
@@ -481,9 +483,9 @@ fn process_partition(
     if state.fetch_offset != log.log_end_offset() {
         return PartitionOutcome::Failed;
     }
-    if fitting > 0 {
+    if fitting_batches > 0 {
         let (partition, log) = (Arc::make_mut(partition), Arc::make_mut(log));
-        match partition.append_as_follower(log, &fetched.records[..fitting], &context.config.rules) {
+        match partition.append_as_follower(log, &fetched.records[..fitting_batches], &context.config.rules) {
             Ok(()) => {}
             // The corruption may be transient.
             Err(ErrorCode::CorruptMessage) => return PartitionOutcome::Delay,
@@ -507,9 +509,9 @@ fn process_partition(
         }
         Arc::make_mut(log).maybe_increment_log_start_offset(fetched.log_start_offset);
     }
-    let progress = log.log_end_offset() != state.fetch_offset || state.lag.is_none();
+    let made_progress = log.log_end_offset() != state.fetch_offset || state.lag.is_none();
     state.reported_lag = (fetched.high_watermark.0 - log.log_end_offset().0).max(0);
-    if progress {
+    if made_progress {
         state.fetch_offset = log.log_end_offset();
         state.last_fetched_epoch = log.latest_epoch();
         state.lag = Some(state.reported_lag);

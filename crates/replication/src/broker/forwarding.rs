@@ -15,6 +15,7 @@ impl Broker {
         self.forwarded.push((correlation, envelope.connection, envelope.correlation));
     }
 
+    /// Relays the controller's response to the client. `own` is the correlation id of this broker's request.
     pub(super) fn return_forwarded(&mut self, context: &mut Context<'_>, own: CorrelationId, response: &Response) {
         if let Some(index) = self.forwarded.iter().position(|(correlation, ..)| *correlation == own) {
             let (_, client, correlation) = self.forwarded.remove(index);

@@ -100,6 +100,7 @@ pub struct Fetch {
     pub at: Vec<(i32, i64)>,
 }
 
+/// A Fetch of partition 0 by this follower, without a session.
 pub fn follower(broker: i32, offset: i64) -> Fetch {
     Fetch {
         reader: Reader::Replica { broker: BrokerId(broker), broker_epoch: BrokerEpoch(100 + i64::from(broker)) },
@@ -135,6 +136,7 @@ impl Fetch {
         }
         self
     }
+    /// Makes the broker park the fetch until this many bytes are available.
     pub fn waits(self, min_bytes: i32) -> Self {
         Fetch { min_bytes, ..self }
     }
@@ -295,6 +297,7 @@ impl BrokerHarness {
         self.answer(BrokerHarness::controller(Purpose::Heartbeat), response);
     }
 
+    /// Answers the broker's last heartbeat.
     pub fn heartbeat(&mut self, is_caught_up: bool, is_fenced: bool, should_shut_down: bool) {
         let response = Response::BrokerHeartbeat(BrokerHeartbeatResponse {
             error: ErrorCode::None,
@@ -317,6 +320,7 @@ impl BrokerHarness {
         self.answer(BrokerHarness::controller(Purpose::Metadata), response);
     }
 
+    /// Publishes the metadata of one partition.
     pub fn partition(
         &mut self,
         partition: i32,
@@ -417,6 +421,7 @@ impl BrokerHarness {
         (number, answer.map(produced))
     }
 
+    /// The response to the parked Produce with this request number, once it has come.
     pub fn produced(&mut self, number: u64) -> Option<ProducedPartition> {
         self.answer_to(number).map(produced)
     }
@@ -480,18 +485,19 @@ impl BrokerHarness {
         }))
     }
 
-    /// Answered at once.
+    /// Sends a Fetch that must be answered at once, and returns its first partition.
     pub fn fetch(&mut self, fetch: Fetch) -> FetchedPartition {
         self.fetch_all(fetch).1.expect("an answer at once").remove(0)
     }
 
-    /// Parked; the answer comes later.
+    /// Sends a Fetch that must be parked, and returns its request number for `fetched`.
     pub fn park(&mut self, fetch: Fetch) -> u64 {
         let (number, answer) = self.fetch_all(fetch);
         assert_eq!(answer, None, "the fetch is parked");
         number
     }
 
+    /// The first partition of the response to a parked Fetch, once it has come.
     pub fn fetched(&mut self, number: u64) -> Option<FetchedPartition> {
         self.answer_to(number).map(|response| fetched(response).remove(0))
     }
@@ -554,6 +560,7 @@ impl BrokerHarness {
         &self.broker.partitions[&id(0)]
     }
 
+    /// The leader state of partition 0.
     pub fn led(&self) -> &Leader {
         self.replica().as_leader().expect("the broker leads partition 0")
     }
@@ -608,6 +615,7 @@ fn fetched(response: Response) -> Vec<FetchedPartition> {
     response.partitions
 }
 
+/// The metadata record of a broker's registration.
 pub fn registered(broker: i32, epoch: i64, fenced: bool, in_controlled_shutdown: bool) -> MetadataRecord {
     MetadataRecord::RegisterBroker {
         directory: Default::default(),
@@ -624,6 +632,7 @@ fn brokers(numbers: &[i32]) -> Vec<BrokerId> {
     numbers.iter().copied().map(BrokerId).collect()
 }
 
+/// The metadata record of a partition.
 pub fn registration(
     partition: i32,
     replicas: &[i32],

@@ -42,7 +42,7 @@ impl Broker {
         })
     }
 
-    /// Called when an incremental request has been answered.
+    /// Marks the partitions that have become idle. Called when an incremental request has been answered.
     pub(super) fn mark_idle_partitions(&mut self, context: &Context<'_>, request: &FetchRequest) {
         match request.reader {
             Reader::Replica { broker, .. } => self.mark_idle_for_follower(context, request, broker),
@@ -52,6 +52,7 @@ impl Broker {
         }
     }
 
+    /// Marks the partitions that the consumer has read to the end, and whose offsets and leader epoch it knows.
     fn mark_idle_for_consumer(&mut self, context: &Context<'_>, request: &FetchRequest) {
         let Some(session) = self.fetch_sessions.get_mut(request.session.id).filter(|session| !session.privileged)
         else {
@@ -155,12 +156,12 @@ impl Broker {
 
     /// Wakes a partition in the sessions of some of its followers.
     pub(super) fn wake_for(&mut self, id: TopicPartition, is_selected: impl Fn(&Replica) -> bool) {
-        let is_due = |replica: &Replica| replica.idle_in.is_some() && is_selected(replica);
+        let must_wake = |replica: &Replica| replica.idle_in.is_some() && is_selected(replica);
         let Some(partition) = self.partitions.get_mut(&id) else { return };
-        if !partition.as_leader().is_some_and(|leader| leader.remote_replicas.iter().any(is_due)) {
+        if !partition.as_leader().is_some_and(|leader| leader.remote_replicas.iter().any(must_wake)) {
             return;
         }
-        for replica in Arc::make_mut(partition).remote_replicas_mut().filter(|replica| is_due(replica)) {
+        for replica in Arc::make_mut(partition).remote_replicas_mut().filter(|replica| must_wake(replica)) {
             let Some(session_id) = replica.idle_in else { continue };
             let Some(session) = self.fetch_sessions.get(session_id) else { continue };
             replica.wake(session.last_used);

@@ -27,7 +27,8 @@ use crate::quorum::image::MetadataImage;
 const MAX_FETCH_WAIT: Millis = Millis(500);
 /// `controller.quorum.request.timeout.ms`.
 const REQUEST_TIMEOUT: Millis = Millis(2_000);
-/// Wait after a lost connection; it doubles from the first to the second. Source: KafkaRaftManager.buildNetworkClient.
+/// The wait after a lost connection. It doubles with each attempt, up to `RECONNECT_MAX`.
+/// Source: KafkaRaftManager.buildNetworkClient.
 const RECONNECT: Millis = Millis(50);
 const RECONNECT_MAX: Millis = Millis(500);
 

@@ -39,9 +39,10 @@ const CONSUMER_EXPIRES: &str = "kafka.server:type=DelayedFetchMetrics,fetcherTyp
 
 impl Broker {
     pub fn metrics(&self, disk: &Disk) -> Vec<Metric> {
-        let count = |is: fn(&Broker, &Partition, &Leader) -> bool| {
+        // Counts the partitions led here that meet a condition.
+        let count = |condition: fn(&Broker, &Partition, &Leader) -> bool| {
             let counted = |partition: &&std::sync::Arc<Partition>| {
-                partition.as_leader().is_some_and(|leader| is(self, partition, leader))
+                partition.as_leader().is_some_and(|leader| condition(self, partition, leader))
             };
             self.partitions.values().filter(counted).count() as i64
         };
@@ -64,7 +65,7 @@ impl Broker {
             (
                 REPLICA_MANAGER,
                 "AtMinIsrPartitionCount",
-                count(|_, partition, leader| isr(leader) == partition.effective_min_insync_replicas(leader)),
+                count(|_, partition, leader| isr_size(leader) == partition.effective_min_insync_replicas(leader)),
             ),
             (REPLICA_MANAGER, "LeaderCount", count(|_, _, _| true)),
             (REPLICA_MANAGER, "PartitionCount", self.partitions.len() as i64),
@@ -94,7 +95,7 @@ impl Broker {
     fn is_under_replicated(&self, partition: &Partition, leader: &Leader) -> bool {
         let registration = self.metadata.image.partitions.get(&partition.id);
         let adding = registration.map_or(0, |registration| registration.adding_replicas.len() as i32);
-        leader.assigned_replicas() - adding > isr(leader)
+        leader.assigned_replicas() - adding > isr_size(leader)
     }
 
     /// Source: Partition.isReassigning.
@@ -106,6 +107,6 @@ impl Broker {
     }
 }
 
-fn isr(leader: &Leader) -> i32 {
+fn isr_size(leader: &Leader) -> i32 {
     leader.isr_state.isr().len() as i32
 }

@@ -57,6 +57,7 @@ impl Broker {
         }
     }
 
+    /// Appends one batch as leader. Reports a duplicate or the partition's refusal as a `Why`.
     pub(super) fn append(
         &mut self,
         context: &mut Context<'_>,
@@ -71,12 +72,12 @@ impl Broker {
         }
         let replica = self.hosted(partition)?;
         // A batch that is refused, or is a duplicate, needs no space.
-        let is_written = |log: &Log| {
+        let would_be_written = |log: &Log| {
             replica.may_append(batch, origin, acks).is_ok()
                 && log.producers.validate(batch, origin, &context.config.rules) == Validation::Valid
         };
         if context.disk.capacity.is_some()
-            && context.disk.log(partition).is_some_and(is_written)
+            && context.disk.log(partition).is_some_and(would_be_written)
             && context.count_fitting(partition, &mut [batch.size].into_iter()) == 0
         {
             return Err(ErrorCode::KafkaStorageError);
@@ -105,6 +106,8 @@ impl Broker {
         })
     }
 
+    /// Turns the result of an append into that partition's answer. A successful append is marked as pending
+    /// replication.
     pub(super) fn produced(
         &self,
         context: &Context<'_>,
@@ -140,7 +143,7 @@ impl Broker {
     /// earlier records were deleted.
     /// Source: ReplicaManager.appendToLocalLog, processFailedRecord.
     fn log_start_after_failure(&self, context: &Context<'_>, partition: TopicPartition, error: ErrorCode) -> Offset {
-        let is_of_the_log = matches!(
+        let was_refused_by_log = matches!(
             error,
             ErrorCode::NotEnoughReplicas
                 | ErrorCode::InvalidRecord
@@ -150,7 +153,7 @@ impl Broker {
                 | ErrorCode::TransactionCoordinatorFenced
         );
         match context.disk.log(partition) {
-            Some(log) if is_of_the_log => log.log_start_offset(),
+            Some(log) if was_refused_by_log => log.log_start_offset(),
             _ => Offset::UNKNOWN,
         }
     }

@@ -95,6 +95,7 @@ impl Broker {
         partitions
     }
 
+    /// Returns whether the throttle is exceeded. As in Kafka, the check also restarts the quota's expired samples.
     /// Source: ReplicationQuotaManager.isQuotaExceeded.
     fn check_quota(&mut self, side: Side, throttle: Option<Throttle>, at: SimTime) -> bool {
         let (Some(throttle), Some(quotas)) = (throttle, &mut self.quotas) else { return false };

@@ -135,9 +135,9 @@ impl Broker {
     }
 
     fn write_high_watermarks(&self, disk: &mut Disk) {
-        let of = |(id, partition): (&_, &Arc<crate::partition::Partition>)| (*id, partition.high_watermark);
-        if !self.partitions.iter().map(of).eq(disk.high_watermark_checkpoint.iter().map(|(id, hw)| (*id, *hw))) {
-            disk.high_watermark_checkpoint = self.partitions.iter().map(of).collect();
+        let entry_of = |(id, partition): (&_, &Arc<crate::partition::Partition>)| (*id, partition.high_watermark);
+        if !self.partitions.iter().map(entry_of).eq(disk.high_watermark_checkpoint.iter().map(|(id, hw)| (*id, *hw))) {
+            disk.high_watermark_checkpoint = self.partitions.iter().map(entry_of).collect();
         }
     }
 
@@ -145,6 +145,7 @@ impl Broker {
     pub(super) fn checkpoint_recovery_points(&mut self, context: &mut Context<'_>) {
         write_recovery_points(context.disk);
         let config = context.config.broker();
+        // While the two intervals are equal, this timer writes the log starts too. Otherwise they get their own timer.
         if self.checkpoints_coincide
             && config.start_offset_checkpoint_interval == config.flush_offset_checkpoint_interval
         {

@@ -17,7 +17,7 @@ use crate::base::set::Set;
 use crate::base::time::SimTime;
 use crate::log::metadata_record::MetadataRecord;
 
-/// What one process has on disk. Brokers use all of it but `metadata_log`; controllers only that.
+/// What one process has on disk. Controllers keep the metadata log here, and brokers their logs and checkpoints.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
     /// File `meta.properties`.
@@ -93,7 +93,7 @@ impl Disk {
         self.logs.get(&partition).map(Arc::as_ref)
     }
 
-    /// Copies the log first if a checkpoint shares it.
+    /// Copies the log first if an earlier copy of this disk shares it.
     pub fn log_mut(&mut self, partition: TopicPartition) -> Option<&mut Log> {
         self.logs.get_mut(&partition).map(Arc::make_mut)
     }

@@ -131,9 +131,9 @@ impl Log {
     }
 
     /// Source: UnifiedLog.updateProducers, LogSegment.updateTxnIndex.
-    fn update_producer_state(&mut self, batch: &RecordBatch, with_index: bool) {
+    fn update_producer_state(&mut self, batch: &RecordBatch, updates_aborted_index: bool) {
         if let Some(completed) = self.producers.appended(batch)
-            && with_index
+            && updates_aborted_index
             && completed.result == TransactionResult::Abort
         {
             let last_stable_offset = self.producers.last_stable_offset(&completed);
@@ -305,10 +305,10 @@ impl Log {
     }
 
     /// Source: UnifiedLog.loadProducersFromRecords.
-    fn replay_producers(&mut self, from: Offset, with_index: bool) {
+    fn replay_producers(&mut self, from: Offset, updates_aborted_index: bool) {
         let batches: Vec<Arc<RecordBatch>> = self.batches_from(from).cloned().collect();
         for batch in batches.iter().filter(|batch| batch.producer.is_some() && batch.base_offset >= from) {
-            self.update_producer_state(batch, with_index);
+            self.update_producer_state(batch, updates_aborted_index);
         }
     }
 
@@ -340,9 +340,9 @@ impl Log {
                 self.chunks.remove(0);
                 continue;
             }
-            let drop = chunk.partition_point(|batch| batch.last_offset() < offset);
-            if drop > 0 {
-                Arc::make_mut(chunk).drain(..drop);
+            let below_start = chunk.partition_point(|batch| batch.last_offset() < offset);
+            if below_start > 0 {
+                Arc::make_mut(chunk).drain(..below_start);
             }
             break;
         }

@@ -43,7 +43,7 @@ struct Snapshot {
 pub struct CompletedTransaction {
     pub producer_id: i64,
     pub first_offset: Offset,
-    /// Of the marker.
+    /// The offset of the marker.
     pub last_offset: Offset,
     pub result: TransactionResult,
 }

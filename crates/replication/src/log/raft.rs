@@ -69,6 +69,7 @@ impl RaftBatch {
         self.base_offset + self.records.len() as i64
     }
 
+    /// Whether the batch holds only NoOp records.
     pub fn is_idle(&self) -> bool {
         self.records.iter().all(|record| matches!(**record, MetadataRecord::NoOp))
     }
@@ -124,14 +125,15 @@ impl RaftLog {
     }
 
     pub fn truncate_to(&mut self, offset: i64) {
-        let whole = std::mem::take(self);
-        whole
+        let old_log = std::mem::take(self);
+        old_log
             .batches
             .iter()
             .take_while(|batch| batch.end_offset() <= offset)
             .for_each(|kept| self.append(kept.clone()));
     }
 
+    /// The epoch and end offset that the log has after its first `batches` batches.
     fn end_of_first(&self, batches: usize) -> LogEnd {
         match batches.checked_sub(1).and_then(|last| self.batches.get(last)) {
             Some(last) => LogEnd { epoch: last.epoch, offset: last.end_offset() },

@@ -123,7 +123,7 @@ fn the_earliest_of_open_and_uncommitted_transactions_counts() {
 
 /// Source: ProducerStateManagerTest.testLastStableOffsetCompletedTxn.
 #[test]
-fn of_three_transactions_the_earliest_open_one_holds_whichever_ends_first() {
+fn the_first_unstable_offset_is_that_of_the_earliest_open_transaction() {
     let mut log = Log::starting_at(Offset(992_342));
     append_all(&mut log, [transactional(1, 0, 0, 25), transactional(2, 0, 0, 32), transactional(3, 0, 0, 15)]);
     for (producer, unstable) in [(1, Some(992_342 + 25)), (3, Some(992_342 + 25)), (2, None)] {
@@ -156,7 +156,7 @@ fn the_transaction_index_lists_aborted_transactions() {
     for (high_watermark, unstable) in [(30, Some(8)), (75, Some(36)), (90, None)] {
         assert_eq!(first_unstable(&mut log, high_watermark), unstable, "{high_watermark}");
     }
-    // What reaches into a range, and no more.
+    // Only the transactions that overlap a range are collected.
     let named = |from, until| log.aborted.collect(Offset(from), Offset(until)).len();
     assert_eq!([named(0, 8), named(0, 9), named(30, 75), named(75, 90)], [1, 2, 1, 0]);
 }
@@ -322,7 +322,7 @@ fn a_marker_needs_an_epoch_that_is_not_older_or_under_version_2_a_newer_one() {
     }
 }
 
-/// A snapshot holds the last batch of each producer. After a clean stop and after a crash, which leaves none that counts.
+/// A snapshot holds the last batch of each producer. Both a clean start and a recovery load from a snapshot.
 #[test]
 fn after_a_restart_only_the_last_batch_is_recognised() {
     for clean in [true, false] {
@@ -384,8 +384,8 @@ fn an_open_transaction_survives_a_restart() {
     }
 }
 
-/// A log of one-record batches, at these offsets corrupt, of which nothing is known to be flushed.
-fn with_garbage(records: i64, corrupt: &[i64]) -> Log {
+/// An unflushed log of one-record batches, in which those at the `corrupt` offsets are corrupt.
+fn log_with_corrupt_batches(records: i64, corrupt: &[i64]) -> Log {
     let mut log = Log::default();
     for offset in 0..records {
         append_as_follower(&mut log, RecordBatch { is_corrupt: corrupt.contains(&offset), ..plain(1) });
@@ -395,26 +395,26 @@ fn with_garbage(records: i64, corrupt: &[i64]) -> Log {
 
 /// A corrupt batch stands for random bytes after the last record.
 #[test]
-fn garbage_behind_the_last_record_is_cut_off_and_every_record_is_there() {
-    let mut log = with_garbage(101, &[100]);
+fn recovery_cuts_off_a_corrupt_tail_and_keeps_the_records_before_it() {
+    let mut log = log_with_corrupt_batches(101, &[100]);
     log.load(false, Offset::ZERO, NOTHING_EXPIRES);
     assert_eq!(log.log_end_offset(), Offset(100));
     assert!(log.batches().all(|batch| !batch.is_corrupt));
     assert_eq!(log.batches().map(|batch| batch.records.len()).sum::<usize>(), 100);
     // What is flushed is not looked through again.
-    let mut log = with_garbage(3, &[1]);
+    let mut log = log_with_corrupt_batches(3, &[1]);
     log.flush();
     log.load(false, Offset::ZERO, NOTHING_EXPIRES);
     assert_eq!(log.log_end_offset(), Offset(3));
     // Nor is anything after an orderly stop.
-    let mut log = with_garbage(3, &[1]);
+    let mut log = log_with_corrupt_batches(3, &[1]);
     log.load(true, Offset::ZERO, NOTHING_EXPIRES);
     assert_eq!(log.log_end_offset(), Offset(3));
 }
 
 #[test]
 fn a_log_truncated_below_its_checkpointed_start_restarts_there() {
-    let mut log = with_garbage(5, &[2]);
+    let mut log = log_with_corrupt_batches(5, &[2]);
     log.load(false, Offset(4), NOTHING_EXPIRES);
     assert_eq!((log.log_start_offset(), log.log_end_offset()), (Offset(4), Offset(4)));
     assert_eq!(log.batches().count(), 0);

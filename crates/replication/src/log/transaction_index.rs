@@ -11,7 +11,7 @@ use crate::base::offset::Offset;
 pub struct AbortedTxn {
     pub producer_id: i64,
     pub first_offset: Offset,
-    /// Of the marker.
+    /// The offset of the marker.
     pub last_offset: Offset,
     /// The last stable offset once this marker was written. No transaction that is aborted later starts below it.
     pub last_stable_offset: Offset,

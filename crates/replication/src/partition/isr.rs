@@ -171,7 +171,7 @@ impl Partition {
             .isr()
             .iter()
             .copied()
-            .filter(|&member| member != self.local && self.out_of_sync(leader, member, log_end_offset, context))
+            .filter(|&member| member != self.local && self.is_out_of_sync(leader, member, log_end_offset, context))
             .collect();
         if out_of_sync_replicas.is_empty() {
             return None;
@@ -184,7 +184,7 @@ impl Partition {
     }
 
     /// A member that is not even known as a replica counts as out of sync. Source: Partition.isFollowerOutOfSync.
-    fn out_of_sync(&self, leader: &Leader, member: BrokerId, end: Offset, context: &PartitionContext<'_>) -> bool {
+    fn is_out_of_sync(&self, leader: &Leader, member: BrokerId, end: Offset, context: &PartitionContext<'_>) -> bool {
         let lag_time_max = context.config.broker().replica_lag_time_max;
         leader.replica(member).is_none_or(|replica| !replica.is_caught_up(end, context.at, lag_time_max))
     }

@@ -34,9 +34,10 @@ impl Partition {
         let has_offset =
             |replica: &&Replica| replica.log_end_offset >= fetch_offset && replica.log_start_offset <= fetch_offset;
         let members = leader.remote_replicas.iter().filter(|r| leader.isr_state.isr().contains(&r.broker));
-        let best = members.filter(in_rack).filter(has_offset);
+        let candidates = members.filter(in_rack).filter(has_offset);
         // Highest log end offset wins; ties go to the latest catch-up time, then to the highest broker id.
-        best.max_by_key(|replica| (replica.log_end_offset, replica.last_caught_up, replica.broker))
+        candidates
+            .max_by_key(|replica| (replica.log_end_offset, replica.last_caught_up, replica.broker))
             .map(|best| best.broker)
     }
 }

@@ -66,11 +66,11 @@ impl Partition {
     /// Followers that stay assigned keep what is known of them. Source: Partition.updateAssignmentAndIsr.
     fn remote_replicas(&self, registration: &PartitionRegistration, known: &[Replica]) -> Vec<Replica> {
         let assigned: Set<BrokerId> = registration.replicas.iter().copied().filter(|&b| b != self.local).collect();
-        let of = |broker| match known.iter().find(|replica| replica.broker == broker) {
+        let known_or_new = |broker| match known.iter().find(|replica| replica.broker == broker) {
             Some(replica) => replica.clone(),
             None => Replica::new(broker),
         };
-        assigned.into_iter().map(of).collect()
+        assigned.into_iter().map(known_or_new).collect()
     }
 
     /// Returns whether the leader epoch is new, which restarts fetching; `None` if the metadata is stale.

@@ -42,7 +42,7 @@ impl Broker {
 /// Source: GroupCoordinatorService.groupMetadataTopicConfigs, TransactionStateManager.transactionTopicConfigs.
 fn internal_topic(kind: CoordinatorType, config: &BrokerConfig) -> CreatableTopic {
     let min_isr = config.transaction_log_min_isr.to_string();
-    let (replication_factor, own): (_, &[_]) = match kind {
+    let (replication_factor, extra_configs): (_, &[_]) = match kind {
         CoordinatorType::Group => (config.offsets_topic_replication_factor, &[("compression.type", "producer")]),
         CoordinatorType::Transaction => (
             config.transaction_log_replication_factor,
@@ -53,7 +53,7 @@ fn internal_topic(kind: CoordinatorType, config: &BrokerConfig) -> CreatableTopi
             ],
         ),
     };
-    let configs = [("cleanup.policy", "compact"), ("segment.bytes", "104857600")].iter().chain(own);
+    let configs = [("cleanup.policy", "compact"), ("segment.bytes", "104857600")].iter().chain(extra_configs);
     CreatableTopic {
         name: kind.topic().into(),
         placement: Placement::Automatic { partitions: kind.partition_count(config), replication_factor },

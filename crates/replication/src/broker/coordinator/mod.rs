@@ -33,7 +33,7 @@ const LOAD_TIME: Millis = Millis(5);
 pub struct Coordinators {
     /// The partitions of internal topics that this broker leads.
     pub led: Map<TopicPartition, LedPartition>,
-    /// The groups in those of `__consumer_offsets`.
+    /// The groups in each partition of `__consumer_offsets` that it leads.
     pub groups: Map<TopicPartition, Arc<GroupShard>>,
     /// Oldest first.
     pub writes: Map<WriteId, PendingWrite>,
@@ -76,6 +76,7 @@ impl Broker {
         Some(TopicPartition::new(*topic, kind.partition_for(key, context.config.broker())))
     }
 
+    /// Like `coordinators_mut`, but the first call also starts loading the partitions that this broker leads.
     fn active_coordinators(&mut self, context: &mut Context<'_>) -> &mut Coordinators {
         if self.coordinators.is_none() {
             self.update_coordinators(context);
@@ -90,24 +91,25 @@ impl Broker {
     /// Loads or unloads coordinators to match the partitions that this broker now leads.
     #[inline(never)]
     pub(super) fn update_coordinators(&mut self, context: &mut Context<'_>) {
-        let mut leads = Map::new();
+        let mut now_led = Map::new();
         for kind in CoordinatorType::ALL {
             let Some(&topic) = self.metadata.image.topic_ids.get(kind.topic()) else { continue };
             let hosted = self.partitions.range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX));
             for (id, replica) in hosted.filter(|(_, replica)| replica.as_leader().is_some()) {
-                leads.insert(*id, LedPartition { kind, epoch: replica.leader_epoch, is_loaded: false });
+                now_led.insert(*id, LedPartition { kind, epoch: replica.leader_epoch, is_loaded: false });
             }
         }
         for (id, led) in self.coordinators_mut().led.clone() {
             // Elected again: a group coordinator keeps its state, a transaction coordinator loads it anew.
-            if !leads.get(&id).is_some_and(|now| led.kind == CoordinatorType::Group || now.epoch == led.epoch) {
+            if !now_led.get(&id).is_some_and(|current| led.kind == CoordinatorType::Group || current.epoch == led.epoch)
+            {
                 self.fail_writes(context, id);
                 self.coordinators_mut().led.remove(&id);
                 context.out.cancel_timer(Timer::CoordinatorLoad(id));
                 self.unload_coordinator(context, led.kind, id);
             }
         }
-        for (id, led) in leads {
+        for (id, led) in now_led {
             if self.coordinators_mut().led.contains_key(&id) {
                 continue;
             }
@@ -163,6 +165,7 @@ impl Broker {
         }
     }
 
+    /// Passes the result of a write to the coordinator that made it.
     fn complete_write(
         &mut self,
         context: &mut Context<'_>,

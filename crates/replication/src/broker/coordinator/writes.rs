@@ -41,6 +41,7 @@ impl Broker {
         Ok(appended.required_offset)
     }
 
+    /// Waits for the high watermark to reach `required_offset`.
     /// `complete_write` gets the result, at the end of this step at the earliest.
     pub(in crate::broker) fn await_replication(
         &mut self,
@@ -57,7 +58,7 @@ impl Broker {
         id
     }
 
-    /// One at a time, because ending a write may begin another.
+    /// Ends the writes whose result is known. It takes one at a time, because ending a write may begin another.
     pub(super) fn end_replicated_writes(&mut self, context: &mut Context<'_>) {
         while let Some((id, error)) = self.first_decided_write() {
             self.end_write(context, id, error);
@@ -69,6 +70,7 @@ impl Broker {
         writes.find_map(|(id, write)| Some((*id, self.replication_result(write.partition, write.required_offset)?)))
     }
 
+    /// Ends all pending writes to a partition that this broker no longer leads.
     pub(super) fn fail_writes(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         for (id, write) in self.coordinators_mut().writes.clone() {
             if write.partition == partition {
@@ -77,6 +79,7 @@ impl Broker {
         }
     }
 
+    /// Stops waiting for a write, and reports `error` (`ErrorCode::None` for success) to its coordinator.
     pub(super) fn end_write(&mut self, context: &mut Context<'_>, id: WriteId, error: ErrorCode) {
         let coordinators = self.coordinators_mut();
         let Some(write) = coordinators.writes.remove(&id) else { return };

@@ -62,6 +62,8 @@ pub(super) fn sync_error(error: ErrorCode) -> Response {
 }
 
 impl ClassicGroup {
+    /// Handles JoinGroup. A new member first gets an id and must ask again; its request is then parked until the join
+    /// phase ends.
     pub(super) fn join(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -95,7 +97,7 @@ impl ClassicGroup {
                 // A member that only missed its answer gets it again. One that held partitions reports other metadata
                 // than it joined with, so in a stable group that means a rebalance.
                 if self.state == GroupState::CompletingRebalance && !is_changed {
-                    context.reply(from, self.joined(id));
+                    context.reply(from, self.join_response(id));
                     return Ok(());
                 }
                 context.report_rebalance(RebalanceCause::Rejoined, Some(id));
@@ -107,7 +109,8 @@ impl ClassicGroup {
         Ok(())
     }
 
-    fn joined(&self, id: MemberId) -> Response {
+    /// Only the group's leader gets the list of members, because it computes the assignment.
+    fn join_response(&self, id: MemberId) -> Response {
         let members = self.members.iter().filter(|_| self.leader == Some(id));
         Response::JoinGroup(Box::new(JoinGroupResponse {
             error: ErrorCode::None,
@@ -121,6 +124,7 @@ impl ClassicGroup {
         self.members.values().map(|member| member.subscription.rebalance_timeout).max().unwrap_or(Millis(0))
     }
 
+    /// Starts the join phase, unless it is under way.
     pub(super) fn prepare_rebalance(&mut self, context: &mut GroupContext<'_>) {
         match self.state {
             GroupState::PreparingRebalance => return,
@@ -136,6 +140,7 @@ impl ClassicGroup {
         self.state = GroupState::PreparingRebalance;
     }
 
+    /// Starts or extends the initial delay. `remaining` is what is left of the rebalance timeout.
     fn delay_join(&mut self, context: &mut GroupContext<'_>, remaining: Millis) {
         let delay = context.config.broker().group_initial_rebalance_delay;
         context.schedule(Deadline::Join, if self.initial_delay.is_some() { delay.min(remaining) } else { delay });
@@ -150,6 +155,7 @@ impl ClassicGroup {
         }
     }
 
+    /// Ends the join phase: removes the members that did not rejoin, and starts the next generation.
     fn complete_join(&mut self, context: &mut GroupContext<'_>) {
         context.cancel(Deadline::Join);
         self.initial_delay = None;
@@ -164,9 +170,10 @@ impl ClassicGroup {
         self.state = GroupState::CompletingRebalance;
         self.unsynced = self.members.keys().copied().collect();
         context.schedule(Deadline::Sync, self.rebalance_timeout());
-        self.answer_parked(context, Self::joined);
+        self.answer_parked(context, Self::join_response);
     }
 
+    /// Handles SyncGroup. Members are parked until the assignment that the leader sends is replicated.
     pub(super) fn sync(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -176,7 +183,7 @@ impl ClassicGroup {
         let id = request.from.member;
         self.validate(Some(id), request.from.generation)?;
         match self.state {
-            GroupState::Stable => context.reply(from, self.synced(id)),
+            GroupState::Stable => context.reply(from, self.sync_response(id)),
             GroupState::CompletingRebalance => {
                 self.parked.insert(id, from);
                 if self.leader == Some(id) {
@@ -193,13 +200,14 @@ impl ClassicGroup {
         Ok(())
     }
 
-    fn synced(&self, id: MemberId) -> Response {
+    fn sync_response(&self, id: MemberId) -> Response {
         Response::SyncGroup(SyncGroupResponse {
             error: ErrorCode::None,
             assignment: self.members[&id].assignment.clone(),
         })
     }
 
+    /// A copy of the members with these assignments. A member that is not listed gets an empty one.
     fn members_with(&self, assignments: &Map<MemberId, Assignment>) -> Map<MemberId, ClassicMember> {
         let mut members = self.members.clone();
         for (id, member) in &mut members {
@@ -208,6 +216,7 @@ impl ClassicGroup {
         members
     }
 
+    /// Adds a record of the whole group, with these assignments, to the operation's batch.
     fn write(&self, context: &mut GroupContext<'_>, assignments: &Map<MemberId, Assignment>) {
         let metadata = ClassicMetadata {
             generation: self.generation,
@@ -235,7 +244,7 @@ impl ClassicGroup {
         }
         self.members = self.members_with(assignments);
         self.state = GroupState::Stable;
-        self.answer_parked(context, Self::synced);
+        self.answer_parked(context, Self::sync_response);
     }
 
     fn answer_parked(&mut self, context: &mut GroupContext<'_>, response: impl Fn(&Self, MemberId) -> Response) {
@@ -272,6 +281,7 @@ impl ClassicGroup {
         if generation == self.generation { Ok(id) } else { Err(ErrorCode::IllegalGeneration) }
     }
 
+    /// Removes a member and starts a rebalance, or withdraws an id that was handed out but not yet used.
     pub(super) fn leave(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
         if self.members.contains_key(&id) {
             self.remove(context, id, cause);
@@ -283,6 +293,7 @@ impl ClassicGroup {
         ErrorCode::None
     }
 
+    /// Removes a member without starting a rebalance.
     fn remove(&mut self, context: &mut GroupContext<'_>, id: MemberId, cause: RebalanceCause) {
         self.members.remove(&id);
         self.parked.remove(&id);

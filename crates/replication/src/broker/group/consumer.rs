@@ -70,6 +70,7 @@ impl ConsumerGroup {
         }
     }
 
+    /// Updates the group in memory from one record.
     pub(super) fn apply(&mut self, entry: &GroupEntry) {
         match entry.clone() {
             GroupEntry::Member(id, Some(metadata)) => {
@@ -96,6 +97,7 @@ impl ConsumerGroup {
         }
     }
 
+    /// Applies a record in memory, and adds it to the operation's batch.
     pub(super) fn write(&mut self, context: &mut GroupContext<'_>, entry: GroupEntry) {
         self.apply(&entry);
         context.entries.push(entry);
@@ -126,6 +128,7 @@ impl ConsumerGroup {
             return Ok(());
         }
         let current = &self.members.get(&request.member).ok_or(ErrorCode::UnknownMemberId)?.current;
+        // The previous epoch is accepted too, since the response with the current one may have been lost.
         let missed_an_answer =
             epoch == current.previous_epoch && request.owned.iter().all(|owned| current.assigned.contains_key(owned));
         if epoch == current.epoch || missed_an_answer { Ok(()) } else { Err(ErrorCode::FencedMemberEpoch) }
@@ -162,6 +165,7 @@ impl ConsumerGroup {
         }
     }
 
+    /// The current layout of every existing topic that some member subscribes to.
     pub(super) fn subscribed_topics(&self, image: &MetadataImage) -> SubscribedTopics {
         let names: Topics =
             self.members.values().flat_map(|member| &member.metadata.subscription.topics).cloned().collect();
@@ -186,6 +190,7 @@ impl ConsumerGroup {
         context.report_rebalance(cause, member);
     }
 
+    /// Computes new targets if the group epoch has risen, but at most once per assignment interval.
     fn maybe_update_targets(&mut self, context: &mut GroupContext<'_>) {
         let interval = context.config.broker().consumer_assignment_interval;
         if self.assignment_epoch >= self.epoch || self.assigned_at.is_some_and(|last| context.at < last + interval) {
@@ -204,6 +209,8 @@ impl ConsumerGroup {
         self.write(context, GroupEntry::TargetEpoch(Some((self.epoch, context.at))));
     }
 
+    /// Moves a member towards its target: first it must revoke what it loses, then it gets the partitions that are
+    /// free. `owned` is what the member reports that it still has.
     fn reconcile(&mut self, context: &mut GroupContext<'_>, id: MemberId, owned: &Assignment) {
         let Member { current, target, metadata } = &self.members[&id];
         if current.revoking.keys().any(|partition| owned.contains(partition)) {
@@ -260,16 +267,17 @@ impl ConsumerGroup {
         }
     }
 
-    /// An older epoch will do for partitions that the member has held since. Source: ConsumerGroup.validateOffsetCommit; KIP-1251.
+    /// Accepts the member's current epoch, or an older one if it has held all committed partitions since that epoch.
+    /// Source: ConsumerGroup.validateOffsetCommit; KIP-1251.
     pub(super) fn validate_commit(&self, request: &OffsetCommitRequest) -> Result<(), ErrorCode> {
         let Member { current, metadata, .. } =
             request.member.and_then(|id| self.members.get(&id)).ok_or(ErrorCode::UnknownMemberId)?;
         let epoch = request.generation;
-        let held_them = request
+        let has_held_all = request
             .offsets
             .iter()
             .all(|(partition, _)| current.held_since(partition).is_some_and(|since| since <= epoch));
-        if epoch == current.epoch || (epoch < current.epoch && held_them) {
+        if epoch == current.epoch || (epoch < current.epoch && has_held_all) {
             Ok(())
         } else if metadata.classic_session_timeout.is_some() {
             Err(ErrorCode::IllegalGeneration)

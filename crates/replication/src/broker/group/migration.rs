@@ -24,12 +24,12 @@ use crate::log::group_record::{ClassicMember, ClassicMetadata, CurrentAssignment
 use crate::message::Response;
 use crate::message::group::{JoinGroupRequest, JoinGroupResponse, MemberRequest, SyncGroupResponse};
 
-fn allows(context: &GroupContext<'_>, direction: MigrationPolicy) -> bool {
+fn policy_allows(context: &GroupContext<'_>, direction: MigrationPolicy) -> bool {
     [direction, MigrationPolicy::Bidirectional].contains(&context.config.broker().consumer_migration_policy)
 }
 
 impl Group {
-    /// Deletes the group but for its offsets.
+    /// Writes tombstones for the old membership, cancels its deadlines and installs `new`. The offsets are kept.
     pub(super) fn replace_membership(&mut self, context: &mut GroupContext<'_>, new: Membership) {
         if std::mem::take(&mut context.exists) {
             context.entries.extend(self.membership.tombstones());
@@ -41,7 +41,7 @@ impl Group {
     /// Makes it a group of the consumer protocol, unless it is one.
     pub(super) fn upgrade(&mut self, context: &mut GroupContext<'_>) -> Result<(), ErrorCode> {
         let Membership::Classic(classic) = &mut self.membership else { return Ok(()) };
-        if !classic.members.is_empty() && !allows(context, MigrationPolicy::Upgrade) {
+        if !classic.members.is_empty() && !policy_allows(context, MigrationPolicy::Upgrade) {
             return Err(ErrorCode::GroupIdNotFound);
         }
         classic.fail_parked(context, ErrorCode::RebalanceInProgress);
@@ -66,7 +66,10 @@ impl Group {
             let (subscription, assignment) = (metadata.subscription.clone(), target.clone().unwrap_or_default());
             members.insert(*id, ClassicMember { subscription, session_timeout, assignment });
         }
-        if members.is_empty() || members.len() == group.members.len() || !allows(context, MigrationPolicy::Downgrade) {
+        if members.is_empty()
+            || members.len() == group.members.len()
+            || !policy_allows(context, MigrationPolicy::Downgrade)
+        {
             return false;
         }
         let leader = members.keys().next().copied();
@@ -113,6 +116,7 @@ impl ConsumerGroup {
         group
     }
 
+    /// Handles JoinGroup from a classic member. It does not wait for the other members.
     pub(super) fn classic_join(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -170,6 +174,7 @@ impl ConsumerGroup {
         Ok(if must_rejoin { demand_rejoin(context, id, member) } else { ErrorCode::None })
     }
 
+    /// The sender of a request, if it is a classic member and names its current epoch.
     fn classic_member(&self, request: &MemberRequest) -> Result<&Member, ErrorCode> {
         match self.members.get(&request.member).filter(|member| member.metadata.classic_session_timeout.is_some()) {
             None => Err(ErrorCode::UnknownMemberId),
@@ -185,6 +190,7 @@ fn renew_session(context: &mut GroupContext<'_>, id: MemberId, member: &Member) 
     }
 }
 
+/// Starts the deadline for rejoining, unless it is running, and returns the error that makes the member rejoin.
 fn demand_rejoin(context: &mut GroupContext<'_>, id: MemberId, member: &Member) -> ErrorCode {
     if !context.deadlines.contains_key(&Deadline::Revocation(id)) {
         context.schedule(Deadline::Revocation(id), member.metadata.subscription.rebalance_timeout);

@@ -54,6 +54,7 @@ pub struct GroupShard {
     waiting: Map<WriteId, PendingOperation>,
 }
 
+/// An operation that waits for the high watermark.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct PendingOperation {
     group: Arc<str>,
@@ -110,6 +111,9 @@ impl Broker {
         Arc::make_mut(self.coordinators_mut().groups.entry(id).or_default())
     }
 
+    /// Runs `operation` on a group of partition `id` of `__consumer_offsets`, resets the deadline timer, and appends
+    /// the records that it produced. A deferred action runs once they are replicated. `producer` is set for a
+    /// transactional commit.
     fn operate_on_group(
         &mut self,
         context: &mut Context<'_>,
@@ -151,7 +155,7 @@ impl Broker {
         let Some(deferred) = deferred else { return };
         let waiting = PendingOperation { group: name.clone(), deferred, commit: None };
         match written {
-            Ok(commit) => self.defer(context, id, PendingOperation { commit, ..waiting }),
+            Ok(commit) => self.finish_when_replicated(context, id, PendingOperation { commit, ..waiting }),
             Err(error) => self.finish_group_operation(context, id, waiting, error),
         }
     }
@@ -181,7 +185,7 @@ impl Broker {
         Ok((!partitions.is_empty()).then_some(WrittenCommit { log: id, base_offset, leader_epoch, partitions }))
     }
 
-    fn defer(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: PendingOperation) {
+    fn finish_when_replicated(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: PendingOperation) {
         let shard = self.shard_mut(id);
         let end = shard.latest.end;
         let is_commit = matches!(waiting.deferred, Deferred::Reply(_, Response::OffsetCommit(_)));
@@ -204,6 +208,7 @@ impl Broker {
         }
     }
 
+    /// Carries out an operation's deferred action, now that its write has succeeded or failed.
     fn finish_group_operation(
         &mut self,
         context: &mut Context<'_>,
@@ -249,6 +254,7 @@ impl Broker {
         if shard.committed.end >= replica.high_watermark {
             return;
         }
+        // Advance the committed state, and report each offset that this changes.
         let store = &mut Arc::make_mut(shard).committed;
         let before = Map::from_iter(store.groups.iter().map(|(name, group)| (name.clone(), group.offsets.clone())));
         store.replay(log, replica.high_watermark, Replay::All);

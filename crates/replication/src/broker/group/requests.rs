@@ -48,7 +48,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
 }
 
 /// The id of the topic for which an offset is committed, or why that partition is refused.
-fn topic_id_for(
+fn check_topic_id(
     image: &MetadataImage,
     name: &NamedPartition,
     committed: &CommittedOffset,
@@ -62,6 +62,7 @@ fn topic_id_for(
 }
 
 impl Group {
+    /// Applies a request to the group. The caller answers an `Err` at once.
     pub(super) fn handle(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -127,6 +128,7 @@ impl Group {
         self.membership.state() == GroupState::Empty
     }
 
+    /// The group, if it uses the classic protocol.
     pub(super) fn classic(&mut self) -> Result<&mut ClassicGroup, ErrorCode> {
         match &mut self.membership {
             Membership::Classic(group) => Ok(group),
@@ -188,7 +190,7 @@ impl Group {
     ) -> Result<OffsetCommitResponse, ErrorCode> {
         let (mut accepted, mut error) = (Vec::new(), ErrorCode::None);
         for (name, committed) in &request.offsets {
-            match topic_id_for(context.image, name, committed) {
+            match check_topic_id(context.image, name, committed) {
                 Ok(id) => accepted.push((
                     name.clone(),
                     CommittedOffset { topic_id: (!is_transactional).then_some(id), ..*committed },
@@ -200,6 +202,8 @@ impl Group {
             return Err(error);
         }
         let request = &OffsetCommitRequest { offsets: accepted, group: request.group.clone(), ..*request };
+        // A commit without a generation comes from outside the group, such as from a tool. It creates the group if
+        // needed.
         let needs_no_member = self.is_empty() || (is_transactional && request.member.is_none());
         match &self.membership {
             _ if request.generation == NO_GENERATION && needs_no_member => context.exists = true,
@@ -221,6 +225,7 @@ impl Group {
         Ok(OffsetCommitResponse { error })
     }
 
+    /// Handles OffsetFetch. It is refused while an open transaction has an offset for one of the partitions.
     fn fetch_offsets(&self, image: &MetadataImage, request: &OffsetFetchRequest) -> Response {
         let partitions = &request.partitions;
         if self.pending.values().any(|pending| partitions.iter().any(|name| pending.contains_key(name))) {
@@ -229,17 +234,17 @@ impl Group {
         let offsets = partitions.iter().map(|name| {
             // Source: OffsetMetadataManager.isMismatchedTopicId.
             let asked = image.topic_ids.get(&name.topic).filter(|_| request.by_topic_id);
-            let matches = |committed: &CommittedOffset| {
+            let is_same_topic = |committed: &CommittedOffset| {
                 committed.topic_id.zip(asked).is_none_or(|(stored, asked)| stored == *asked)
             };
-            (name.clone(), self.offsets.get(name).map(|stored| stored.committed).filter(matches))
+            (name.clone(), self.offsets.get(name).map(|stored| stored.committed).filter(is_same_topic))
         });
         Response::OffsetFetch(OffsetFetchResponse { error: ErrorCode::None, offsets: offsets.collect() })
     }
 
-    pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, of_topic: impl Fn(&str) -> bool) {
+    pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, is_deleted_topic: impl Fn(&str) -> bool) {
         let names = self.pending.values().chain([&self.offsets]).flat_map(|offsets| offsets.keys());
-        let names: Assignment = names.filter(|name| of_topic(&name.topic)).cloned().collect();
+        let names: Assignment = names.filter(|name| is_deleted_topic(&name.topic)).cloned().collect();
         context.entries.extend(names.into_iter().map(|name| GroupEntry::Offset(name, None)));
     }
 }

@@ -31,14 +31,14 @@ pub struct Group {
     pub pending: Map<i64, Map<NamedPartition, StoredOffset>>,
     /// In memory only: a new coordinator starts them at their full length.
     pub deadlines: Map<Deadline, SimTime>,
-    /// Kept only to explain it.
+    /// No rule reads it; it tells the user why the group rebalanced.
     pub last_rebalance: Option<Rebalance>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct StoredOffset {
     pub committed: CommittedOffset,
-    /// Of its record in `__consumer_offsets`.
+    /// The offset of its record in `__consumer_offsets`.
     pub record: Offset,
 }
 
@@ -78,6 +78,7 @@ impl Membership {
         })
     }
 
+    /// The records that delete this membership from the log.
     pub(super) fn tombstones(&self) -> Vec<GroupEntry> {
         match self {
             Membership::Classic(_) => vec![GroupEntry::Classic(None)],
@@ -110,14 +111,15 @@ impl GroupStore {
         store
     }
 
-    pub(super) fn replay(&mut self, log: &Log, until: Offset, what: Replay) {
+    /// Applies the batches from `self.end` up to `until`.
+    pub(super) fn replay(&mut self, log: &Log, until: Offset, scope: Replay) {
         for batch in log.batches_from(self.end).take_while(|batch| batch.next_offset() <= until) {
             let producer = batch.producer.map(|producer| producer.id);
             if let (Some(producer), Some(marker)) = (producer, batch.control) {
                 self.groups.values_mut().for_each(|group| group.end_transaction(producer, marker.result));
             }
             for (record, offset) in batch.group_records().iter().zip(batch.base_offset.0..) {
-                if what == Replay::All || matches!(record.entry, GroupEntry::Offset(..)) {
+                if scope == Replay::All || matches!(record.entry, GroupEntry::Offset(..)) {
                     self.apply(record, Offset(offset), producer);
                 }
             }
@@ -125,6 +127,7 @@ impl GroupStore {
         }
     }
 
+    /// Applies the record at offset `record`. `producer` is set if it is part of a transaction.
     fn apply(&mut self, GroupRecord { group: name, entry }: &GroupRecord, record: Offset, producer: Option<i64>) {
         if let GroupEntry::Offset(partition, None) = entry {
             if let Some(group) = self.groups.get_mut(name) {
@@ -159,7 +162,8 @@ impl GroupStore {
 }
 
 impl Group {
-    /// The later record wins, wherever the marker stands: a plain commit made during the transaction is kept.
+    /// Commits or drops a producer's pending offsets. The offset with the later record wins, so a non-transactional
+    /// commit made after the transaction's own is kept.
     fn end_transaction(&mut self, producer: i64, result: TransactionResult) {
         let committed = self.pending.remove(&producer).filter(|_| result == TransactionResult::Commit);
         for (partition, stored) in committed.into_iter().flatten() {

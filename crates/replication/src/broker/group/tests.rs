@@ -1,4 +1,4 @@
-//! Who may commit. Source: OffsetMetadataManagerTest.
+//! Tests of which offset commits a group accepts. Source: OffsetMetadataManagerTest.
 
 use std::sync::Arc;
 
@@ -40,7 +40,7 @@ fn request(member: Option<MemberId>, generation: i32) -> OffsetCommitRequest {
     OffsetCommitRequest { group: "foo".into(), member, generation, offsets: Vec::new() }
 }
 
-/// If it is accepted: whether the group exists afterwards.
+/// Sends an OffsetCommit. Returns its error, or whether the group exists afterwards.
 fn commit(membership: Option<Membership>, member: Option<MemberId>, generation: i32) -> Result<bool, ErrorCode> {
     let mut context = GroupContext {
         name: &"foo".into(),

@@ -21,8 +21,9 @@ pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) ->
     for (subscribed, target) in &mut members {
         target.retain(|partition| subscribed.contains(&partition.topic) && all.contains(partition));
     }
-    let free =
-        Vec::from_iter(all.iter().filter(|one| !members.iter().any(|(_, target)| target.contains(*one))).cloned());
+    let free = Vec::from_iter(
+        all.iter().filter(|partition| !members.iter().any(|(_, target)| target.contains(*partition))).cloned(),
+    );
     if members.iter().all(|(subscribed, _)| *subscribed == members[0].0) {
         fill_quotas(&mut members, free, all.len());
     } else {
@@ -31,17 +32,19 @@ pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) ->
     members.into_iter().map(|(_, target)| target).collect()
 }
 
+/// For equal subscriptions: gives each member an equal share of the `partitions`. A member keeps what fits into its
+/// share, and gets the rest from the `free` (unassigned) ones.
 fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partitions: usize) {
     let count = members.len();
-    let (least, mut extras) = (partitions / count, partitions % count);
+    let (min_quota, mut extras) = (partitions / count, partitions % count);
     let mut quotas = Vec::new();
     for (index, (_, target)) in members.iter_mut().enumerate() {
         // An extra partition stays with a member that has it; the remaining ones go to the last members.
-        let extra = usize::from(extras > 0 && (target.len() > least || count - index <= extras));
+        let extra = usize::from(extras > 0 && (target.len() > min_quota || count - index <= extras));
         extras -= extra;
-        quotas.push(least + extra);
+        quotas.push(min_quota + extra);
         let mut held = std::mem::take(target).into_iter();
-        target.extend(held.by_ref().take(least + extra));
+        target.extend(held.by_ref().take(min_quota + extra));
         free.extend(held);
     }
     let mut free = free.into_iter();
@@ -50,6 +53,8 @@ fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partit
     }
 }
 
+/// For unequal subscriptions: gives each `free` partition to its least loaded subscriber, then moves partitions one at
+/// a time for as long as a subscriber has at least two fewer than the owner.
 fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
     loop {
         for partition in free.drain(..) {
@@ -69,6 +74,7 @@ fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
     }
 }
 
+/// The index of the member with the fewest partitions among those that subscribe to this partition's topic.
 fn least_loaded(members: &[Member<'_>], partition: &NamedPartition) -> Option<usize> {
     (0..members.len()).filter(|n| members[*n].0.contains(&partition.topic)).min_by_key(|n| members[*n].1.len())
 }
@@ -82,10 +88,10 @@ mod tests {
     /// Topics are letters, and `a0` is a partition. Each member is its subscription and what it has.
     fn check(sizes: &[(&str, i32)], members: &[(&str, &str)], expected: &[&str]) {
         let partitions = |text: &str| {
-            Assignment::from_iter(
-                text.split_whitespace()
-                    .map(|one| NamedPartition { topic: one[..1].into(), partition: one[1..].parse().unwrap() }),
-            )
+            Assignment::from_iter(text.split_whitespace().map(|partition| NamedPartition {
+                topic: partition[..1].into(),
+                partition: partition[1..].parse().unwrap(),
+            }))
         };
         let topics =
             Vec::from_iter(members.iter().map(|(topics, _)| Topics::from_iter(topics.split(' ').map(Into::into))));

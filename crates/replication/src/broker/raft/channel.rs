@@ -1,4 +1,4 @@
-//! A broker's requests for whichever controller is active.
+//! Queues a broker's requests and sends them to whichever controller is active.
 //!
 //! Each purpose has a queue with one request in flight. After `NOT_CONTROLLER` or a lost connection the same request is sent again,
 //! to whoever leads by then. A forwarded request is tried for a minute.
@@ -25,7 +25,7 @@ const RETRY_TIMEOUT: Millis = Millis(60_000);
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ControllerChannel {
     broker: BrokerId,
-    /// As this broker's raft client knows it.
+    /// The active controller, as this broker's raft client knows it.
     pub leader: Option<ControllerId>,
     /// The controller that the forwarding queue last used. It is updated only when there is a request to send.
     pub forwards_to: Option<ControllerId>,
@@ -43,6 +43,7 @@ struct Queued {
     in_flight_on: Option<Connection>,
     /// When the attempt in flight times out, or the next may begin.
     due: SimTime,
+    /// It has had `NOT_CONTROLLER` before. Only the first refusal is reported.
     was_refused: bool,
 }
 
@@ -91,11 +92,11 @@ impl ControllerChannel {
 
     /// Returns whether the input is fully handled, so that the rest of the broker can ignore it.
     pub(super) fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> bool {
-        let place_of = |correlation| self.queue.iter().position(|queued| queued.correlation == correlation);
+        let index_of = |correlation| self.queue.iter().position(|queued| queued.correlation == correlation);
         let is_consumed = match input {
             Input::Message(Envelope { body: Body::Response(response), connection, correlation }) => {
-                let Some(place) = place_of(*correlation) else { return false };
-                self.handle_response(place, *connection, response, context)
+                let Some(index) = index_of(*correlation) else { return false };
+                self.handle_response(index, *connection, response, context)
             }
             Input::Disconnected(lost) if lost.to.controller().is_some() => {
                 let failed = self.queue.iter_mut().filter(|queued| queued.in_flight_on == Some(lost));
@@ -104,8 +105,8 @@ impl ControllerChannel {
             }
             // The part of the broker that made the request gives it up.
             Input::Timer(Timer::RequestTimeout(correlation)) => {
-                let Some(place) = place_of(correlation) else { return false };
-                if let Some(connection) = self.queue.remove(place).in_flight_on {
+                let Some(index) = index_of(correlation) else { return false };
+                if let Some(connection) = self.queue.remove(index).in_flight_on {
                     context.out.disconnect(connection);
                 }
                 false
@@ -117,43 +118,47 @@ impl ControllerChannel {
         is_consumed
     }
 
+    /// Handles the response to the queued request at `index`. Returns false if the broker made that request for itself
+    /// and has to handle the response.
     fn handle_response(
         &mut self,
-        place: usize,
+        index: usize,
         connection: Connection,
         response: &Response,
         context: &mut Context<'_>,
     ) -> bool {
         if response.errors().iter().any(|(error, _)| *error == ErrorCode::NotController) {
-            self.queue[place].retry_later(context.at);
-            if !std::mem::replace(&mut self.queue[place].was_refused, true) {
+            self.queue[index].retry_later(context.at);
+            if !std::mem::replace(&mut self.queue[index].was_refused, true) {
                 context
                     .out
                     .explain(Why::Raft(RaftEvent::NotController { controller: connection.to, asker: connection.from }));
             }
             return true;
         }
-        let Some((client, correlation)) = self.queue.remove(place).client else { return false };
+        let Some((client, correlation)) = self.queue.remove(index).client else { return false };
         context.out.reply(client, correlation, response.clone());
         true
     }
 
+    /// Drops expired requests, and looks at the first of each purpose: if it is due, sends it or times its attempt out.
+    /// Then sets the timer for the next one that is due.
     fn poll(&mut self, context: &mut Context<'_>) {
         let now = context.at;
         if self.forwards_to.is_none() || self.queue.iter().any(|queued| queued.purpose == Purpose::Forwarding) {
             self.forwards_to = self.leader;
         }
         self.queue.retain(|queued| queued.in_flight_on.is_some() || now < queued.deadline);
-        let mut served = Vec::new();
+        let mut seen_purposes = Vec::new();
         for queued in &mut self.queue {
-            if served.contains(&queued.purpose) {
+            if seen_purposes.contains(&queued.purpose) {
                 continue;
             }
-            served.push(queued.purpose);
+            seen_purposes.push(queued.purpose);
             match (queued.in_flight_on, self.leader) {
                 _ if now < queued.due => {}
-                (Some(silent), _) => {
-                    context.out.disconnect(silent);
+                (Some(timed_out), _) => {
+                    context.out.disconnect(timed_out);
                     queued.retry_later(now);
                 }
                 (None, Some(leader)) => {

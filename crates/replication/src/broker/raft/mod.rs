@@ -32,6 +32,7 @@ pub struct Observer {
 }
 
 impl Broker {
+    /// Starts following the quorum's metadata log.
     #[inline(never)]
     pub(super) fn observe_quorum(&mut self, context: &mut Context<'_>) {
         let raft =
@@ -81,6 +82,7 @@ impl Broker {
         true
     }
 
+    /// Notes the quorum's leader, and applies newly committed metadata records.
     fn apply_committed_records(
         &mut self,
         context: &mut Context<'_>,
@@ -104,6 +106,7 @@ impl Broker {
         }
     }
 
+    /// On a combined node, the broker reads the metadata from the controller in its own process.
     fn fetch_from_own_controller(&mut self, context: &mut Context<'_>) {
         let fetch = MetadataFetchRequest {
             broker: self.id,

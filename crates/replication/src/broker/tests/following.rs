@@ -156,14 +156,14 @@ fn follow_to_the_end(harness: &mut BrokerHarness, leader: &Log, high_watermark: 
         let end = last_epoch.map(|epoch| {
             leader.epochs.end_offset_for(LeaderEpoch(epoch), leader.log_end_offset()).expect("a known epoch")
         });
-        let apart = end.filter(|end| Some(end.epoch.0) < last_epoch || end.end_offset.0 < offset);
-        if offset == leader.log_end_offset().0 && apart.is_none() {
+        let divergence = end.filter(|end| Some(end.epoch.0) < last_epoch || end.end_offset.0 < offset);
+        if offset == leader.log_end_offset().0 && divergence.is_none() {
             harness.answer_fetch(2, answer(high_watermark, Vec::new()));
             return rounds;
         }
         harness.answer_fetch(
             2,
-            match apart {
+            match divergence {
                 Some(end) => diverging(end.epoch.0, end.end_offset.0, high_watermark),
                 None => answer(high_watermark, leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true).0),
             },
@@ -304,7 +304,7 @@ fn truncation_touches_the_high_watermark_only_if_it_would_lie_behind_the_end() {
 fn an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_before() {
     let mut harness = following(6, log(&[(1, 0), (2, 119), (4, 129), (5, 149)], 200));
     let mut targets = Vec::new();
-    // As the test has it, the local log knows epoch 4 at first, and no epoch 3.
+    // The local log has epoch 4, but no epoch 3.
     for (epoch, end) in [(4, 140), (3, 130)] {
         harness.answer_fetch(2, diverging(epoch, end, 0));
         targets.push(harness.log_end_offset());

@@ -19,7 +19,7 @@ fn leader_alone_in_isr() -> BrokerHarness {
     harness
 }
 
-/// As `alone`, with the expansion by 2 pending.
+/// As `leader_alone_in_isr`, with a pending proposal to add broker 2.
 fn expanding() -> BrokerHarness {
     let mut harness = leader_alone_in_isr();
     harness.fetch(follower(2, 10));
@@ -27,7 +27,7 @@ fn expanding() -> BrokerHarness {
     harness
 }
 
-/// ISR {1,2}, LEO 10, HW 0, with the shrink by 2 pending.
+/// ISR {1,2}, LEO 10, HW 0, with a pending proposal to remove broker 2.
 fn shrinking() -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
@@ -239,6 +239,7 @@ fn partitions_in_flight(harness: &BrokerHarness) -> Vec<i32> {
     request.partitions.iter().map(|proposal| proposal.partition.partition).collect()
 }
 
+/// Answers the AlterPartition request for this one partition, with a refusal.
 fn answer_only(harness: &mut BrokerHarness, partition: i32) {
     let response = Response::AlterPartition(AlterPartitionResponse {
         error: ErrorCode::None,

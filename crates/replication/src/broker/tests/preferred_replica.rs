@@ -33,7 +33,7 @@ fn redirect_for(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Opt
     (answer.preferred_read_replica.map(|broker| broker.0), answer.records.len())
 }
 
-/// Leader 1 in rack a with LEO 4, 2 in a at 2, 3 in b at 3, 4 in b at 4; all in the ISR but those left out.
+/// A leader with four records. Follower 2 is in rack a at offset 2; followers 3 and 4 are in rack b at offsets 3 and 4.
 fn leader_with_racks(isr: &[i32], settings: &[(&str, &str)]) -> BrokerHarness {
     let mut harness = BrokerHarness::new(settings);
     harness.metadata(vec![in_rack(2, "a"), in_rack(3, "b"), in_rack(4, "b")]);
@@ -45,12 +45,12 @@ fn leader_with_racks(isr: &[i32], settings: &[(&str, &str)]) -> BrokerHarness {
     harness
 }
 
-const AWARE: &[(&str, &str)] =
+const RACK_AWARE_SETTINGS: &[(&str, &str)] =
     &[("broker.rack", "a"), ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")];
 
 #[test]
 fn a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
-    let mut harness = leader_with_racks(&[1, 2, 3, 4], AWARE);
+    let mut harness = leader_with_racks(&[1, 2, 3, 4], RACK_AWARE_SETTINGS);
     assert_eq!(redirect_for(&mut harness, "b", 1), (Some(4), 0));
     assert_eq!(redirect_for(&mut harness, "c", 1), (None, 1));
     assert_eq!(redirect_for(&mut harness, "a", 1), (None, 1));
@@ -58,13 +58,13 @@ fn a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
 
 #[test]
 fn only_members_of_the_isr_are_candidates() {
-    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3], AWARE), "b", 1), (Some(3), 0));
-    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2], AWARE), "b", 1), (None, 1));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3], RACK_AWARE_SETTINGS), "b", 1), (Some(3), 0));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2], RACK_AWARE_SETTINGS), "b", 1), (None, 1));
 }
 
 #[test]
 fn a_redirect_is_answered_without_parking() {
-    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], AWARE), "b", 1 << 30), (Some(4), 0));
+    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], RACK_AWARE_SETTINGS), "b", 1 << 30), (Some(4), 0));
 }
 
 #[test]

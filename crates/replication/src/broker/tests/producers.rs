@@ -202,7 +202,7 @@ fn a_block_that_does_not_come_is_asked_for_again_when_a_producer_wants_an_id() {
     harness.run(30_000);
     assert!(!harness.timers.contains_key(&Timer::RequestTimeout(correlation)));
     blocks_requested(&mut harness);
-    // Half of the back-off of 50 ms, then all of it.
+    // The back-off lasts 50 ms.
     for (wait, asked) in [(0, 0), (49, 0), (1, 1)] {
         harness.wait(wait);
         init_producer_id(&mut harness);

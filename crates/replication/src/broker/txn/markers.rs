@@ -30,11 +30,12 @@ pub struct SentMarkers {
 
 impl SentMarkers {
     pub fn includes(&self, key: &Key, partition: TopicPartition) -> bool {
-        self.markers.iter().any(|(of, marker)| of == key && marker.partitions.contains(&partition))
+        self.markers.iter().any(|(sent_key, marker)| sent_key == key && marker.partitions.contains(&partition))
     }
 }
 
-fn is_finishing(entry: &TxnEntry) -> bool {
+/// Whether the result is decided, no write is pending, and this coordinator has not been fenced.
+fn is_sending_markers(entry: &TxnEntry) -> bool {
     entry.metadata.prepared().is_some() && !entry.is_writing && !entry.markers_cancelled
 }
 
@@ -44,14 +45,18 @@ impl Broker {
         let mut by_leader: Map<BrokerId, Vec<(Key, WritableTxnMarker)>> = Map::new();
         for key in keys {
             self.resolve_partitions(key);
-            let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_finishing(entry)).cloned() else { continue };
-            let (Some(result), Some(own)) = (entry.metadata.prepared(), self.partitions.get(&key.partition)) else {
+            let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_sending_markers(entry)).cloned() else {
                 continue;
             };
-            let marker = EndTransactionMarker { result, coordinator_epoch: own.leader_epoch.0 };
+            let (Some(result), Some(state_partition)) =
+                (entry.metadata.prepared(), self.partitions.get(&key.partition))
+            else {
+                continue;
+            };
+            let marker = EndTransactionMarker { result, coordinator_epoch: state_partition.leader_epoch.0 };
             let leader = |id: &TopicPartition| Some((*id, self.metadata.image.partitions.get(id)?.leader));
-            let lacking: Vec<_> = entry.metadata.partitions.iter().filter_map(leader).collect();
-            if lacking.is_empty() {
+            let without_marker: Vec<_> = entry.metadata.partitions.iter().filter_map(leader).collect();
+            if without_marker.is_empty() {
                 let write = Write {
                     key: key.clone(),
                     metadata: entry.completion(),
@@ -60,7 +65,7 @@ impl Broker {
                 };
                 self.write_txn_state(context, write);
             }
-            for (leader, partitions) in self.sendable(context, key, lacking) {
+            for (leader, partitions) in self.sendable(context, key, without_marker) {
                 let transaction_version = if entry.metadata.bumps_epoch { 2 } else { 0 };
                 let marker =
                     WritableTxnMarker { producer: entry.metadata.producer, marker, transaction_version, partitions };
@@ -80,7 +85,7 @@ impl Broker {
     /// Kafka keeps a transaction's partitions by topic name. A deleted topic needs no marker, and one that was created
     /// again gets it. Source: TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue.
     fn resolve_partitions(&mut self, key: &Key) {
-        let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_finishing(entry)) else { return };
+        let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_sending_markers(entry)) else { return };
         let image = &self.metadata.image;
         let current = entry.metadata.partitions.iter().filter_map(|id| {
             let topic = image.topic_ids.get(image.topic_label(id.topic)?)?;
@@ -92,15 +97,16 @@ impl Broker {
         }
     }
 
-    /// By leader, the partitions whose marker is not on its way and whose leader has no request to answer.
+    /// Groups by leader the partitions whose marker can be sent now: it is not on its way, and the leader has no request
+    /// to answer. Schedules a retry if a partition has no leader.
     fn sendable(
         &mut self,
         context: &mut Context<'_>,
         key: &Key,
-        lacking: Vec<(TopicPartition, Option<BrokerId>)>,
+        without_marker: Vec<(TopicPartition, Option<BrokerId>)>,
     ) -> Map<BrokerId, Vec<TopicPartition>> {
         let mut by_leader: Map<BrokerId, Vec<TopicPartition>> = Map::new();
-        for (partition, leader) in lacking {
+        for (partition, leader) in without_marker {
             let sent = &self.txn_mut().sent_markers;
             match leader {
                 _ if sent.values().any(|sent| sent.includes(key, partition)) => {}
@@ -126,7 +132,7 @@ impl Broker {
         context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
         let mut has_failed = false;
         for (key, marker) in txn.sent_markers.remove(&leader).into_iter().flat_map(|sent| sent.markers) {
-            let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_finishing(entry)) else { continue };
+            let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_sending_markers(entry)) else { continue };
             let answers = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
             for (partition, error) in answers.flat_map(|written| &written.partitions) {
                 match error {
@@ -145,6 +151,7 @@ impl Broker {
         }
     }
 
+    /// The request to this leader timed out or lost its connection, so its markers are sent again later.
     pub(super) fn markers_lost(&mut self, context: &mut Context<'_>, leader: BrokerId) {
         if self.txn_mut().sent_markers.remove(&leader).is_some() {
             context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
@@ -164,7 +171,7 @@ impl Broker {
     }
 
     fn continue_all_markers(&mut self, context: &mut Context<'_>) {
-        let keys = self.txn_keys(&|_, entry| is_finishing(entry));
+        let keys = self.txn_keys(&|_, entry| is_sending_markers(entry));
         self.continue_markers(context, &keys);
     }
 }

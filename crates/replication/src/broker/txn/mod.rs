@@ -51,13 +51,15 @@ pub struct Transactions {
 }
 
 impl Transactions {
-    /// The API of a request that waits here.
+    /// The API of the request on this connection that waits for replication or verification, if there is one.
     #[inline(never)]
     pub fn held_api(&self, connection: Connection) -> Option<Api> {
-        let is_it = |requester: &Requester| requester.connection == connection && !requester.lost;
+        let is_on_connection = |requester: &Requester| requester.connection == connection && !requester.lost;
         let mut writing = self.writes.values().filter_map(|write| write.asked.as_ref());
-        let writing = writing.find(|(by, _)| is_it(by)).map(|(_, asked)| asked.api());
-        writing.or_else(|| self.unverified.values().find(|held| is_it(&held.requester)).map(|held| held.request.api()))
+        let writing = writing.find(|(requester, _)| is_on_connection(requester)).map(|(_, asked)| asked.api());
+        writing.or_else(|| {
+            self.unverified.values().find(|held| is_on_connection(&held.requester)).map(|held| held.request.api())
+        })
     }
 }
 
@@ -66,6 +68,7 @@ impl Broker {
         Arc::make_mut(self.txn.get_or_insert_default())
     }
 
+    /// Whether every commit or abort bumps the producer epoch, as it does from `transaction.version` 2 on.
     fn bumps_epochs(&self) -> bool {
         self.metadata.image.transaction_version() >= 2
     }

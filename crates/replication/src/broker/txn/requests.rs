@@ -1,5 +1,5 @@
-//! The coordinator's requests and its check for time-outs. Each asks `transition.rs` what to write, and is answered
-//! when that record is replicated.
+//! Handles the requests to a transaction coordinator, and aborts transactions that time out. `transition.rs` decides
+//! which record to write, and a request is answered when that record is replicated.
 //!
 //! Source: TransactionCoordinator, KafkaApis.handleAddPartitionsToTxnRequest.
 
@@ -114,6 +114,7 @@ impl Broker {
         }
     }
 
+    /// Fails unless this broker coordinates the id and has loaded its partition.
     fn txn_key(&mut self, context: &mut Context<'_>, id: &Arc<str>) -> Result<Key, ErrorCode> {
         Ok(Key { partition: self.coordinator_for(context, CoordinatorType::Transaction, id)?, id: id.clone() })
     }
@@ -145,6 +146,7 @@ impl Broker {
         Ok((key, next))
     }
 
+    /// Decides an InitProducerId. An unknown `transactional.id` first gets an entry with a new producer id.
     fn decide_init(&mut self, context: &mut Context<'_>, init: &InitTxn) -> KeyedDecision {
         if init.timeout <= Millis(0) || init.timeout > context.config.broker().transaction_max_timeout {
             return Err(ErrorCode::InvalidTransactionTimeout);

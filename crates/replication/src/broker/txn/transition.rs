@@ -59,6 +59,7 @@ impl TxnEntry {
         require(producer.epoch == self.metadata.producer.epoch, ErrorCode::ProducerFenced)
     }
 
+    /// A copy of the current metadata in a new state, as the basis for the next record.
     fn next(&self, state: TxnState) -> TxnMetadata {
         TxnMetadata { state, previous_producer_id: Some(self.metadata.producer.id), ..self.metadata.clone() }
     }
@@ -73,6 +74,7 @@ impl TxnEntry {
     ) -> Decision {
         self.check_idle()?;
         let known = self.metadata.producer;
+        // "Rotated": the epochs of the old producer id ran out, and a new id replaced it.
         let is_new = known.epoch < 0;
         let was_rotated =
             |old: ProducerIdAndEpoch| Some(old.id) == self.metadata.previous_producer_id && old.epoch >= LAST_EPOCH;
@@ -161,6 +163,7 @@ impl TxnEntry {
         self.prepare(result, inputs)
     }
 
+    /// The PrepareCommit or PrepareAbort record.
     /// Source: prepareAbortOrCommit.
     fn prepare(&self, result: TransactionResult, inputs: TransitionContext<'_>) -> Decision {
         let mut next = self.next(match result {

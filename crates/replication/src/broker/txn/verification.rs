@@ -41,12 +41,13 @@ pub struct UnverifiedRequest {
 struct Part {
     partition: TopicPartition,
     sequence: i32,
-    /// `None` where the transaction is open already, and nothing is asked.
+    /// The guard (see `log/txn_verification.rs`), or why the partition is refused. `Ok(None)` if the transaction is
+    /// already open there and needs no verification.
     guard: Result<Option<u64>, ErrorCode>,
 }
 
 impl UnverifiedRequest {
-    fn asked_about(&mut self) -> impl Iterator<Item = &mut Part> {
+    fn parts_to_verify(&mut self) -> impl Iterator<Item = &mut Part> {
         self.parts.iter_mut().filter(|part| matches!(part.guard, Ok(Some(_))))
     }
 }
@@ -75,6 +76,7 @@ fn offset_commit_error(error: ErrorCode) -> Response {
 }
 
 impl Broker {
+    /// Handles a transactional Produce or a TxnOffsetCommit. It asks the coordinator first, if verification is on.
     pub(super) fn verify_then_write(&mut self, context: &mut Context<'_>, requester: Requester, request: &Request) {
         let part = |partition, sequence| Part { partition, sequence, guard: Ok(None) };
         let (transactional_id, producer, parts) = match request {
@@ -112,17 +114,19 @@ impl Broker {
         }
     }
 
+    /// Sends AddPartitionsToTxn for the partitions that need verification, and holds the request until the answer
+    /// comes.
     fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: UnverifiedRequest) {
         // Correlation ids are never used twice, so one serves as the guard and as the timer's key.
         let guard = self.next_correlation().0;
         for part in &mut held.parts {
             part.guard = self.start_verification(context, part, held.producer, guard);
         }
-        let partitions: Vec<_> = held.asked_about().map(|part| part.partition).collect();
+        let partitions: Vec<_> = held.parts_to_verify().map(|part| part.partition).collect();
         let state_partition = self.coordinator_partition(context, CoordinatorType::Transaction, &held.transactional_id);
         let coordinator = state_partition.and_then(|id| self.metadata.image.partitions.get(&id)?.leader);
         let Some(coordinator) = coordinator.filter(|_| !partitions.is_empty()) else {
-            held.asked_about().for_each(|part| part.guard = Err(ErrorCode::CoordinatorNotAvailable));
+            held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::CoordinatorNotAvailable));
             return self.write_verified(context, held);
         };
         let request = Request::AddPartitionsToTxn(Box::new(AddPartitionsToTxnRequest {
@@ -189,7 +193,7 @@ impl Broker {
             self.txn_mut().unverified.insert(key, UnverifiedRequest { sent: None, ..held });
             return;
         }
-        for (part, (_, error)) in held.asked_about().zip(&response.partitions) {
+        for (part, (_, error)) in held.parts_to_verify().zip(&response.partitions) {
             match error {
                 ErrorCode::None => {}
                 ErrorCode::ProducerFenced => part.guard = Err(ErrorCode::InvalidProducerEpoch),
@@ -199,6 +203,7 @@ impl Broker {
         self.write_verified(context, held);
     }
 
+    /// The timer is the time-out if a request is in flight, and otherwise the end of the back-off.
     pub(super) fn verification_timer_fired(&mut self, context: &mut Context<'_>, key: u32) {
         let unverified = &mut self.txn_mut().unverified;
         if let Some((coordinator, _)) = unverified.get(&key).and_then(|held| held.sent) {
@@ -211,7 +216,7 @@ impl Broker {
 
     pub(super) fn verifications_lost(&mut self, context: &mut Context<'_>, coordinator: BrokerId) {
         while let Some((_, mut held)) = self.take_unverified(context, &|(to, _)| to == coordinator) {
-            held.asked_about().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
+            held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
             self.write_verified(context, held);
         }
     }
