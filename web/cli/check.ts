@@ -25,8 +25,8 @@ export async function check(
     });
   const checker = new Checker(cwd, update);
   for (const path of new Set(paths)) {
-    if (/\.story$/i.test(path)) checker.storyFile(path);
-    else await checker.page(path);
+    if (/\.story$/i.test(path)) checker.checkStoryFile(path);
+    else await checker.checkPage(path);
   }
   return checker.finish();
 }
@@ -43,18 +43,18 @@ class Checker {
     readonly update: boolean,
   ) {}
 
-  async page(path: string): Promise<void> {
+  async checkPage(path: string): Promise<void> {
     const file = this.#read(path);
     for (const example of examplesIn(file)) {
       try {
-        await this.#example(file, example);
+        await this.#checkExample(file, example);
       } catch (error) {
         this.#fail(file, example.line, messageOf(error));
       }
     }
   }
 
-  storyFile(path: string): string | null {
+  checkStoryFile(path: string): string | null {
     if (!this.#storyFiles.has(path)) {
       const file = this.#read(path);
       this.#storyFiles.set(path, this.#run(file, { text: file.text, line: 0 }, this.update));
@@ -68,19 +68,20 @@ class Checker {
   }
 
   /** Follows the element: `link` wins over `src`, that over the content, and that over `story`. */
-  async #example(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
+  async #checkExample(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
     const { link, src, at, story: name } = attributes;
+    // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
     const isBound = [':link', ':src', ':story'].some((bound) => bound in attributes);
     if (isBound || /\{|^(\w+:)?\/\//.test(src || name || '') || link?.includes('{')) {
       this.#result.skipped.push(this.#problem(file, line, 'not checked: the story is remote or computed'));
       return;
     }
     let text: string | null = null;
-    if (link) await this.#link(link);
+    if (link) await this.#checkLink(link);
     else if (src) {
       const path = storyFileOf(src, file.path);
       if (path === undefined) throw new Error(`src="${src}": no such file beside the page, in static/ or in public/`);
-      text = this.storyFile(path);
+      text = this.checkStoryFile(path);
     } else if (story !== null) text = this.#run(file, story, false);
     else if (name) {
       this.#result.stories += 1;
@@ -89,7 +90,7 @@ class Checker {
     if (text !== null && at) this.#checkAtAttribute(text, at);
   }
 
-  async #link(link: string): Promise<void> {
+  async #checkLink(link: string): Promise<void> {
     this.#result.stories += 1;
     const opened = await openLink(link, this.#engine);
     if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
@@ -97,6 +98,7 @@ class Checker {
   }
 
   #checkAtAttribute(text: string, at: string): void {
+    // A time or a computed `{…}` value is accepted as it is. Anything else must be a caption's id.
     if (/^\d+(\.\d+)?(µs|us|ms|s)$|\{/.test(at)) return;
     const session = this.#engine.open(text);
     const ids = session.timeline(0).captions.map(({ id }) => id);

@@ -15,7 +15,7 @@ export function startEngine(): CheckingEngine {
   return withStories(glue as unknown as CheckingEngine, () => shippedStories);
 }
 
-/** A panic leaves the instance unusable. */
+/** Starts a fresh WebAssembly instance, because a panic leaves the old one unusable. */
 export function restartEngine(): void {
   glue.__wbg_reset_state();
 }

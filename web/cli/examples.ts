@@ -37,6 +37,7 @@ export function examplesIn({ path, text }: SourceFile): Example[] {
       isSkipped: /\bnocheck\b/.test(block.info),
     });
   }
+  // Removes and returns the code block that an element plays. `masked` has marked each block with `<c/>`.
   const takeBlock = (element: Element) => {
     const starts = DomUtils.getElementsByTagName('c', element).map(({ startIndex }) => startIndex);
     const start = starts.find((one) => blocks.get(one)?.isStory) ?? (element.attribs.story ? null : starts[0]) ?? null;
@@ -66,12 +67,14 @@ function storyInMarkup(element: Element, page: string, lineAt: (offset: number) 
   const start = children[0]?.startIndex ?? startIndex ?? 0;
   // From the page itself: backticks in a script were masked as if they were Markdown.
   const source = page.slice(start, (children.at(-1)?.endIndex ?? start - 1) + 1);
+  // What precedes the story's first line: whitespace, tags, the opening of a JSX template, or a fence.
   const before = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
   const line = lineAt(start + before.length);
   if (inline === null) {
     const isIndentedCode = !element.attribs.story && /^\n\n+( {4}|\t)\s*(#|cluster )/.test(source);
     return isIndentedCode ? { text: unindented(source), line } : null;
   }
+  // In JSX the story is a template literal in braces.
   const template = /^\s*\{\s*`([\s\S]*)`\s*\}\s*$/.exec(source)?.[1]?.replace(/\\([\\`$])/g, '$1');
   if (template !== undefined) return { text: unindented(template), line, escaping: 'template' };
   return name === 'script' ? { text: unindented(source), line } : { text: inline.text, line, escaping: 'html' };

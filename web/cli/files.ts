@@ -1,4 +1,4 @@
-// Which files a pattern means, and which file an attribute `src` means.
+// Resolves the command line's patterns, and an element's `src` attribute, to files on disk.
 
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
@@ -31,6 +31,7 @@ export function storyFileOf(src: string, page: string): string | undefined {
     // The address of `page.md` may be `page/`.
     join(page, name),
     ...above.flatMap((top) => published.flatMap((path) => [join(top, 'static', path), join(top, 'public', path)])),
+    // Antora publishes the folder `attachments` as `_attachments`.
     ...(name.includes('_attachments/')
       ? above.map((top) => join(top, name.replace(/.*_attachments/, 'attachments')))
       : []),

@@ -20,13 +20,13 @@ ${PLAN_HELP}
 Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
 
 async function main(): Promise<number> {
-  const words = process.argv.slice(2);
-  const asksForHelp = words.includes('--help') || words.includes('-h');
-  if (words[0] === 'plan' && !asksForHelp) return plan(words.slice(1));
+  const argv = process.argv.slice(2);
+  const asksForHelp = argv.includes('--help') || argv.includes('-h');
+  if (argv[0] === 'plan' && !asksForHelp) return plan(argv.slice(1));
   // The rasteriser and the stage load only for this command.
-  if (words[0] === 'picture' && !asksForHelp) return (await import('./picture')).pictureCommand(words.slice(1));
+  if (argv[0] === 'picture' && !asksForHelp) return (await import('./picture')).pictureCommand(argv.slice(1));
   const { values, positionals } = parseArgs({
-    args: asksForHelp ? ['--help'] : words,
+    args: asksForHelp ? ['--help'] : argv,
     allowPositionals: true,
     options: {
       update: { type: 'boolean', short: 'u', default: false },
@@ -37,7 +37,7 @@ async function main(): Promise<number> {
   const [command, first, ...more] = positionals;
   if (values.version) console.log(version);
   else if (values.help || command === 'help') console.log(HELP);
-  else if (command === 'check' && first !== undefined) return report([first, ...more], values.update);
+  else if (command === 'check' && first !== undefined) return checkAndReport([first, ...more], values.update);
   else if (command === 'copy' && first !== undefined && more.length === 0) {
     copy(first);
     console.log(
@@ -50,7 +50,7 @@ async function main(): Promise<number> {
   return 0;
 }
 
-async function report(patterns: string[], update: boolean): Promise<number> {
+async function checkAndReport(patterns: string[], update: boolean): Promise<number> {
   const { files, stories, problems, skipped, updated } = await check(patterns, { update });
   const count = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`;
   for (const { file, line, column, message } of [...skipped, ...problems])

@@ -32,10 +32,10 @@ const options = {
   font: { type: 'string', multiple: true },
 } as const;
 
-/** px. Below the first, the stage would take its form for phones, which a picture does not draw. */
+/** In px. A narrower stage would switch to its phone layout, which pictures do not support. */
 const [MIN_WIDTH, MAX_WIDTH] = [600, 1232];
 
-function requestOf(args: string[]) {
+function parseRequest(args: string[]) {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const { at, from, to, out, font = [] } = values;
   const [story, ...more] = positionals;
@@ -104,7 +104,7 @@ function placeOf(run: Run, typed: string): Mark {
 }
 
 export async function pictureCommand(args: string[]): Promise<number> {
-  const request = requestOf(args);
+  const request = parseRequest(args);
   const engine = startEngine();
   await loadMessages();
   const { text, title } = storyOf(engine, request.story);
@@ -123,7 +123,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
   return 0;
 }
 
-async function drawFile(camera: RunCamera, request: ReturnType<typeof requestOf>): Promise<Uint8Array> {
+async function drawFile(camera: RunCamera, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
   const { at, theme, width, format } = request;
   const { run } = camera;
   const from = request.from === undefined ? firstPlace(run) : placeOf(run, request.from);

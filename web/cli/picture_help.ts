@@ -1,4 +1,4 @@
-// Apart from the command, so that `--help` does not load the rasteriser.
+// The help text of `picture`. It has its own file so that `--help` does not load the rasteriser.
 
 export const PICTURE_HELP = `  highwater-playground picture STORY [--at PLACE | --from PLACE --to PLACE] --out FILE
                                [--theme light|dark] [--speed N] [--width PX] [--font FILE]

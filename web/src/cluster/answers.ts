@@ -32,12 +32,12 @@ export function answers(
     </div>
     ${errorNote(builderOpen ? null : error)}
     <div class="row questions" role="group" aria-label=${words.questions}>${questions(model, result)} ${button(frameWords.findLoss, findLoss)}</div>
-    ${source(model, result, openOnStage)}
+    ${clusterSummary(model, result, openOnStage)}
     <div class="body">${details(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : grid(model, result)}</div>`;
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
-function source(
+function clusterSummary(
   model: ClusterModel,
   { overview, input, setup, play, question }: Result,
   openOnStage: OpenOnStage,
@@ -82,10 +82,10 @@ function questions(model: ClusterModel, { overview, question }: Result): Templat
 function faults(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
-  const runs = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
+  const isRunning = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
   const choice = (fault: Fault, text = words.faults[fault]) =>
     button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
   return html`<span class="row faults" role="group" aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
-    ${runs ? [choice('stop'), choice('crash')] : choice('stop', words.start)} ${choice('gone')}
+    ${isRunning ? [choice('stop'), choice('crash')] : choice('stop', words.start)} ${choice('gone')}
   </span>`;
 }

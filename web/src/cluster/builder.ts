@@ -77,6 +77,7 @@ function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): P
 /** A pasted broker keeps its id and its replicas. Its removal is the question "gone for good". */
 function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
+  // -1 for a pasted broker.
   const row = input.choices.addedBrokers.indexOf(id);
   const renumber = (to: number) => {
     if (overview.brokers.some(({ broker }) => broker.id === to)) return model.refuse(words.idTaken);

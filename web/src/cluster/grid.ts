@@ -1,4 +1,4 @@
-// Brokers as rows and partitions as columns, as on the stage. A large cluster shows the partitions of the answer first.
+// The replica grid of Your cluster: brokers are rows and partitions are columns. Partitions that the answer names come first.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';

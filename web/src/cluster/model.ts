@@ -39,6 +39,7 @@ export interface ClusterState {
   notesOpen: boolean;
   builderOpen: boolean;
   filter: string;
+  /** How many partitions the grid, or the lag table, may show. */
   columns: number;
 }
 
@@ -65,7 +66,7 @@ export class ClusterModel {
   /** The latest paste, which may turn out to be a story. */
   #latestPaste: PlannerInput | null = null;
   /** Numbers the requests, so that a stale result is dropped. */
-  #runs = 0;
+  #requestCount = 0;
   #isLoadingColumns = false;
 
   /** `play` opens a story on the stage. */
@@ -142,6 +143,7 @@ export class ClusterModel {
     if (input) void this.#run(input, question, { notesOpen: false });
   }
 
+  /** Changes the user's choices about the cluster, such as added brokers, and asks the current question again. */
   choose(change: (choices: Choices) => Partial<Choices>): void {
     const { result } = this.state;
     if (result === null) return;
@@ -159,32 +161,33 @@ export class ClusterModel {
     if (previous) void this.#run(previous, result?.question ?? null, { undoStack: undoStack.slice(0, -1) });
   }
 
+  /** Asks the planner, and shows its answer unless a newer request has started. A null question means the suggested one. */
   async #run(
     input: PlannerInput,
     requested: Question | null,
     onSuccess: Partial<ClusterState>,
     onFailure: Partial<ClusterState> = {},
   ): Promise<void> {
-    const run = ++this.#runs;
+    const run = ++this.#requestCount;
     const { result: before, undoStack } = this.state;
     this.#pending = input;
     this.#isLoadingColumns = false;
     this.set({ isBusy: true, error: null });
     try {
       if (input === this.#latestPaste && before?.input !== input && (await this.#planner.isStory(input))) {
-        if (run !== this.#runs) return;
+        if (run !== this.#requestCount) return;
         this.#pending = null;
         this.set({ isBusy: false });
         return this.#play(input.text);
       }
       const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
       const question = applicableQuestion(requested, overview);
-      if (run !== this.#runs) return;
+      if (run !== this.#requestCount) return;
       const view = await this.#planner.answer(input, question);
-      if (run !== this.#runs) return;
+      if (run !== this.#requestCount) return;
       const filter = onSuccess.filter ?? this.state.filter;
       const columns = await this.#planner.columns(input, question, filter, COLUMNS);
-      if (run !== this.#runs) return;
+      if (run !== this.#requestCount) return;
       this.#pending = null;
       this.set({
         result: { input, overview, question, columns, ...view },
@@ -198,7 +201,7 @@ export class ClusterModel {
       });
       if (this.state.filter !== filter) await this.showColumns({});
     } catch (error) {
-      if (run === this.#runs) this.#fail(error, onFailure);
+      if (run === this.#requestCount) this.#fail(error, onFailure);
     }
   }
 

@@ -40,6 +40,7 @@ export class ClusterPage {
     void loadPlanner();
   }
 
+  /** `true` opens the page without a paste. The first call also restores the cluster that this tab has saved. */
   open(pasted: PastedContent | true): void {
     const isFirst = !this.#wasOpened;
     this.#wasOpened = true;
@@ -71,7 +72,7 @@ export class ClusterPage {
     return this.#store.storage !== noStorage;
   }
 
-  #working(): string {
+  #busyText(): string {
     if (isPlannerLoaded()) return words.working;
     // The model reports a failure.
     loadPlanner().then(
@@ -94,7 +95,7 @@ export class ClusterPage {
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
           ${shown === null ? entry(model, stageStory) : answers(model, shown, this.#openOnStage, findLoss)}
         </section>
-        <div role="status">${isBusy ? html`<p class="working">${this.#working()}</p>` : nothing}</div>
+        <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.edit} @close=${() => model.set({ builderOpen: false, error: null })}>
           ${builderOpen && result !== null ? builder(model, result) : nothing}
         </dialog>`,

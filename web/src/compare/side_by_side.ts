@@ -1,5 +1,5 @@
-// What if …?: the choice of a change, and then two stages on one time line. It takes the place of the caption, the stage and
-// the time bar.
+// The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time line.
+// While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes it.
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
@@ -20,13 +20,14 @@ export class SideBySide {
   readonly #store: Store;
   readonly #element = createElement('section', 'what-if');
   readonly #send: Send = (intent) => this.#store.send(intent);
-  /** The run and the change that `#result` was computed for, and the place at which that run stood. */
-  #basis: { timeline: Shown['timeline']; change: string | null; time: number } | null = null;
+  /** What `open` saw last. A new time line or change needs a new comparison; a new time needs only a seek. */
+  #lastInputs: { timeline: Shown['timeline']; change: string | null; time: number } | null = null;
   #result: WhatIf | null = null;
+  /** These two are indexed by side: 0 is the original run, 1 the changed one. */
   #stages: StageView[] = [];
   #viewports: Viewport[] = [];
-  #drawn: State | null = null;
-  #opener: Element | null = null;
+  #lastState: State | null = null;
+  #focusBeforeOpening: Element | null = null;
 
   constructor(root: ShadowRoot, store: Store) {
     this.#root = root;
@@ -34,42 +35,46 @@ export class SideBySide {
     this.#element.addEventListener('keydown', (event) => {
       // In the list of changes the arrow keys scroll. They must not move the run behind it.
       if (store.comparison === null) event.stopPropagation();
+      // Escape closes the panel, except in an embed with minimal controls (class `bare`).
       if (event.key !== 'Escape' || this.#element.closest('.bare') !== null) return;
       event.preventDefault();
       this.#send({ want: 'what-if', whatIf: null });
     });
   }
 
-  /** Called with every state while it is open. */
+  /** Opens or updates the panel. It is called with every new state while the panel is open. */
   open(): void {
     const store = this.#store;
     const { whatIf, shown } = store.state;
-    if (whatIf === null || shown === null || store.state === this.#drawn) return;
-    this.#drawn = store.state;
-    const basis = this.#basis;
-    this.#basis = { timeline: shown.timeline, change: whatIf.change, time: shown.time };
-    if (basis?.timeline !== shown.timeline || basis.change !== whatIf.change) {
-      this.#compute(whatIf.change ?? '', shown, whatIf.time === 'shown' ? shown.time : whatIf.time);
-    } else if (basis.time !== shown.time) {
+    if (whatIf === null || shown === null || store.state === this.#lastState) return;
+    this.#lastState = store.state;
+    const previous = this.#lastInputs;
+    this.#lastInputs = { timeline: shown.timeline, change: whatIf.change, time: shown.time };
+    if (previous?.timeline !== shown.timeline || previous.change !== whatIf.change) {
+      this.#recompute(whatIf.change ?? '', shown, whatIf.time === 'shown' ? shown.time : whatIf.time);
+    } else if (previous.time !== shown.time) {
       // The element's `seek` has moved the original run.
       store.comparison?.seek(shown.time);
     } else this.#draw();
   }
 
+  /** Removes the panel, and returns the focus to the control that opened it, or else to another visible one. */
   close(): void {
     const hadFocus = this.#element.contains(this.#root.activeElement);
     this.end();
-    const opener = [this.#opener, this.#root.querySelector('.tools-button, .control.play')];
-    if (hadFocus) opener.find((one): one is HTMLElement => one?.getClientRects().length === 1)?.focus();
+    const candidates = [this.#focusBeforeOpening, this.#root.querySelector('.tools-button, .control.play')];
+    if (hadFocus) candidates.find((one): one is HTMLElement => one?.getClientRects().length === 1)?.focus();
   }
 
+  /** Removes the panel without moving the focus. Also called when the whole playground is unmounted. */
   end(): void {
-    this.#clear();
-    this.#basis = null;
+    this.#discardComparison();
+    this.#lastInputs = null;
     this.#element.remove();
   }
 
-  #clear(): void {
+  /** Frees both runs and their stages. The empty panel stays in the page. */
+  #discardComparison(): void {
     for (const stage of this.#stages.splice(0)) stage.destroy();
     this.#store.comparison?.free();
     this.#store.comparison = null;
@@ -77,18 +82,20 @@ export class SideBySide {
     render(nothing, this.#element);
   }
 
-  #compute(change: string, { live }: Shown, time: number | null): void {
+  /** Shows both runs at `time` (null: their end). If `change` is empty or invalid, shows the list of changes instead. */
+  #recompute(change: string, { live }: Shown, time: number | null): void {
     const store = this.#store;
     const focused = this.#root.activeElement;
     if (!this.#element.isConnected) {
-      this.#opener = focused;
+      this.#focusBeforeOpening = focused;
       this.#root.querySelector('.main')?.append(this.#element);
       adoptStyle(this.#element, style);
     }
-    this.#clear();
+    this.#discardComparison();
     const result = store.read((run) => {
       const result = store.engine.whatIf(run.session.text(), change);
-      if (result.report) store.comparison = new Comparison(store.engine, result.report, live, () => this.#moved());
+      if (result.report)
+        store.comparison = new Comparison(store.engine, result.report, live, () => this.#onComparisonMoved());
       return result;
     });
     // The engine has panicked, and the page reports that.
@@ -101,8 +108,8 @@ export class SideBySide {
     if (focused !== null) this.#element.querySelector('h2')?.focus({ preventScroll: true });
   }
 
-  /** When playback stops, its time is written to the state, from which links are made. */
-  #moved(): void {
+  /** Redraws. Once playback has stopped, it stores the time in the state instead, so that a shared link includes it. */
+  #onComparisonMoved(): void {
     const { comparison, state } = this.#store;
     if (comparison === null || state.whatIf === null) return;
     const time = Math.floor(comparison.time);
@@ -127,6 +134,7 @@ export class SideBySide {
       this.#drawStage(side);
     };
     const open = (partition: string) => this.#send({ want: 'open-partition', partition });
+    // These stages are read-only: selecting, menus and acts do nothing.
     const intents = { select() {}, menu() {}, send() {}, open, setViewport, download: this.#store.download };
     return new StageView(host, intents);
   }
@@ -137,8 +145,14 @@ export class SideBySide {
       if (comparison === null || state.shown === null) return null;
       const shown = comparison.shownAt(side, comparison.time, this.#viewports[side] ?? emptyViewport, state.shown);
       const { playing, partition: openPartition } = comparison;
-      const plain = { selected: null, alsoSelected: [], internals: false, skipping: null, openedAtSetUp: false };
-      return frameOf({ ...state, ...plain, playing, openPartition }, shown, false);
+      const withoutExtras = {
+        selected: null,
+        alsoSelected: [],
+        internals: false,
+        skipping: null,
+        openedAtSetUp: false,
+      };
+      return frameOf({ ...state, ...withoutExtras, playing, openPartition }, shown, false);
     });
     if (frame !== null) this.#stages[side]?.update(frame);
   }

@@ -1,4 +1,4 @@
-// The two views of What if …?: the list of changes, and the comparison around its two stages.
+// The templates of the What-if panel: the list of changes to pick from, and the comparison of the two runs.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -83,17 +83,17 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
     event.preventDefault();
     send({ want: /Right|Up/.test(event.key) ? 'next' : 'back' });
   };
-  const now = words.seconds(clock(time));
+  const timeText = words.seconds(clock(time));
   return html`<div class="what-if-time" role="group" aria-label=${timeWords.group}>
     ${control('stepBack', frameWords.back, { want: 'back' })}
     ${control(playing ? 'pause' : 'play', playing ? timeWords.pause : timeWords.play, playing ? { want: 'pause' } : { want: 'play', direction: 'forwards' }, 'play')}
     ${control('step', words.next, { want: 'next' })}
     <div class="what-if-track">
-      <input type="range" aria-label=${words.place} aria-valuetext=${now} max=${Math.ceil(schedule.length)}
+      <input type="range" aria-label=${words.place} aria-valuetext=${timeText} max=${Math.ceil(schedule.length)}
         .value=${live(String(Math.ceil(comparison.wallAt(time))))} @input=${scrub} @keydown=${step} />
       ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallAt(differenceTime)) / schedule.length}%`)}></span>`}
     </div>
-    <output class="clock" aria-live="off">${now}</output>
+    <output class="clock" aria-live="off">${timeText}</output>
     ${differenceTime === null ? nothing : html`<button type="button" class="way what-if-difference" @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`}
     ${closeButton(send)}
   </div>`;

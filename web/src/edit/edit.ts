@@ -26,7 +26,7 @@ export class EditDialog {
     this.#root = root;
     this.#panels = {
       settings: new Settings(store, this.#draw, (text, error) => {
-        this.#turn('story');
+        this.#showTab('story');
         this.#panels.story.turnTo(text, error);
         this.#draw();
       }),
@@ -35,14 +35,14 @@ export class EditDialog {
     };
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'edit', tabs: ['settings', 'rules', 'story'], words, style, closed },
-      turn: (tab) => this.#turn(tab),
+      turn: (tab) => this.#showTab(tab),
       panel: (tab) => html`${progress(this.#opening, (intent) => store.send(intent))}${this.#panels[tab].draw()}`,
     });
   }
 
   open({ tab, of }: Editing): void {
     if (of !== null) this.#panels.settings.turnTo(of);
-    this.#turn(tab);
+    this.#showTab(tab);
     this.#root.querySelector<HTMLElement>('.edit [data-first]')?.focus();
   }
 
@@ -54,14 +54,14 @@ export class EditDialog {
   }
 
   close(): void {
-    this.#turn(null);
+    this.#showTab(null);
   }
 
   end(): void {
     this.#dialog.end();
   }
 
-  #turn(tab: Tab | null): void {
+  #showTab(tab: Tab | null): void {
     this.#tab = tab;
     if (tab === 'story') this.#panels.story.open();
     this.#draw();

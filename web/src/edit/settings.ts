@@ -14,7 +14,7 @@ import { valueField } from '../panel/value_field';
 import { boundsOf, whoseName, settingWords as words } from '../text/edit';
 import { commonSettings, isFixed, isSet, lineNow, matches, owners, scopes, setupLineOwner, valuesOf } from './changes';
 
-/** One setting of one topic or process. `key` identifies the pair. */
+/** One setting of one owner: `of` names a topic or process, or is '' for all of them. `key` identifies the pair. */
 interface Row {
   listing: ConfigListing;
   of: string;
@@ -30,11 +30,11 @@ interface Fault {
 export class Settings {
   readonly #store: Store;
   readonly #redraw: () => void;
-  readonly #asText: (text: string, error: StoryError) => void;
+  readonly #openInStoryEditor: (text: string, error: StoryError) => void;
   #listings: readonly ConfigListing[] = [];
   #query = '';
   #scope: ConfigScope | 'all' = 'all';
-  #whose: Partial<Record<ConfigScope, string>> = {};
+  #ownerByScope: Partial<Record<ConfigScope, string>> = {};
   /** Input not yet applied, by setting and owner. */
   #entered = new Map<string, string>();
   #faults = new Map<string, Fault>();
@@ -45,13 +45,13 @@ export class Settings {
   constructor(store: Store, redraw: () => void, asText: (text: string, error: StoryError) => void) {
     this.#store = store;
     this.#redraw = redraw;
-    this.#asText = asText;
+    this.#openInStoryEditor = asText;
   }
 
   /** Shows the settings of one topic or process. */
   turnTo({ scope, of }: ConfigOf): void {
     this.#scope = scope;
-    this.#whose = { ...this.#whose, [scope]: of };
+    this.#ownerByScope = { ...this.#ownerByScope, [scope]: of };
     this.#query = '';
     this.#status = '';
   }
@@ -64,11 +64,11 @@ export class Settings {
     const filters = (['all', ...scopes] as const).map((scope) => [scope, words.scopes[scope]] as const);
     const search = (event: Event) => {
       this.#query = inputValue(event);
-      this.#show();
+      this.#redrawWithStatus();
     };
     const filter = (scope: ConfigScope | 'all') => {
       this.#scope = scope;
-      this.#show();
+      this.#redrawWithStatus();
     };
     return html`<div class="edit-ways">
         ${choices(words.scope, filters, [this.#scope], filter)}
@@ -90,13 +90,14 @@ export class Settings {
     if (listings.length === 0) return nothing;
     const all = owners(views, scope);
     // At first a topic rather than the cluster's default, but all brokers rather than one.
-    const of = all.find((one) => one === this.#whose[scope]) ?? (scope === 'topic' ? all[1] : undefined) ?? all[0];
+    const of =
+      all.find((one) => one === this.#ownerByScope[scope]) ?? (scope === 'topic' ? all[1] : undefined) ?? all[0];
     const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
     if (of === undefined)
       return html`<div class="edit-group-head">${title}<p class="quiet">${words.nobody(scope)}</p></div>`;
     const choose = (owner: string) => {
-      this.#whose = { ...this.#whose, [scope]: owner };
-      this.#show();
+      this.#ownerByScope = { ...this.#ownerByScope, [scope]: owner };
+      this.#redrawWithStatus();
     };
     const folded = this.#query === '' ? listings.filter(({ name }) => !(`${scope} ${name}` in commonSettings)) : [];
     const row = (listing: ConfigListing) =>
@@ -119,7 +120,7 @@ export class Settings {
   #setting(row: Row, views: readonly ConfigView[]): TemplateResult {
     const { listing, of, key } = row;
     const { scope, name, unit } = listing;
-    const requested = this.#requested(row);
+    const requested = this.#valueInFlight(row);
     const values = requested === undefined ? valuesOf(views, listing, of) : [requested];
     const current = values.length === 1 ? (values[0] ?? '') : '';
     const value = this.#entered.get(key) ?? current;
@@ -128,7 +129,7 @@ export class Settings {
     const enter = (text: string) => {
       this.#entered.set(key, text);
       this.#faults.delete(key);
-      this.#show();
+      this.#redrawWithStatus();
     };
     const submit = (event: Event) => {
       event.preventDefault();
@@ -162,7 +163,7 @@ export class Settings {
   }
 
   /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
-  #requested({ key }: Row): string | undefined {
+  #valueInFlight({ key }: Row): string | undefined {
     const { shown } = this.#store.state;
     const sent = this.#sent.get(key);
     const isUnderWay = shown?.timeline.acts.some(
@@ -209,7 +210,7 @@ export class Settings {
   #recovery(row: Row, fault: Fault | undefined): TemplateResult | typeof nothing {
     if (!fault?.written) return nothing;
     const { text, byHand } = fault.written;
-    if (byHand === '') return button(words.asText, () => this.#asText(text, fault.error));
+    if (byHand === '') return button(words.asText, () => this.#openInStoryEditor(text, fault.error));
     return button(words.withoutActs, () => this.#rerun(row, { text, byHand: '' }));
   }
 
@@ -218,10 +219,10 @@ export class Settings {
       this.#entered.delete(key);
       this.#faults.delete(key);
     } else this.#faults.set(key, fault);
-    this.#show(fault === null ? success : '');
+    this.#redrawWithStatus(fault === null ? success : '');
   }
 
-  #show(status = ''): void {
+  #redrawWithStatus(status = ''): void {
     this.#status = status;
     this.#redraw();
   }

@@ -31,7 +31,7 @@ export class StoryText {
   /** An error that only running the text found. */
   #runError: StoryError | null = null;
   #status = '';
-  #help: StoryCompletion = { command: null, typed: '', proposals: [] };
+  #completion: StoryCompletion = { command: null, typed: '', proposals: [] };
   #area: HTMLTextAreaElement | null = null;
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #isDraggedOver = false;
@@ -75,7 +75,7 @@ export class StoryText {
     const drop = (event: DragEvent) => {
       drag(false)(event);
       const [file] = event.dataTransfer?.files ?? [];
-      if (file !== undefined) void this.#read(file);
+      if (file !== undefined) void this.#loadFile(file);
     };
     return html`<p class="edit-about">${words.about}</p>
       <div class="editor ${this.#isDraggedOver ? 'over' : ''}" @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
@@ -83,16 +83,16 @@ export class StoryText {
           <div class="editor-lines" aria-hidden="true">${guard([this.#text, this.#mistakes, this.#runError], () => this.#highlighted(errors).map(styledLine))}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
             data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adoptTextArea)}
-            @input=${this.#typed} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
+            @input=${this.#onInput} @keydown=${this.#onKeyDown} @keyup=${this.#onCaretMoved} @click=${this.#onCaretMoved}></textarea>
         </div>
         ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
       </div>
       ${this.#proposals()}
-      <div id="story-state" class="editor-state" role="status">${this.#state(errors)}</div>
-      ${this.#list(errors)}
+      <div id="story-state" class="editor-state" role="status">${this.#statusText(errors)}</div>
+      ${this.#errorList(errors)}
       <div class="edit-foot">
         <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${() => this.#run()}>${words.run}</button>
-        <label class="quiet-button editor-file">${words.file}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${this.#chosen} /></label>
+        <label class="quiet-button editor-file">${words.file}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${this.#onFileChosen} /></label>
         ${isChanged ? html`<button type="button" class="quiet-button" @click=${this.#revert}>${this.#loaded === run ? words.revert : words.takeRun}</button>` : nothing}
       </div>`;
   }
@@ -118,7 +118,7 @@ export class StoryText {
     this.#area?.setSelectionRange(0, 0);
   };
 
-  readonly #typed = (event: Event): void => {
+  readonly #onInput = (event: Event): void => {
     this.#setText((event.target as HTMLTextAreaElement).value);
     this.#runError = null;
     this.#status = '';
@@ -131,7 +131,7 @@ export class StoryText {
     }, CHECK_DELAY);
   };
 
-  readonly #key = (event: KeyboardEvent): void => {
+  readonly #onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
       this.#run();
@@ -141,7 +141,7 @@ export class StoryText {
     }
   };
 
-  readonly #moved = (): void => {
+  readonly #onCaretMoved = (): void => {
     this.#propose();
     this.#redraw();
   };
@@ -203,14 +203,14 @@ export class StoryText {
 
   // ── errors ──
 
-  #state(errors: readonly StoryError[]): string {
+  #statusText(errors: readonly StoryError[]): string {
     if (this.#status !== '') return this.#status;
     if (this.#runError !== null) return words.inRun;
     if (errors.length > 0) return words.mistakes(errors.length);
     return words.fine;
   }
 
-  #list(errors: readonly StoryError[]): TemplateResult | typeof nothing {
+  #errorList(errors: readonly StoryError[]): TemplateResult | typeof nothing {
     const item = (error: StoryError) => html`<li>
       <button type="button" class="plain" @click=${() => this.#goTo(error)}>${words.place(error.line, error.column)}</button>
       <span class="error">${error.reason}</span></li>`;
@@ -222,12 +222,12 @@ export class StoryText {
   #propose(): void {
     const store = this.#store;
     const before = this.#text.slice(0, this.#area?.selectionStart ?? 0);
-    this.#help = store.read(() => store.engine.complete(before)) ?? this.#help;
+    this.#completion = store.read(() => store.engine.complete(before)) ?? this.#completion;
   }
 
   #proposals(): TemplateResult {
-    const { proposals } = this.#help;
-    const command = this.#store.state.commands.find(({ name }) => name === this.#help.command) ?? null;
+    const { proposals } = this.#completion;
+    const command = this.#store.state.commands.find(({ name }) => name === this.#completion.command) ?? null;
     return html`<div class="editor-help">
       <p title=${command?.help ?? ''}>${command === null ? html`<span class="quiet">${words.language}</span>` : html`<code>${command.usage}</code> <span class="quiet">${command.summary}</span>`}</p>
       <ul class="editor-proposals chips" aria-label=${words.propose} title=${words.proposeKeys}>
@@ -240,7 +240,7 @@ export class StoryText {
     const area = this.#area;
     if (area === null) return;
     const caret = area.selectionStart;
-    const begin = caret - this.#help.typed.length;
+    const begin = caret - this.#completion.typed.length;
     const more = text.endsWith('=') ? text : `${text} `;
     area.focus();
     area.setSelectionRange(begin, caret);
@@ -250,14 +250,14 @@ export class StoryText {
 
   // ── files ──
 
-  readonly #chosen = (event: Event): void => {
+  readonly #onFileChosen = (event: Event): void => {
     const input = event.target as HTMLInputElement;
     const [file] = input.files ?? [];
-    if (file !== undefined) void this.#read(file);
+    if (file !== undefined) void this.#loadFile(file);
     input.value = '';
   };
 
-  async #read(file: File): Promise<void> {
+  async #loadFile(file: File): Promise<void> {
     if (file.size > FILE_BYTES) this.#status = words.tooLarge(file.name, file.size, FILE_BYTES);
     else
       try {

@@ -19,12 +19,12 @@ export interface LinkedElement extends HTMLElement {
 }
 
 /** Also true when a story is started over. A link is in the address already, however long it took to open. */
-function beginsAnotherStory(before: State, now: State): boolean {
-  const isStartedOver = now.branch !== before.branch && !now.hasInteracted;
-  const isLinkOpening = now.fromLink && !now.hasInteracted;
+function beginsAnotherStory(before: State, after: State): boolean {
+  const isStartedOver = after.branch !== before.branch && !after.hasInteracted;
+  const isLinkOpening = after.fromLink && !after.hasInteracted;
   return (
     !isLinkOpening &&
-    (isStartedOver || now.story?.title !== before.story?.title || now.story?.level !== before.story?.level)
+    (isStartedOver || after.story?.title !== before.story?.title || after.story?.level !== before.story?.level)
   );
 }
 
@@ -35,7 +35,7 @@ export class AddressSync {
   isOpening = false;
   #lastState = initialState;
   /** The position of the user's last action in what was drawn. */
-  #lastAct: number | undefined;
+  #lastActPosition: number | undefined;
   #engine: Engine | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -69,9 +69,10 @@ export class AddressSync {
 
     // Free play never pauses, so while it plays the address is updated after each action and each new caption.
     const act = lastAct(shown.timeline);
-    const hasChanged = act?.position !== this.#lastAct || shown.caption?.headline !== before.shown?.caption?.headline;
-    this.#lastAct = act?.position;
-    // Only the engine can make a link, so an act on a reel gets its link at the takeover.
+    const hasChanged =
+      act?.position !== this.#lastActPosition || shown.caption?.headline !== before.shown?.caption?.headline;
+    this.#lastActPosition = act?.position;
+    // Only the engine can make a link, so an act on a reel gets its link when the engine takes over from the reel.
     const isTakeover = store.engine !== this.#engine;
     this.#engine = store.engine;
     // While playing, a pending write is not postponed: quick actions would delay it for ever.

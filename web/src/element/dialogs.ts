@@ -8,6 +8,7 @@ import type { Part } from '../text/trouble';
 interface Dialog<Request> {
   open(request: Request): void;
   update?(state: State): void;
+  /** Hides the dialog, which may be opened again. `end` disposes of it for good. */
   close?(): void;
   end(): void;
 }
@@ -94,7 +95,7 @@ export function dialogsOf(
   ];
 }
 
-/** A shipped story asks only as a level of the course. A failed download is not repeated while its message is shown. */
+/** Whether the story is a course level, or a custom story with a lesson. False while a failed download is reported, to avoid a loop. */
 function needsLesson({ story, shown, trouble }: State): boolean {
   const hasFailed = trouble?.kind === 'link' && trouble.words.way === 'try-again';
   return story?.name === null && Boolean(story.level || shown?.lesson) && !hasFailed;

@@ -44,8 +44,8 @@ export class Loader {
   /** The stories of the reels that were loaded. */
   readonly #fromReels = new Map<string, ShippedStory>();
   /** By the name of such a story, the one after it in the list. */
-  readonly #next = new Map<string, StoryListing>();
-  #all: readonly ShippedStory[] | null = null;
+  readonly #nextStoryByName = new Map<string, StoryListing>();
+  #allStories: readonly ShippedStory[] | null = null;
 
   constructor(reelFiles: ReelFiles, callbacks: LoaderCallbacks, prefetched: PrefetchedReel | null) {
     this.#reelFiles = language ? withTranslatedFiles(reelFiles, language.code, prefetched) : reelFiles;
@@ -66,7 +66,7 @@ export class Loader {
     const reel = readReel(text);
     if (story === FREE_PLAY_REEL) void this.#addFirstActs(reel);
     else this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
-    if (reel.next !== null) this.#next.set(story, reel.next);
+    if (reel.next !== null) this.#nextStoryByName.set(story, reel.next);
     return hostForReel(reel, this.#cards, this.#callbacks);
   }
 
@@ -86,12 +86,12 @@ export class Loader {
     };
     if (this.#cards.length === 0) await inTime('the cards', cards(), OPTIONAL_FILE_MS).catch(() => {});
     if (this.#cards.length === 0) await this.storyTexts().catch(() => {});
-    return this.#cards.length > 0 || this.#all !== null ? this.#listings() : [];
+    return this.#cards.length > 0 || this.#allStories !== null ? this.#listings() : [];
   }
 
   /** Rejects if the download fails; the next call tries again. */
   async storyTexts(): Promise<void> {
-    this.#all ??= (await inTime('the texts of the stories', import('../engine/story_texts'))).shippedStories;
+    this.#allStories ??= (await inTime('the texts of the stories', import('../engine/story_texts'))).shippedStories;
   }
 
   /** The engine; after a failure the next call tries again. */
@@ -106,31 +106,33 @@ export class Loader {
 
   /** The engine, with the text of this story. */
   async engineFor(request: StoryRequest): Promise<EngineLoad> {
-    const lacksText = (request === null || 'name' in request) && this.#lacks(request?.name ?? null);
+    const lacksText = (request === null || 'name' in request) && this.#lacksText(request?.name ?? null);
     const [load, failure] = await Promise.all([this.engine(), lacksText && this.storyTexts().catch(failedLoad)]);
     return failure || load;
   }
 
   #withStories(host: EngineHost): EngineHost {
-    const shipped = () => this.#all ?? [...this.#fromReels.values()];
+    const shipped = () => this.#allStories ?? [...this.#fromReels.values()];
     return {
       ...host,
       engine: {
         ...withStories(language ? translatedEngine(host.engine) : host.engine, shipped),
         stories: () => this.#listings(),
       },
-      library: { lacks: (name) => this.#lacks(name), storyWanted: this.#callbacks.storyWanted },
+      library: { lacks: (name) => this.#lacksText(name), storyWanted: this.#callbacks.storyWanted },
     };
   }
 
-  #lacks(name: string | null): boolean {
-    return this.#all === null && (name === null || !this.#fromReels.has(name));
+  #lacksText(name: string | null): boolean {
+    return this.#allStories === null && (name === null || !this.#fromReels.has(name));
   }
 
   #listings(): StoryListing[] {
     if (this.#cards.length > 0) return this.#cards;
-    if (this.#all !== null) return this.#all.map(({ listing }) => listing);
-    return [...this.#fromReels].flatMap(([name, { listing }]) => [listing, this.#next.get(name) ?? []].flat());
+    if (this.#allStories !== null) return this.#allStories.map(({ listing }) => listing);
+    return [...this.#fromReels].flatMap(([name, { listing }]) =>
+      [listing, this.#nextStoryByName.get(name) ?? []].flat(),
+    );
   }
 }
 

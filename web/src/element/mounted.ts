@@ -70,7 +70,7 @@ export class MountedPlayground {
   #pictureHost: PictureHost | null = null;
   #queued: Intent[] = [];
   /** The story is still being computed, so `highwater-ready` has not been dispatched yet. */
-  #isReadyDue = false;
+  #isReadyPending = false;
   #wasFinderOpen = false;
   readonly #events: ElementEvents;
   /** Numbers the loads, so that the result of a superseded one is ignored. */
@@ -110,7 +110,7 @@ export class MountedPlayground {
     signal.addEventListener('abort', stopWatchingPanels);
     this.#reducedMotion.addEventListener('change', this.#motionChanged, { signal });
     host.addEventListener('fullscreenchange', this.#redraw, { signal });
-    addEventListener('keydown', this.#pageKey, { signal });
+    addEventListener('keydown', this.#onPageKeyDown, { signal });
     if (this.#isPage && !this.#isMinimal && tryStorage(() => localStorage.getItem(DETAILS_KEY)))
       this.#queued.push({ want: 'details', open: true });
     if (language && host.matches('[data-free-play]')) {
@@ -127,7 +127,7 @@ export class MountedPlayground {
 
   /** Intents are queued until a story is ready. */
   send(intent: Intent): void {
-    if (this.#store === null || this.#isReadyDue) this.#queued.push(intent);
+    if (this.#store === null || this.#isReadyPending) this.#queued.push(intent);
     else this.#store.send(intent);
   }
 
@@ -138,7 +138,7 @@ export class MountedPlayground {
 
   unmount(): void {
     this.#work.save();
-    this.#isReadyDue = false;
+    this.#isReadyPending = false;
     this.#loadCount += 1;
     this.#closeStore();
     this.#unmounting.abort();
@@ -153,6 +153,7 @@ export class MountedPlayground {
     this.#pictureHost = this.#store = this.#dialogs = null;
   }
 
+  /** Loads what the element should show: work saved before a reload, else a link, else what its attributes name. */
   #open(): void {
     this.#address.isOpening = true;
     const { privateLink, clusterOpen } = this.#address.remembered;
@@ -180,7 +181,7 @@ export class MountedPlayground {
       this.#work.forget();
       queueMicrotask(() => this.#open());
     });
-    this.#ready();
+    this.#announceReady();
     this.#prefetchWhenIdle(load);
   }
 
@@ -227,7 +228,7 @@ export class MountedPlayground {
     this.#store ??= this.#makeStore(engine.host);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
     else this.#store.openLink(engine.host, level ? { ...opened, head: { ...opened.head, level } } : opened);
-    this.#ready();
+    this.#announceReady();
     this.#prefetchWhenIdle(load);
   }
 
@@ -251,11 +252,12 @@ export class MountedPlayground {
       this.#closeStore();
       return false;
     }
-    this.#ready();
+    this.#announceReady();
     this.#prefetchWhenIdle(load);
     return true;
   }
 
+  /** Opens a story from its reel if it has one, otherwise in the engine. */
   async #load(request: StoryRequest, at: string | null): Promise<void> {
     const load = ++this.#loadCount;
     const isOwn = request !== null && 'text' in request;
@@ -268,7 +270,7 @@ export class MountedPlayground {
     else {
       // The first picture has all it needs, so the network is free while it is drawn.
       if (!this.#isMinimal) void this.#loader.engine();
-      this.#begin(reel, request, at);
+      this.#openOnHost(reel, request, at);
     }
     this.#prefetchWhenIdle(load);
   }
@@ -278,7 +280,7 @@ export class MountedPlayground {
     if (this.#store === null) render(html`<slot></slot>${loading()}`, this.#root);
     const engine = await this.#loader.engineFor(request);
     if (load !== this.#loadCount) return;
-    if ('host' in engine) this.#begin(engine.host, request, at);
+    if ('host' in engine) this.#openOnHost(engine.host, request, at);
     else this.#showDownloadError(engine.failed, () => void this.#load(request, at));
   }
 
@@ -309,15 +311,16 @@ export class MountedPlayground {
     if (this.#store !== null && stories.length > 0) this.#store.set({ stories });
   }
 
-  #begin(engineHost: EngineHost, request: StoryRequest, at: string | null): void {
+  #openOnHost(engineHost: EngineHost, request: StoryRequest, at: string | null): void {
     this.#store ??= this.#makeStore(engineHost);
     this.#store.openIn(engineHost, request, at);
-    this.#ready();
+    this.#announceReady();
   }
 
-  #ready(): void {
-    this.#isReadyDue = this.#store?.state.opening != null;
-    if (this.#isReadyDue) return;
+  /** Dispatches `highwater-ready` and sends the queued intents. While the story is still computed, `#draw` calls this again later. */
+  #announceReady(): void {
+    this.#isReadyPending = this.#store?.state.opening != null;
+    if (this.#isReadyPending) return;
     this.#address.isOpening = false;
     const { shown, trouble } = this.#store?.state ?? initialState;
     if (shown !== null) this.#events.ready();
@@ -403,7 +406,8 @@ export class MountedPlayground {
     const opensFinder = state.finderOpen && !this.#wasFinderOpen;
     this.#wasFinderOpen = state.finderOpen;
     if (opensFinder) void this.#loadStoryList();
-    if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
+    if (this.#isReadyPending && state.opening === null)
+      queueMicrotask(() => this.#isReadyPending && this.#announceReady());
     if (shown === null || this.#store === null) return;
     this.#pictureHost ??= new PictureHost(this.#root, this.#store, () => this.#canActOnStage);
     this.#pictureHost.draw();
@@ -418,7 +422,7 @@ export class MountedPlayground {
   };
 
   /** On the full page a presenter's clicker works before anything has the focus. */
-  readonly #pageKey = (event: KeyboardEvent) => {
+  readonly #onPageKeyDown = (event: KeyboardEvent) => {
     if (this.#isPage && event.target === document.body && this.#store !== null)
       clickerKey(event, this.#store.state, (intent) => this.send(intent));
   };

@@ -26,7 +26,7 @@ export class PageHistory {
     this.#navigated = navigated;
     this.#mirrored = PARAMETERS.filter((name) => host.getAttribute(name) === this.#address.searchParams.get(name));
     // Browsers also fire this when only the fragment is changed.
-    addEventListener('popstate', this.#popped, { signal });
+    addEventListener('popstate', this.#onPopState, { signal });
   }
 
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
@@ -65,8 +65,8 @@ export class PageHistory {
 
   #write(method: 'pushState' | 'replaceState', address: URL, change: HistoryEntryState = {}): void {
     const { privateLink, clusterOpen } = this.remembered;
-    const remembers = privateLink || clusterOpen || Object.values(change).some(Boolean);
-    if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !remembers)) return;
+    const hasStateToWrite = privateLink || clusterOpen || Object.values(change).some(Boolean);
+    if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
     try {
       history[method]({ ...history.state, ...change }, '', address);
       this.#address = address;
@@ -75,15 +75,16 @@ export class PageHistory {
     }
   }
 
-  readonly #popped = (): void => {
+  readonly #onPopState = (): void => {
     const before = this.#address;
-    const now = new URL(location.href);
-    this.#address = now;
+    const after = new URL(location.href);
+    this.#address = after;
     const { privateLink, clusterOpen } = this.remembered;
-    const isOnlyAnAnchor = now.search === before.search && !isLink(now) && (now.hash !== '' || !isLink(before));
+    // A jump to one of the host page's own anchors does not change what the playground shows.
+    const isOnlyAnAnchor = after.search === before.search && !isLink(after) && (after.hash !== '' || !isLink(before));
     if (!this.#host.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
     for (const name of this.#mirrored) {
-      const value = now.searchParams.get(name);
+      const value = after.searchParams.get(name);
       if (value === null) this.#host.removeAttribute(name);
       else this.#host.setAttribute(name, value);
     }

@@ -9,6 +9,7 @@ export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   const update = () => {
     const { colorScheme, color } = getComputedStyle(root.host.parentElement ?? document.body);
     const channels = /^rgba?\((\d+), (\d+), (\d+)/.exec(color)?.slice(1) ?? [0];
+    // The text counts as light if its red, green and blue are all at least 160 of 255.
     dark.disabled = colorScheme !== 'normal' || channels.some((channel) => Number(channel) < 160);
   };
   update();

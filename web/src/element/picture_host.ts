@@ -1,5 +1,5 @@
-// Puts the stage and the overview into the page, and turns what is done on them into intents. The overview is a script of its own,
-// fetched when it is first wanted.
+// Puts the picture of the cluster into the page, and sends the user's clicks and drags on it to the store as intents.
+// The picture is the stage plus, for a large cluster, the overview: a compact grid of partitions, loaded on demand.
 
 import type { Viewport } from '../engine/viewport';
 import type { Entity } from '../model/entity';
@@ -24,7 +24,7 @@ export class PictureHost {
   readonly #visibility = new IntersectionObserver((entries) => this.#pauseWhileHidden(!entries.at(-1)?.isIntersecting));
   #overview: OverviewView | null = null;
   #wantsOverview = false;
-  /** The part of the board that each of the two needs. */
+  /** The part of the board that the stage needs, and the part that the overview needs. The store gets them merged. */
   #viewports: { stage?: Viewport; overview?: OverviewViewport } = {};
   #isPausedWhileHidden = false;
 
@@ -42,11 +42,12 @@ export class PictureHost {
       download: store.download,
     };
     this.#stage = new StageView(this.#stageElement, this.#intents);
+    // Dragging a connection sideways slows it down. The last two callbacks label the drag and carry it out.
     onLinkDragged(
       this.#stageElement,
       (entity) => this.#connectionOf(entity),
-      ({ from, to }, by) => boardText.slowedBy(nodeName(from), nodeName(to ?? ''), by),
-      ({ from, to }, by) => canAct() && store.send({ want: 'act', line: `slow ${from}-${to} by=${by}ms` }),
+      ({ from, to }, delayMs) => boardText.slowedBy(nodeName(from), nodeName(to ?? ''), delayMs),
+      ({ from, to }, delayMs) => canAct() && store.send({ want: 'act', line: `slow ${from}-${to} by=${delayMs}ms` }),
     );
     this.#visibility.observe(this.#stageElement.parentElement as HTMLElement);
   }
@@ -62,7 +63,7 @@ export class PictureHost {
     }
     const frame = frameOf(state, state.shown, this.#canAct());
     this.#stage.update(frame);
-    // The stage may have asked for another board, which has been drawn meanwhile.
+    // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then stale.
     if (this.#store.state === state) this.#overview?.update(frame, this.#stage.partitions);
   }
 
@@ -87,20 +88,21 @@ export class PictureHost {
       this.#intents.open(partition);
       this.#stageElement.scrollIntoView({ block: 'nearest' });
     };
-    const see = (overview: OverviewViewport) => this.#setViewport({ overview });
-    this.#overview = new loaded.OverviewView(this.#overviewElement, { ...this.#intents, open }, see);
+    const setViewport = (overview: OverviewViewport) => this.#setViewport({ overview });
+    this.#overview = new loaded.OverviewView(this.#overviewElement, { ...this.#intents, open }, setViewport);
     this.draw();
   }
 
-  /** Free play never ends by itself, so it pauses while it is scrolled out of view. */
+  /** Free play (`shown.live`) never ends by itself, so it pauses while it is scrolled out of view. */
   #pauseWhileHidden(isHidden: boolean): void {
     const { shown, playing } = this.#store.state;
-    const resumes = this.#isPausedWhileHidden && !isHidden && shown?.live;
+    const shouldResume = this.#isPausedWhileHidden && !isHidden && shown?.live;
     this.#isPausedWhileHidden = isHidden && playing === 'forwards' && shown?.live === true;
     if (this.#isPausedWhileHidden) this.#store.send({ want: 'pause' });
-    else if (resumes) this.#store.send({ want: 'play', direction: 'forwards' });
+    else if (shouldResume) this.#store.send({ want: 'play', direction: 'forwards' });
   }
 
+  /** The connection that a message or parked request belongs to. Any other entity is returned as it is. */
   #connectionOf(entity: Entity): Entity {
     const { shown } = this.#store.state;
     const target = shown === null ? entity : targetOf(shown.board, entity);

@@ -17,6 +17,7 @@ export function applyDelta<T>(before: T, delta: unknown, clock: Clock, slots: Sl
   return applyToValue(before as Value, delta as Value, clock, slots) as T;
 }
 
+/** A primitive delta replaces the value. An object delta lists changed fields or indexes. `[literal]` replaces an object. */
 function applyToValue(before: Value, delta: Value, clock: Clock, slots: Slots): Value {
   if (delta === null || typeof delta !== 'object') return delta;
   if (Array.isArray(before)) {
@@ -36,11 +37,13 @@ function applyToValue(before: Value, delta: Value, clock: Clock, slots: Slots): 
   return fields;
 }
 
+/** The delta is `[indexes to remove, ...items to append]`. */
 function applyToArray(before: Value[], [removed, ...added]: Value[], clock: Clock, slots: Slots): Value[] {
   const gone = new Set(removed as number[]);
   return [...before.filter((_, index) => !gone.has(index)), ...added.map((one) => readAddedItem(one, clock, slots))];
 }
 
+/** An item is a primitive, `[literal]`, `[slot, delta]` against an earlier item, or an object, which gets a new slot. */
 function readAddedItem(one: Value, clock: Clock, slots: Slots): Value {
   if (one === null || typeof one !== 'object') return one;
   if (Array.isArray(one)) {

@@ -78,15 +78,15 @@ export class RecordedSession implements Partial<Session> {
   }
 
   holds(position: number): boolean {
-    return this.#at(position)?.position === position;
+    return this.#frameAtOrBefore(position)?.position === position;
   }
 
   lasts(position: number): number {
-    return this.#at(position)?.lasts ?? Number.POSITIVE_INFINITY;
+    return this.#frameAtOrBefore(position)?.lasts ?? Number.POSITIVE_INFINITY;
   }
 
   board(position: number, viewport: Viewport): Board {
-    const frame = this.#at(position);
+    const frame = this.#frameAtOrBefore(position);
     if (frame?.position !== position) throw needsEngine();
     this.#frame = frame;
     return clipToViewport(frame.content().board, viewport);
@@ -124,7 +124,7 @@ export class RecordedSession implements Partial<Session> {
   }
 
   narration(position: number): Narration | null {
-    return this.#at(position)?.content().narration ?? null;
+    return this.#frameAtOrBefore(position)?.content().narration ?? null;
   }
 
   suggestion(): null {
@@ -164,7 +164,7 @@ export class RecordedSession implements Partial<Session> {
 
   free(): void {}
 
-  #at(position: number): ReelFrame | undefined {
+  #frameAtOrBefore(position: number): ReelFrame | undefined {
     return lastWhere(this.#reel.frames, (frame) => frame.position <= position);
   }
 }

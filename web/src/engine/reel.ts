@@ -55,6 +55,7 @@ interface FrameContent {
 }
 
 interface EncodedReel extends Omit<Reel, 'frames'> {
+  /** The names of the fields that hold a model time; see `Clock`. */
   times: string[];
   frames: [position: number, time: number, delta: unknown, lasts?: number][];
 }

@@ -57,6 +57,7 @@ export function mergeTimeline(
   };
 }
 
+/** The engine sends four numbers per moment: position, time, index of the kind, and index of the partition or -1. */
 function momentsOf({ moments, partitions }: TimelinePart, kinds: readonly MomentKindView[]): Moment[] {
   const all: Moment[] = [];
   for (let i = 0; i < moments.length; i += 4) {

@@ -9,7 +9,7 @@ const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
 /** µs; long enough for an election. */
 const AFTER_ACT = 11_000_000;
 
-/** Pauses after each call that may compile much. */
+/** Makes the engine calls of a typical first action. It yields between them, so that each idle period does only a part. */
 export function* rehearsal(engine: Engine): Generator<void> {
   const session = engine.open(STORY, '');
   let { position } = session.timeline(0).end;

@@ -126,6 +126,7 @@ export class ChallengePlay {
     return error === null;
   }
 
+  /** Shows a notice; '' removes it. The empty `note` only triggers a redraw. */
   say(notice: string): void {
     this.notice = notice;
     this.context.note({});

@@ -1,4 +1,4 @@
-// A challenge around the stage: the task above it, and beside it the goal, the moves, the controls of time and the hints.
+// Draws a challenge: the task above the stage, and beside the stage the goal, the moves, the time controls and the hints.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -14,8 +14,8 @@ import type { ChallengePlay } from './challenge';
 const WAITS = [100_000, 1_000_000, 10_000_000];
 
 /** A button that is off stays focusable, so that the keyboard does not lose its place. */
-const action = (label: unknown, look: string, press: () => unknown, isOn = true) =>
-  html`<button type="button" class=${look} aria-disabled=${!isOn} @click=${() => isOn && press()}>${label}</button>`;
+const action = (label: unknown, look: string, press: () => unknown, isEnabled = true) =>
+  html`<button type="button" class=${look} aria-disabled=${!isEnabled} @click=${() => isEnabled && press()}>${label}</button>`;
 
 /** A label does not wrap between "broker" and its number. */
 const keepingNumbers = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0');
@@ -25,11 +25,11 @@ const explained = (text: string) => guard([text], () => withTerms(text));
 export function challengeView(play: ChallengePlay, state: State, shown: Shown, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
-  const now = notice || status(play, state, shown, verdict);
+  const statusLine = notice || status(play, state, shown, verdict);
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${explained(challenge.text)}</p>
-      <p class="now">${now || words.standsStill}</p>
+      <p class="now">${statusLine || words.standsStill}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
       ${goal(play, verdict)} ${moves(play, verdict)}
@@ -54,7 +54,8 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
     const state = isMissed ? 'broken' : (parts[index] ?? 'open');
     return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.states[state]} </span>${text}</span></li>`;
   };
-  const solved = () => (play.isOwnWork ? `${words.solvedIn(moves)} ${par(play.challenge, moves)}`.trim() : words.shown);
+  const solved = () =>
+    play.isOwnWork ? `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim() : words.shown;
   const outcome = isSolved ? solved() : failed ? words.failed : '';
   return html`<div class="goal" data-news=${isSolved ? 'solved' : failed ? 'failed' : nothing}>
     <h3>${words.goal}</h3>
@@ -69,7 +70,7 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
 }
 
 /** How a number of moves compares with the shortest solution. `moves` is null while the player is still at it. */
-function par({ fewest, isShortest }: Challenge, moves: number | null): string {
+function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';
   return isShortest ? words.fewest(fewest) : words.bestKnown(fewest);
@@ -80,14 +81,14 @@ function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verd
   const { ending } = challenge;
   const isOver = solvedAt !== null || failed;
   const move = ({ label, line }: Challenge['moves'][number], index: number) => {
-    const isOn = !isOver && available[index] === true;
-    const press = () => (isOn ? play.move(line) : play.say(isOver ? words.failed : words.notNow));
-    return html`<button type="button" class="move" aria-disabled=${!isOn} @click=${press}>${keepingNumbers(label)}</button>`;
+    const isEnabled = !isOver && available[index] === true;
+    const press = () => (isEnabled ? play.move(line) : play.say(isOver ? words.failed : words.notNow));
+    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${press}>${keepingNumbers(label)}</button>`;
   };
   return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
     <h3>${words.moves}</h3>
     <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.test, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
-    <p class="quiet">${words.count(moves)} ${par(challenge, null)}</p>
+    <p class="quiet">${words.count(moves)} ${comparedWithFewest(challenge, null)}</p>
   </div>`;
 }
 
@@ -117,6 +118,7 @@ function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Ve
     hints < challenge.hints.length && solvedAt === null
       ? hint()
       : challenge.solution && action(words.showSolution, 'plain', showSolution);
+  // `hints` counts the open hints. One more than there are means that the solution was shown.
   const isSolutionListed = hints > challenge.hints.length && challenge.solution !== '';
   return html`<div class="hints" data-news=${hints > 0 ? `hint ${hints}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !story?.showsSolution}>
       ${challenge.hints.slice(0, isSolutionListed ? 0 : hints).map((text) => html`<p>${explained(text)}</p>`)}

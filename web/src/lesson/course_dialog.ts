@@ -56,10 +56,10 @@ export class CourseDialog {
   async receive(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
     const received = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
-    const before = this.#done(this.#levels);
+    const before = this.#countDone(this.#levels);
     if (typeof received !== 'string') this.#host.progress.add(received);
     this.#notice =
-      typeof received === 'string' ? words.badLink[received] : words.merged(this.#done(this.#levels) - before);
+      typeof received === 'string' ? words.badLink[received] : words.merged(this.#countDone(this.#levels) - before);
     this.#draw();
   }
 
@@ -67,14 +67,14 @@ export class CourseDialog {
     return this.#chapters.flatMap(({ levels }) => levels);
   }
 
-  #done(levels: readonly Level[]): number {
+  #countDone(levels: readonly Level[]): number {
     return levels.filter(({ name }) => progressOf(this.#host.progress.all, name).done).length;
   }
 
   #draw(): void {
     const { progress, isStored } = this.#host;
-    const next = this.#levels.find((level) => this.#done([level]) === 0);
-    const done = this.#done(this.#levels);
+    const next = this.#levels.find((level) => this.#countDone([level]) === 0);
+    const done = this.#countDone(this.#levels);
     render(
       html`<div class="course-head">
           <h2 id="course-title">${words.title}</h2>
@@ -97,7 +97,7 @@ export class CourseDialog {
   #chapter({ title, summary, levels }: Chapter, index: number): TemplateResult {
     return html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
-      <p class="quiet">${summary} <span>${words.done(this.#done(levels), levels.length)}</span></p>
+      <p class="quiet">${summary} <span>${words.done(this.#countDone(levels), levels.length)}</span></p>
       ${levelList(levels, this.#current, this.#host)}
     </li>`;
   }

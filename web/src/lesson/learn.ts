@@ -27,7 +27,7 @@ export class Learn {
   readonly #host: HTMLElement;
   readonly #root: ShadowRoot;
   readonly #store: Store;
-  readonly #place = Object.assign(document.createElement('div'), { className: 'lesson' });
+  readonly #container = Object.assign(document.createElement('div'), { className: 'lesson' });
   readonly #progress: SavedProgress;
   readonly #course: CourseHost;
   readonly #dialog: CourseDialog;
@@ -40,7 +40,7 @@ export class Learn {
   #story: string | null = null;
   #lesson: ChallengePlay | Questions | null = null;
   #notes = NO_NOTES;
-  #news: string | undefined;
+  #lastNewsKey: string | undefined;
 
   constructor(host: HTMLElement, root: ShadowRoot, store: Store) {
     [this.#host, this.#root, this.#store] = [host, root, store];
@@ -61,9 +61,9 @@ export class Learn {
     root.adoptedStyleSheets.push(sheet(style));
     store.intercept = (intent) => this.#intercept(intent);
     const { signal } = this.#listening;
-    root.addEventListener('keydown', (event) => this.#key(event as KeyboardEvent), { signal });
+    root.addEventListener('keydown', (event) => this.#onKeyDown(event as KeyboardEvent), { signal });
     if (!host.hasAttribute('fragment')) return;
-    addEventListener('keydown', (event) => event.target === document.body && this.#key(event), { signal });
+    addEventListener('keydown', (event) => event.target === document.body && this.#onKeyDown(event), { signal });
     addEventListener('hashchange', () => this.#receiveProgress(), { signal });
   }
 
@@ -74,7 +74,7 @@ export class Learn {
   end(): void {
     this.#listening.abort();
     this.#dialog.end();
-    this.#place.remove();
+    this.#container.remove();
   }
 
   update(): void {
@@ -83,7 +83,7 @@ export class Learn {
     if (learn !== this.#page && this.#chapters !== null) this.#turnTo(learn, this.#chapters);
     const isLesson = story?.name === null && Boolean(story.level || shown?.lesson);
     const text = isLesson ? this.#store.read((run) => run.story) : null;
-    if (text !== this.#story) this.#begin(text);
+    if (text !== this.#story) this.#startLesson(text);
     if (shown !== null) this.#lesson?.update(shown);
     this.#draw();
   }
@@ -112,6 +112,7 @@ export class Learn {
     return this.#levels.find(({ name, text }) => name === this.#store.state.story?.level && text === this.#story);
   }
 
+  /** Null closes the course's list, and a level's name opens that level. '' or an unknown name opens the list. */
   #turnTo(page: string | null, chapters: readonly Chapter[]): void {
     this.#page = page;
     const level = this.#levels.find(({ name }) => name === page);
@@ -128,7 +129,7 @@ export class Learn {
     }
   }
 
-  /** The link leaves the address, so that it is not passed on by accident. */
+  /** Imports progress from a link in the address, and removes that link so that it is not passed on by accident. */
   #receiveProgress(): void {
     const fragment = location.hash;
     if (!this.#host.hasAttribute('fragment') || !fragment.startsWith(PROGRESS_LINK)) return;
@@ -147,7 +148,7 @@ export class Learn {
     }
     // A level that is opened again asks its questions again.
     this.#store.storage.write(notesKey(text), null);
-    this.#begin(null);
+    this.#startLesson(null);
     this.#store.send({ want: 'own-story', text, title, level: name });
     this.#root.querySelector('.playground')?.scrollTo(0, 0);
   }
@@ -168,7 +169,7 @@ export class Learn {
     else this.#choose(level);
   }
 
-  #begin(text: string | null): void {
+  #startLesson(text: string | null): void {
     this.#story = text;
     this.#lesson = null;
     if (text === null) return;
@@ -205,7 +206,7 @@ export class Learn {
   }
 
   /** The keys 1 to 9 answer a question. */
-  #key(event: KeyboardEvent): void {
+  #onKeyDown(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     if (!/^[1-9]$/.test(key) || ctrlKey || altKey || metaKey || isTyping(target) || this.#root.querySelector(':modal'))
       return;
@@ -218,23 +219,26 @@ export class Learn {
     const { state } = this.#store;
     const [lesson, { shown }] = [this.#lesson, state];
     if (lesson === null || shown === null || state.whatIf !== null) {
-      this.#place.remove();
+      this.#container.remove();
       return;
     }
-    if (!this.#place.isConnected) this.#root.querySelector('.playground > .main')?.before(this.#place);
+    if (!this.#container.isConnected) this.#root.querySelector('.playground > .main')?.before(this.#container);
     const navigation = this.#navigation();
     const isChallenge = lesson instanceof ChallengePlay;
-    this.#place.dataset.kind = isChallenge ? 'challenge' : 'questions';
-    render(isChallenge ? challengeView(lesson, state, shown, navigation) : lesson.view(shown, navigation), this.#place);
+    this.#container.dataset.kind = isChallenge ? 'challenge' : 'questions';
+    render(
+      isChallenge ? challengeView(lesson, state, shown, navigation) : lesson.view(shown, navigation),
+      this.#container,
+    );
     this.#bringNewsIntoView();
   }
 
   /** On a phone a question, its outcome or a verdict may appear outside the window. An embed does not scroll its host. */
   #bringNewsIntoView(): void {
-    const news = this.#place.querySelector<HTMLElement>('[data-news]');
+    const news = this.#container.querySelector<HTMLElement>('[data-news]');
     const key = news?.dataset.news;
-    if (key !== this.#news && this.#host.hasAttribute('fragment')) news?.scrollIntoView({ block: 'nearest' });
-    this.#news = key;
+    if (key !== this.#lastNewsKey && this.#host.hasAttribute('fragment')) news?.scrollIntoView({ block: 'nearest' });
+    this.#lastNewsKey = key;
   }
 
   #navigation(): unknown {

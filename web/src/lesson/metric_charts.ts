@@ -85,6 +85,7 @@ export class MetricCharts {
   #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: Shown): TemplateResult {
     const peak = changes.reduce((most, change) => ((change.value ?? 0) > (most.value ?? 0) ? change : most));
     const x = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
+    // One SVG rectangle per value, lasting until the next change. The chart is 100 wide and 1 high; the peak fills it.
     const bars = changes.map(({ time: from, value }, i) =>
       value === null ? '' : `M${x(from)} 1V${1 - value / (peak.value || 1)}H${x(changes[i + 1]?.time ?? end.time)}V1`,
     );

@@ -6,7 +6,7 @@ import { language } from '../text/language';
 import { fillerWords, phrases, synonyms } from '../text/story_finder';
 import { inSearchTerms } from './translated_search';
 
-/** Where a word stands says how much the story is about it. */
+/** How much a match counts in each field of a story's card. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
 /** A story that scores less than this share of the best one only mentions a word in passing. */
 const LEAST_SHARE = 0.1;
@@ -22,15 +22,15 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
       // The last word may be half typed.
       prefix: (_, i, terms) => i === terms.length - 1,
       fuzzy: (term) => (term.length > 5 ? 1 : false),
-      // Somebody with a problem wants Kafka as it is before Kafka with a rule switched off.
+      // Stories named `without_…` switch off one of Kafka's rules, so they rank below those about real Kafka.
       boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
     },
   });
   index.addAll(stories);
   return (query) => {
     if (termsOf(query).length === 0) return null;
-    const complete = index.search(query, { combineWith: 'AND' });
-    const hits = complete.length > 0 ? complete : index.search(query);
+    const withAllWords = index.search(query, { combineWith: 'AND' });
+    const hits = withAllWords.length > 0 ? withAllWords : index.search(query);
     const least = (hits[0]?.score ?? 0) * LEAST_SHARE;
     // Without its filler words, a story's own question may fit other stories better.
     const own = stories.find(

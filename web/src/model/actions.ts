@@ -82,12 +82,12 @@ export class Actions extends StorePart {
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
     if (this.#isBusy) this.slices.stop();
-    return this.#adopt(runToEnd(this.#tryLine(line)));
+    return this.#adopt(runToEnd(this.#runOnCopy(line)));
   }
 
   /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
   actInSlices(line: string, done: (error: StoryError | null) => void, stopped?: () => void): boolean {
-    return this.#inSlices(this.#tryLine(line), (result) => done(this.#adopt(result)), stopped);
+    return this.#inSlices(this.#runOnCopy(line), (result) => done(this.#adopt(result)), stopped);
   }
 
   #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
@@ -110,7 +110,7 @@ export class Actions extends StorePart {
     return true;
   }
 
-  *#tryLine(line: string): Work<ActResult> {
+  *#runOnCopy(line: string): Work<ActResult> {
     const { run } = this.presenter;
     const { shown } = this.presenter.state;
     if (run === null || shown === null) return { error: null };
@@ -118,6 +118,7 @@ export class Actions extends StorePart {
     const wait = until === undefined ? '' : `run to ${until}us\n`;
     try {
       const played = yield* run.trying(shown.position, wait + line);
+      // Pause once more at 100 %, so that adopting the result can get a slice of its own.
       yield* freeOnFailure(played.copy, [100]);
       return { played, at: shown };
     } catch (error) {
@@ -126,6 +127,7 @@ export class Actions extends StorePart {
     }
   }
 
+  /** Makes a line that was run on a copy part of the run on screen, and shows its end. */
   #adopt(result: ActResult): StoryError | null {
     if ('error' in result) return result.error;
     const { played, at } = result;
@@ -234,6 +236,7 @@ export class Actions extends StorePart {
     this.slices.open(host, [branches.texts[text] ?? '', byHand], show, at.time);
   }
 
+  /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
   #arrive(arrival: Arrival | null): void {
     if (arrival === null) return;
     const { place, story } = arrival;

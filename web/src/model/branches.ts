@@ -29,7 +29,7 @@ export class Branches {
   /** Includes the run on screen. The most recently shown comes last. */
   #all: BranchRecord[] = [];
   #current: BranchRecord | null = null;
-  #count = 0;
+  #lastId = 0;
   /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
   /** A run belongs to the engine it was started in, so each engine is watched for restarts. */
@@ -59,23 +59,23 @@ export class Branches {
 
   /** Takes the run off the screen. */
   leave(isKept = false): void {
-    const here = this.#current;
+    const onScreen = this.#current;
     this.#forgetUndone();
     this.#savePlace();
     this.#current = null;
     this.#presenter.run = null;
-    if (here === null) return;
-    const isParent = this.#all.some(({ parted }) => parted?.from === here.id);
-    if ((here.isPrefix || isUntouched(here)) && !isParent && !isKept) this.#drop(here);
-    here.isPrefix = false;
+    if (onScreen === null) return;
+    const isParent = this.#all.some(({ parted }) => parted?.from === onScreen.id);
+    if ((onScreen.isPrefix || isUntouched(onScreen)) && !isParent && !isKept) this.#drop(onScreen);
+    onScreen.isPrefix = false;
     this.#unloadOldRuns();
   }
 
   /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
   forkAndChange<T>(change: (run: Run) => T): T {
     const { run, furthestPosition, state } = this.#presenter;
-    const here = this.#current;
-    if (run === null || here === null || state.shown === null) throw new Error('There is no run to act in.');
+    const onScreen = this.#current;
+    if (run === null || onScreen === null || state.shown === null) throw new Error('There is no run to act in.');
     const { position, time } = state.shown;
     const left = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
     let result: T;
@@ -86,13 +86,13 @@ export class Branches {
       throw error;
     }
     this.#forgetUndone();
-    here.isPrefix = false;
+    onScreen.isPrefix = false;
     if (left !== null) {
       // The old future keeps the branch's identity, and the changed run gets a new one.
-      here.run = left;
+      onScreen.run = left;
       this.#savePlace();
-      this.#all = [...this.#all.filter((one) => one !== here), here];
-      this.#current = this.#add(run, here.story, { position, time, from: here.id });
+      this.#all = [...this.#all.filter((one) => one !== onScreen), onScreen];
+      this.#current = this.#add(run, onScreen.story, { position, time, from: onScreen.id });
       this.#unloadOldRuns();
     }
     this.#presenter.visited = null;
@@ -120,41 +120,41 @@ export class Branches {
   /** Switches to a branch: at the same time, or for another story where it was left. */
   goTo(id: number): Arrival | null {
     const to = this.#all.find((one) => one.id === id);
-    const here = this.#current;
-    if (to === undefined || to === here) return null;
+    const onScreen = this.#current;
+    if (to === undefined || to === onScreen) return null;
     const { shown } = this.#presenter.state;
-    const isSame = here !== null && isSameStory(here.story, to.story);
+    const isSame = onScreen !== null && isSameStory(onScreen.story, to.story);
     this.leave();
-    return this.#arrive(to, isSame && shown !== null ? placeIn(to, here, shown) : to.at);
+    return this.#makeCurrent(to, isSame && shown !== null ? placeIn(to, onScreen, shown) : to.at);
   }
 
   /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Arrival | null {
-    const here = this.#current;
-    const act = here?.run.lastAction;
-    if (here === null || act === undefined) return null;
-    const { parted } = here;
+    const onScreen = this.#current;
+    const act = onScreen?.run.lastAction;
+    if (onScreen === null || act === undefined) return null;
+    const { parted } = onScreen;
     const place = { position: act.position - 1, time: act.time };
     const { undoesTo } = this;
     const parent = this.#all.find(({ id }) => id === undoesTo);
     this.#savePlace();
-    this.#undone.push(here.id);
-    if (parent !== undefined) return this.#arrive(parent, place);
-    const before = this.#add(here.run.fork(), here.story, parted);
+    this.#undone.push(onScreen.id);
+    if (parent !== undefined) return this.#makeCurrent(parent, place);
+    const before = this.#add(onScreen.run.fork(), onScreen.story, parted);
     before.run.undoTo(place.position);
     before.isPrefix = true;
-    return this.#arrive(before, place);
+    return this.#makeCurrent(before, place);
   }
 
   /** Returns to the action that was undone last. */
   redo(): Arrival | null {
     const id = this.#undone.pop();
-    const whole = this.#all.find((one) => one.id === id);
-    const act = whole === undefined ? undefined : lastAct(whole.run.timeline);
-    if (whole === undefined || act === undefined) return null;
+    const undoneBranch = this.#all.find((one) => one.id === id);
+    const act = undoneBranch === undefined ? undefined : lastAct(undoneBranch.run.timeline);
+    if (undoneBranch === undefined || act === undefined) return null;
     this.#savePlace();
     const part = this.#current;
-    const arrival = this.#arrive(whole, act);
+    const arrival = this.#makeCurrent(undoneBranch, act);
     if (part?.isPrefix) this.#drop(part);
     this.#presenter.set(this.listed());
     return arrival;
@@ -192,7 +192,7 @@ export class Branches {
   /** Replaces all branches. `shown` is the current one, computed; the others are computed when they are visited. */
   restore({ heads, texts, all, current, undone }: SavedBranches, shown: Run): Arrival {
     this.free();
-    this.#listen();
+    this.#watchEngineRestarts();
     const { engine } = this.#presenter.host;
     // The page may be in another language now.
     for (const head of heads)
@@ -206,10 +206,10 @@ export class Branches {
       story: heads[head] ?? null,
       run: rest.id === current ? shown : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
     }));
-    this.#count = Math.max(...all.map(({ id }) => id));
+    this.#lastId = Math.max(...all.map(({ id }) => id));
     this.#undone = undone;
-    const here = this.#all.find(({ id }) => id === current) as BranchRecord;
-    return this.#arrive(here, here.at);
+    const onScreen = this.#all.find(({ id }) => id === current) as BranchRecord;
+    return this.#makeCurrent(onScreen, onScreen.at);
   }
 
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
@@ -226,21 +226,22 @@ export class Branches {
     this.#presenter.run = null;
   }
 
+  /** The branches as the page's state lists them. Prefixes made by undo are left out, unless on screen. */
   listed(): BranchState {
-    const here = this.#current;
-    if (here !== null) here.acts = actsAfter(here.run.timeline, here.parted?.position);
-    const shown = this.#all.filter((one) => one === here || !one.isPrefix);
+    const onScreen = this.#current;
+    if (onScreen !== null) onScreen.acts = actsAfter(onScreen.run.timeline, onScreen.parted?.position);
+    const shown = this.#all.filter((one) => one === onScreen || !one.isPrefix);
     const branches = shown.map(({ id, story, title, parted, acts: [act = null, ...more] }): Branch => {
       return { id, story, title, parted, act, more: more.length };
     });
     branches.sort((a, b) => a.id - b.id);
-    const compared = shown.findLast((one) => one !== here && isSameStory(one.story, here?.story ?? null));
-    const actToUndo = here?.run.lastAction ?? null;
+    const compared = shown.findLast((one) => one !== onScreen && isSameStory(one.story, onScreen?.story ?? null));
+    const actToUndo = onScreen?.run.lastAction ?? null;
     const undone = this.#undone.at(-1) ?? null;
-    return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, actToUndo, undone };
+    return { branches, branch: onScreen?.id ?? null, compared: compared?.id ?? null, actToUndo, undone };
   }
 
-  #listen(): void {
+  #watchEngineRestarts(): void {
     const { host } = this.#presenter;
     if (!this.#listening.has(host))
       this.#listening.set(
@@ -250,16 +251,16 @@ export class Branches {
   }
 
   #add(run: Run, story: StoryHead | null, parted: ForkPoint | null): BranchRecord {
-    this.#listen();
-    this.#count += 1;
+    this.#watchEngineRestarts();
+    this.#lastId += 1;
     const acts = actsAfter(run.timeline, parted?.position);
     const at = run.timeline.begin;
-    const kept = { id: this.#count, story, title: null, parted, run, acts, at, seen: 0, isPrefix: false };
+    const kept = { id: this.#lastId, story, title: null, parted, run, acts, at, seen: 0, isPrefix: false };
     this.#all.push(kept);
     return kept;
   }
 
-  #arrive(to: BranchRecord, place: Mark): Arrival {
+  #makeCurrent(to: BranchRecord, place: Mark): Arrival {
     this.#current = to;
     this.#all = [...this.#all.filter((one) => one !== to), to];
     this.#presenter.run = to.run;
@@ -271,12 +272,12 @@ export class Branches {
   }
 
   #savePlace(): void {
-    const here = this.#current;
+    const onScreen = this.#current;
     const { shown } = this.#presenter.state;
-    if (here === null || shown === null) return;
-    here.at = { position: shown.position, time: shown.time };
-    here.seen = this.#presenter.furthestPosition;
-    here.acts = actsAfter(here.run.timeline, here.parted?.position);
+    if (onScreen === null || shown === null) return;
+    onScreen.at = { position: shown.position, time: shown.time };
+    onScreen.seen = this.#presenter.furthestPosition;
+    onScreen.acts = actsAfter(onScreen.run.timeline, onScreen.parted?.position);
   }
 
   /** Clears the redo stack. The run with all the actions stays as a branch. */
@@ -305,11 +306,11 @@ function isUntouched({ parted, title, acts }: BranchRecord): boolean {
  * The matching place in another branch: where it was left, if that has the same time; before the fork, the same position;
  * otherwise the last position at that time.
  */
-function placeIn(to: BranchRecord, here: BranchRecord, { position, time }: Mark): Mark {
+function placeIn(to: BranchRecord, onScreen: BranchRecord, { position, time }: Mark): Mark {
   if (to.at.time === time) return to.at;
   const isBefore = (one: BranchRecord, other: BranchRecord) =>
     one.parted?.from === other.id && position <= one.parted.position;
   to.run.reachTime(time);
-  if (isBefore(to, here) || isBefore(here, to)) return { position, time };
+  if (isBefore(to, onScreen) || isBefore(onScreen, to)) return { position, time };
   return { position: to.run.positionOf(time), time };
 }

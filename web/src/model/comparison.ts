@@ -1,4 +1,4 @@
-// Two runs on one time line. Each counts time from its own begin, so a model time is a place in both.
+// Plays the two runs of the What-if panel in step. Each counts time from its own begin, so one model time locates a place in both.
 
 import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
@@ -73,16 +73,16 @@ export class Comparison {
     return time >= this.end ? this.schedule.length : wallOf(this.schedule, markAt(time));
   }
 
-  /** One side at a time. It has no captions, because those of a story are true only of the run that they were written for. */
+  /** What one side (0 or 1) shows at `time`. Captions are left out: they are true only of the run that they were written for. */
   shownAt(side: number, time: number, viewport: Viewport, original: Shown): Shown {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionOf(time);
-    const whole = run.board(position, viewport);
-    const producers = whole.producers.filter(({ node }) => !this.#unused.includes(node));
+    const fullBoard = run.board(position, viewport);
+    const producers = fullBoard.producers.filter(({ node }) => !this.#unused.includes(node));
     // The stage draws anew whenever the board is another object.
-    const board = this.#boards.get(whole) ?? { ...whole, producers };
-    this.#boards.set(whole, board);
+    const board = this.#boards.get(fullBoard) ?? { ...fullBoard, producers };
+    this.#boards.set(fullBoard, board);
     const happened = run.session.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
     return { ...original, timeline, position, time, board, happened, focus, caption: null, narration: null };
@@ -90,6 +90,7 @@ export class Comparison {
 
   /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
   handle(intent: Intent): boolean {
+    // Sharing pauses first, so that the link has the time on screen. The store still handles the intent.
     if (intent.want === 'share') this.seek(this.time);
     if (intent.want === 'play') this.#play(intent.direction);
     else if (intent.want === 'pause') this.seek(this.time);

@@ -34,6 +34,7 @@ const TIME_TO_LOSE = 2400;
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
 
+/** Slow motion from one group of moments to the next. A long wait is folded, that is, skipped in at most 3.6 s. */
 export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
   const schedule = new ScheduleBuilder(begin);
   const travel = (to: Mark, minWall = 0, most?: number) =>

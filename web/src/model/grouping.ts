@@ -117,18 +117,18 @@ class Grouping {
   }
 }
 
-/** Tracks the rows in focus. Must be queried with ascending positions. */
+/** Tracks the rows (partitions) in focus, that is, those whose moments are shown. Must be queried with ascending positions. */
 class Focus {
   readonly #timeline: Timeline;
   readonly #byHand: readonly ActMark[];
   readonly #open: ReadonlySet<string> | null;
   readonly #partitions: ReadonlySet<string>;
-  #caption = -1;
-  #act = -1;
+  #captionIndex = -1;
+  #actIndex = -1;
   /** The rows of the current caption; null if it names no partition. */
-  #rows: ReadonlySet<string> | null;
+  #captionRows: ReadonlySet<string> | null;
   /** The rows of the latest action. */
-  #acted: ReadonlySet<string> | null = null;
+  #actRows: ReadonlySet<string> | null = null;
   /** The rows in focus, up to the position of the next caption or action. */
   #current: ReadonlySet<string> | null = null;
   #nextChange = 0;
@@ -139,14 +139,14 @@ class Focus {
     // A group commits every few seconds. Following each commit to its replicas would take minutes.
     this.#partitions = new Set(timeline.partitions.filter((name) => !isInternal(name)));
     this.#open = open !== null && hasManyRows(timeline) ? new Set([open]) : null;
-    this.#rows = this.#open;
+    this.#captionRows = this.#open;
   }
 
   /** Null means all rows. */
   rowsAt(position: number): ReadonlySet<string> | null {
     if (position >= this.#nextChange) {
       this.#current = this.#advanceTo(position);
-      const next = [this.#timeline.captions[this.#caption + 1], this.#byHand[this.#act + 1]];
+      const next = [this.#timeline.captions[this.#captionIndex + 1], this.#byHand[this.#actIndex + 1]];
       this.#nextChange = Math.min(...next.map((mark) => mark?.position ?? Number.POSITIVE_INFINITY));
     }
     return this.#current;
@@ -154,22 +154,23 @@ class Focus {
 
   #advanceTo(position: number): ReadonlySet<string> | null {
     const { captions } = this.#timeline;
-    while ((captions[this.#caption + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
-      this.#caption += 1;
-      const named = captions[this.#caption]?.focus.filter((name) => this.#partitions.has(name)) ?? [];
-      this.#rows = named.length > 0 ? new Set(named) : this.#open;
+    while ((captions[this.#captionIndex + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
+      this.#captionIndex += 1;
+      const named = captions[this.#captionIndex]?.focus.filter((name) => this.#partitions.has(name)) ?? [];
+      this.#captionRows = named.length > 0 ? new Set(named) : this.#open;
     }
-    while ((this.#byHand[this.#act + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
-      this.#act += 1;
-      const reached = firstPartitionAfter(this.#timeline, this.#byHand[this.#act] as ActMark);
-      this.#acted = this.#open === null || reached === null ? this.#open : new Set([...this.#open, reached]);
+    while ((this.#byHand[this.#actIndex + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
+      this.#actIndex += 1;
+      const reached = firstPartitionAfter(this.#timeline, this.#byHand[this.#actIndex] as ActMark);
+      this.#actRows = this.#open === null || reached === null ? this.#open : new Set([...this.#open, reached]);
     }
-    const acted = this.#act < 0 ? undefined : this.#byHand[this.#act];
-    const isSinceCaption = acted !== undefined && acted.position >= (captions[this.#caption]?.position ?? 0);
-    return isSinceCaption ? this.#acted : this.#rows;
+    const acted = this.#actIndex < 0 ? undefined : this.#byHand[this.#actIndex];
+    const isSinceCaption = acted !== undefined && acted.position >= (captions[this.#captionIndex]?.position ?? 0);
+    return isSinceCaption ? this.#actRows : this.#captionRows;
   }
 }
 
+/** Counts each caption in the group at its stop. A caption that stops where there is no group gets one of its own. */
 function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): MomentGroup[] {
   // A group stands at its last moment, and others may have begun since its first one.
   const all = groups.sort((a, b) => a.place.position - b.place.position);

@@ -42,7 +42,7 @@ export class Handover {
   readonly #presenter: Presenter;
   #waiting: Intent[] = [];
   /** The loaded engine, waiting for playback to pause. */
-  #next: EngineHost | null = null;
+  #loadedEngine: EngineHost | null = null;
 
   constructor(presenter: Presenter) {
     this.#presenter = presenter;
@@ -83,6 +83,7 @@ export class Handover {
     return true;
   }
 
+  /** Queues an intent until the engine has loaded, and asks for the engine. */
   wait(intent: Intent): void {
     // The form may change while its record waits. Later changes are queued too, so each record is sent as it was meant.
     if (isAct(intent) && !this.#waiting.some(isAct))
@@ -101,14 +102,15 @@ export class Handover {
   /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
   offer(host: EngineHost): void {
     // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
-    if (this.#presenter.host.recorded !== undefined) this.#next = host;
+    if (this.#presenter.host.recorded !== undefined) this.#loadedEngine = host;
   }
 
+  /** The loaded engine if it should take over now, otherwise null. */
   get due(): EngineHost | null {
     const { playing, shown, selected, waiting } = this.#presenter.state;
     // Free play never pauses, and only the engine can inspect a selection.
     return playing === null || selected !== null || shown?.live || waiting || this.#waiting.length > 0
-      ? this.#next
+      ? this.#loadedEngine
       : null;
   }
 
@@ -117,7 +119,7 @@ export class Handover {
     const presenter = this.#presenter;
     const { run } = presenter;
     const { shown } = presenter.state;
-    this.#next = null;
+    this.#loadedEngine = null;
     if (run !== null && shown !== null) {
       run.moveTo(host.engine);
       presenter.replan();
@@ -134,7 +136,7 @@ export class Handover {
 
   /** Drops the queue, because another story was opened. */
   forget(): void {
-    this.#next = null;
+    this.#loadedEngine = null;
     this.takeQueue();
   }
 

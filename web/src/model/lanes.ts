@@ -1,4 +1,4 @@
-// Fetches the lanes of the time line for a playback schedule: in full for the open partition, and in short for the other visible ones.
+// Fetches the lanes of the time line. A lane is one partition's history: its leader and ISR, and for the open partition its offsets.
 
 import type { Lanes } from '../engine/view';
 import type { Run } from './run';

@@ -8,7 +8,7 @@ import { isApplicable } from './menu_rules';
 import { topicsOf } from './partition_name';
 import { nodeOf, type Several, type Target } from './target';
 
-/** What a menu of a given kind is about: broker b1, topic orders.placed. */
+/** What a menu is about. `of` is the kind, such as 'broker' or 'topic', and `name` says which one: b1, orders.placed. */
 interface Subject {
   of: string;
   name: string;
@@ -193,13 +193,13 @@ function offersOfSeveral(context: MenuContext, commands: readonly CommandListing
     const label = command.menus.find(({ of }) => of === 'broker')?.label;
     const word = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
     if (label === undefined || word === undefined) return [];
-    const those = nodes.filter((name) => {
+    const applicable = nodes.filter((name) => {
       const subject = { of: 'broker', name };
       return isApplicable(board, command, subject) && accepts(board, command, subject);
     });
-    if (those.length === 0) return [];
-    const subject = { of: 'several', name: those.join(' ') };
-    const only = those.length < nodes.length ? those : [];
+    if (applicable.length === 0) return [];
+    const subject = { of: 'several', name: applicable.join(' ') };
+    const only = applicable.length < nodes.length ? applicable : [];
     const open = [...command.words, ...command.keys].filter((arg) => arg !== word);
     const filled = { [word.name]: subject.name };
     const fields = fieldsOf(context, command, subject, open);
@@ -213,6 +213,7 @@ function accepts(board: Board, command: CommandListing, { of, name }: Subject): 
   return command.words.some(({ kind }) => kind === 'server');
 }
 
+/** The entries for one command: usually one, but one per choice if a required choice is all that is left to fill in. */
 function offers(context: MenuContext, command: CommandListing, label: string, subject: Subject): MenuEntry[] {
   const filled = filledBy(context.board, command, subject);
   // Only a story has use for `as=`, which names the response.

@@ -91,6 +91,7 @@ function pausesDenseStretch({ weight, captions }: MomentGroup): boolean {
   return weight >= ALWAYS_SHOWN || captions > 0;
 }
 
+/** How long (ms) playback pauses at a group: longer for a more important moment, and long enough to read a caption. */
 function holdFor(group: MomentGroup, caption: Caption | undefined): number {
   const forMoment = group.weight < 4 ? 0 : 150 * (group.weight - 2);
   if (group.captions === 0) return forMoment;
@@ -126,6 +127,7 @@ export function idleRoundSchedule(from: Mark, timer: number, to: Mark): Playback
 /** How long (µs) such a round takes after its timer. */
 export const ROUTINE = 2 * FLIGHT;
 
+/** Adds the way to a place. A long wait is folded (shortened). `most` is the highest position shown on the way. */
 function travelTo(schedule: ScheduleBuilder, to: Mark, minWall: number, most = to.position - 1): void {
   const from = schedule.place;
   const span = to.time - from.time;
@@ -141,6 +143,7 @@ function travelTo(schedule: ScheduleBuilder, to: Mark, minWall: number, most = t
   schedule.go('travel', to, travelWall(KEPT_AFTER_FOLD), most);
 }
 
+/** For each group, whether the `DENSE_WINDOW` around it holds more than `DENSE_GROUPS` groups. */
 function denseGroups(groups: readonly MomentGroup[]): boolean[] {
   let first = 0;
   let last = 0;

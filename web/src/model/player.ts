@@ -38,7 +38,7 @@ export class Player {
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #paintsFirst = false;
 
-  /** Playback pauses for a suggestion that would pass too quickly: the first time, and when the page has invited it. */
+  /** Whether to pause at the next suggestion that would pass too quickly. Cleared by that pause; the store may set it again. */
   waitsForReader = true;
 
   readonly #onEndReached: () => void;
@@ -148,8 +148,8 @@ export class Player {
 
   changePace(by: 1 | -1): void {
     const { pace } = this.#presenter.state;
-    const [all, now] = pace.kind === 'event' ? [eventSpeeds, pace.speed] : [steadyRates, pace.rate];
-    const next = all[all.indexOf(now) + by];
+    const [all, current] = pace.kind === 'event' ? [eventSpeeds, pace.speed] : [steadyRates, pace.rate];
+    const next = all[all.indexOf(current) + by];
     if (next !== undefined)
       this.setPace(pace.kind === 'event' ? { kind: 'event', speed: next } : { kind: 'steady', rate: next });
   }
@@ -163,6 +163,7 @@ export class Player {
     if (this.#presenter.plan !== null) this.#playback.follow(this.#presenter.plan.schedule, shown);
   }
 
+  /** One animation frame: goes on searching past the end of the run, or else advances playback. */
   #frame(now: number): void {
     const paintsFirst = this.#paintsFirst;
     this.#paintsFirst = false;
@@ -181,6 +182,7 @@ export class Player {
     }
     const { place, ended } = step;
     this.#labelSkipped(place.segment);
+    // Under reduced motion, event pace jumps from segment to segment; free play and steady pace redraw a few times a second.
     if (!reducedMotion || ended || place.segment.mode === 'hold') this.#placeAt(place.time, place);
     else if (pace.kind === 'event' && !shown?.live) this.#placeAt(place.segment.from.time, place);
     else if (now - this.#lastRedraw >= REDUCED_MOTION_INTERVAL_MS) {
@@ -246,6 +248,7 @@ export class Player {
     this.#frames.request();
   }
 
+  /** Extends the run by one slice, in the way that suits the pace, and says whether there is more to play. */
   #search(run: Run, shown: Shown): ReturnType<typeof searchNextMoment> {
     const { pace } = this.#presenter.state;
     if (pace.kind === 'steady') return extendAtSteadyPace(run, pace.rate) ? 'found' : 'nothing';

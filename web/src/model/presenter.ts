@@ -92,22 +92,22 @@ export class Presenter {
     const board = run.board(position, this.viewport);
     this.furthestPosition = Math.max(this.furthestPosition, position);
     const before = this.state.shown;
-    const isNew = before === null || before.board !== board;
+    const isNewBoard = before === null || before.board !== board;
     // In a story the acks selector follows the story's producer.
-    const acks = isNew && before !== null && !plan.live ? acksInUse(board) : undefined;
+    const acks = isNewBoard && before !== null && !plan.live ? acksInUse(board) : undefined;
     if (acks !== undefined && acks !== acksInUse(before?.board))
       this.state = { ...this.state, draft: { ...this.state.draft, acks } };
     const shownTime = Math.max(run.within(position, time), board.time);
     const isNarrated = actSince(plan.timeline, position) !== null;
-    const narration = !isNew ? before.narration : isNarrated ? run.session.narration(position) : null;
-    const narrated = narration && (isNew ? captionOf(narration) : before.caption);
+    const narration = !isNewBoard ? before.narration : isNarrated ? run.session.narration(position) : null;
+    const narrated = narration && (isNewBoard ? captionOf(narration) : before.caption);
     const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
     if (position >= this.furthestPosition) this.#furthest = { position, time };
     const { topic, key } = this.state.draft;
-    const happened = isNew ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.happened;
+    const happened = isNewBoard ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.happened;
     const shown: Omit<Shown, 'suggestion'> = {
-      ...(isNew ? this.#sidePanel(run, board, focus) : before),
+      ...(isNewBoard ? this.#sidePanel(run, board, focus) : before),
       ...plan,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
@@ -123,7 +123,7 @@ export class Presenter {
       happened,
       printed: this.#printed(plan, board, position),
       keyPartition: key === '' ? null : (run.session.partitionFor(topic, key) ?? null),
-      ledger: this.#ledger(isNew ? null : before.ledger),
+      ledger: this.#ledger(isNewBoard ? null : before.ledger),
       next: this.#nextKind(plan, position),
     };
     this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
@@ -208,7 +208,7 @@ export class Presenter {
     return i < 0 ? undefined : stories[i + 1];
   }
 
-  /** At the position that the board was asked for last. */
+  /** The console's output at the position of the last board; null while the console is closed. */
   #printed({ timeline }: PlaybackPlan, board: Board, position: number): Printed[] | null {
     const { console } = this.state;
     if (console === null || this.run === null) return null;
@@ -217,7 +217,7 @@ export class Presenter {
     return line === null ? [] : this.run.print(line);
   }
 
-  /** At the position of the last board. `known` is a cached result. */
+  /** The ledger at the position of the last board; null while it is closed. `known` is a cached result. */
   #ledger(known: ExplainedLedger | null): ExplainedLedger | null {
     const { ledger } = this.state;
     return ledger === null || this.run === null

@@ -1,17 +1,22 @@
-// How many of the events up to a position the page needs. Reading an event replays its step.
+// Decides how many recent events the page asks the engine for. It asks for as few as possible, because the engine has to
+// replay a step to report its events.
 
 import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import { firstFrom } from './grouping';
 
-/** Lines of the running log. */
+/** How many lines the side panel's list of recent events shows. */
 export const LOG_LINES = 12;
-/** Truncated records stay on the stage for this long (µs), or until others take their place. */
+/** Records that a replica has truncated stay visible on the stage for this long (µs), or until others take their place. */
 export const CUT_SHOWN = 250_000;
 
-/** The last event is enough, unless the stage has truncated records to show. */
+/**
+ * How many events the stage needs at a position. Usually the last one is enough. For `CUT_SHOWN` after a truncation it needs
+ * more, because it draws the removed records from the `truncated` event, which may no longer be the last.
+ */
 export function eventsNeeded({ moments }: Timeline, { position, time }: Mark): number {
-  for (let index = firstFrom(moments, position + 1) - 1; ; index--) {
+  const latestMoment = firstFrom(moments, position + 1) - 1;
+  for (let index = latestMoment; ; index--) {
     const moment = moments[index];
     if (moment === undefined || time - moment.time > CUT_SHOWN) return 1;
     if (moment.kind === 'truncated') return LOG_LINES;

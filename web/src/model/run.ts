@@ -212,6 +212,7 @@ export class Run {
 
   // ── panics ──
 
+  /** Runs an engine call, and leaves it in `pendingCall` if the engine panics. */
   #recordingCall<T>(tried: EngineCall, work: (session: Session) => T): T {
     const session = this.session;
     this.pendingCall = tried;

@@ -53,7 +53,7 @@ export class ScheduleBuilder {
     return this.#place;
   }
 
-  /** What happens at the very end of a segment belongs to the next one, hence the default of `most`. */
+  /** Appends a segment of `wall` ms. By default `most` excludes the step at `to`, which belongs to the next segment. */
   go(mode: SegmentMode, to: Mark, wall: number, most = Math.max(this.#place.position, to.position - 1)): void {
     if (wall > 0)
       this.#segments.push({ mode, from: this.#place, to, most, starts: this.#wall, ends: this.#wall + wall });

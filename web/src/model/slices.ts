@@ -25,7 +25,7 @@ export class SliceRunner {
   readonly #report: (percent: number | null) => void;
   readonly #withPanicRecovery: (work: () => void, host: EngineHost) => void;
   #job: Job | null = null;
-  #last: Parameters<SliceRunner['open']> | null = null;
+  #lastOpenArguments: Parameters<SliceRunner['open']> | null = null;
 
   /** `report` gets null when no work is under way any more. */
   constructor(
@@ -39,7 +39,7 @@ export class SliceRunner {
   /** Opens a run and plays it on to `time` (µs), in place of any work under way. */
   open(host: EngineHost, request: Parameters<Engine['open']>, done: (opened: OpenResult) => void, time = 0): void {
     this.stop();
-    this.#last = [host, request, done, time];
+    this.#lastOpenArguments = [host, request, done, time];
     this.start(host, openingRun(host.engine, request, time), done);
   }
 
@@ -63,7 +63,7 @@ export class SliceRunner {
 
   /** Opens again what was stopped. */
   retry(): void {
-    if (this.#last !== null) this.open(...this.#last);
+    if (this.#lastOpenArguments !== null) this.open(...this.#lastOpenArguments);
   }
 
   stop(): void {
@@ -71,6 +71,7 @@ export class SliceRunner {
     this.#end()?.stopped();
   }
 
+  /** Forgets the job and clears the progress. Unlike `stop`, it neither cancels the work nor calls `stopped`. */
   #end(): Job | null {
     const job = this.#job;
     job?.stopListening();
@@ -89,6 +90,7 @@ export class SliceRunner {
   }
 }
 
+/** Works synchronously up to `FIRST_SLICE` units. It gives up early if the progress shows that the work will not fit. */
 function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
   for (let units = PIECE; ; units += PIECE) {
     const piece = work.next();

@@ -16,14 +16,16 @@ export interface Stepper {
 const PARTITION_LIMIT = 12;
 const act = (...lines: string[]): Intent => ({ want: 'act', line: lines.join('\n') });
 /** The replicas that a partition will have once its reassignment is over. */
-const target = ({ replicas }: PartitionView) => replicas.flatMap(({ broker, removing }) => (removing ? [] : broker));
+const targetReplicas = ({ replicas }: PartitionView) =>
+  replicas.flatMap(({ broker, removing }) => (removing ? [] : broker));
 
+/** The − and + controls for a topic's partitions, copies and min.insync.replicas, with the intent that each button sends. */
 export function topicSteppers(board: Board, topic: string): Stepper[] {
   const all = board.partitions.filter((one) => one.topic === topic);
   const last = all.at(-1);
   // A large board has only some of the partitions.
   if (last === undefined || board.topics.length > 0) return [];
-  const [first, ...rest] = target(last);
+  const [first, ...rest] = targetReplicas(last);
   const copies = rest.length + 1;
   // Kafka never asks for more replicas in sync than there are.
   const minIsr = Math.min(copies, last.minInsyncReplicas);
@@ -59,8 +61,8 @@ function reassign(all: PartitionView[], replicas: (one: PartitionView) => number
 /** Keeps the leader, then the replicas in sync, each in its place in the assignment. */
 function withoutFollower(partition: PartitionView, copies: number): number[] {
   const worth = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
-  const kept = target(partition).sort((a, b) => worth(b) - worth(a));
-  return target(partition).filter((id) => kept.indexOf(id) < copies);
+  const kept = targetReplicas(partition).sort((a, b) => worth(b) - worth(a));
+  return targetReplicas(partition).filter((id) => kept.indexOf(id) < copies);
 }
 
 /** A broker holds at most one copy of a partition, so more copies than brokers need another broker. */
@@ -72,14 +74,14 @@ function addCopy({ brokers }: Board, all: PartitionView[], copies: number): Inte
     ...ids.map((id) => `slow b${added}-b${id} by=${LINK_DELAY}us`),
     `run until b${added} state=running`,
   ];
-  const replicas = (one: PartitionView) => [...new Set([...target(one), ...ids, added])].slice(0, copies);
+  const replicas = (one: PartitionView) => [...new Set([...targetReplicas(one), ...ids, added])].slice(0, copies);
   return reassign(all, replicas, copies > ids.length ? setUp : []);
 }
 
 /** Kafka cannot remove a partition, so free play starts again with the remaining ones. */
 function restartWith(all: PartitionView[]): string {
-  const brokers = Math.max(3, ...all.flatMap(target));
-  const topic = `assignment=${all.map(target).join('/')} min.insync.replicas=${all[0]?.minInsyncReplicas}`;
+  const brokers = Math.max(3, ...all.flatMap(targetReplicas));
+  const topic = `assignment=${all.map(targetReplicas).join('/')} min.insync.replicas=${all[0]?.minInsyncReplicas}`;
   const slowed = Array.from({ length: brokers - 3 }, (_, index) => `slow b${index + 4} by=${LINK_DELAY}us\n`);
   return FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
     .replace('assignment=1,2,3 min.insync.replicas=2', topic)

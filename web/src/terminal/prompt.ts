@@ -31,7 +31,7 @@ export class Prompt {
   /** `from` is where the text begins that a candidate replaces. */
   #completion = { from: 0, candidates: [] as Candidate[] };
   /** How far back in the history the text is from, and what had been typed before going there. */
-  #back = 0;
+  #historyDepth = 0;
   #draft = '';
 
   constructor(terminal: Terminal, host: Host) {
@@ -47,7 +47,7 @@ export class Prompt {
           autocorrect="off" enterkeyhint="send" aria-label=${isRecord ? words.record : words.command}
           placeholder=${isRecord ? words.recordPlaceholder : words.placeholder} .value=${live(this.#text)}
           @input=${() => this.read()} @focus=${() => this.read()} @click=${() => this.read()}
-          @keydown=${(event: KeyboardEvent) => this.#handles(event) && event.preventDefault()}></textarea>
+          @keydown=${(event: KeyboardEvent) => this.#handleKey(event) && event.preventDefault()}></textarea>
         <button type="button" class="quiet-button" @click=${() => this.#submit()}>${isRecord ? words.send : words.run}</button>
         ${isRecord ? html`<button type="button" class="quiet-button" @click=${() => this.#stop()}>${words.stop}</button>` : nothing}
       </div>
@@ -87,7 +87,7 @@ export class Prompt {
   #submit(): void {
     const text = this.#text;
     if (text.trim() === '' && !this.#terminal.isProducing) return;
-    this.#back = 0;
+    this.#historyDepth = 0;
     this.#replace('');
     this.#host.perform(() => this.#terminal.enter(text));
   }
@@ -96,7 +96,8 @@ export class Prompt {
     this.#host.perform(() => this.#terminal.stop());
   }
 
-  #handles(event: KeyboardEvent): boolean {
+  /** Acts on a key as a shell would, and returns whether it did. */
+  #handleKey(event: KeyboardEvent): boolean {
     if (event.isComposing || event.shiftKey || event.altKey || event.metaKey) return false;
     const { selectionStart: start, selectionEnd: end } = event.target as HTMLTextAreaElement;
     const key = (event.ctrlKey ? 'Ctrl+' : '') + event.key;
@@ -106,8 +107,8 @@ export class Prompt {
     // On an empty line Tab moves the focus, so the keyboard is never trapped.
     else if (key === 'Tab' && !isEmpty && isRecord) this.#replace('\t', start, end);
     else if (key === 'Tab' && !isEmpty) this.#complete();
-    else if (key === 'ArrowUp' && !isRecord && this.#mayRecall(0, start)) this.#recall(this.#back + 1);
-    else if (key === 'ArrowDown' && !isRecord && this.#mayRecall(end)) this.#recall(this.#back - 1);
+    else if (key === 'ArrowUp' && !isRecord && this.#mayRecall(0, start)) this.#recall(this.#historyDepth + 1);
+    else if (key === 'ArrowDown' && !isRecord && this.#mayRecall(end)) this.#recall(this.#historyDepth - 1);
     else if (key === 'Ctrl+c' && start === end && !isEmpty) this.#replace('');
     else if ((key === 'Ctrl+c' || (key === 'Ctrl+d' && isRecord)) && isEmpty) this.#stop();
     else if (key === 'Ctrl+l') this.#host.perform(() => this.#terminal.clear());
@@ -128,8 +129,8 @@ export class Prompt {
   #recall(back: number): void {
     const { history } = this.#terminal;
     if (back < 0 || back > history.length) return;
-    if (this.#back === 0) this.#draft = this.#text;
-    this.#back = back;
+    if (this.#historyDepth === 0) this.#draft = this.#text;
+    this.#historyDepth = back;
     this.#replace(history[history.length - back] ?? this.#draft);
   }
 }

@@ -159,6 +159,7 @@ export class Terminal {
     if (!this.#isBusy) this.#requests = [];
   }
 
+  /** Repeats the shell's `moves` on the real run, and records its output. `deferred` is a long line or wait; `rest` runs after it. */
   #apply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
     const store = this.#store;
     for (const move of moves) {

@@ -16,7 +16,7 @@ export class TerminalView {
   readonly #store: Store;
   readonly #terminal: Terminal;
   readonly #prompt: Prompt;
-  #place: HTMLElement | null = null;
+  #container: HTMLElement | null = null;
   #drawnFor: unknown[] = [];
 
   constructor(root: ShadowRoot, store: Store) {
@@ -24,7 +24,7 @@ export class TerminalView {
     this.#store = store;
     this.#terminal = new Terminal(store);
     this.#prompt = new Prompt(this.#terminal, {
-      field: () => this.#place?.querySelector('.command-line textarea') ?? null,
+      field: () => this.#container?.querySelector('.command-line textarea') ?? null,
       draw: () => this.#draw(),
       perform: (work) => this.#perform(work),
     });
@@ -33,11 +33,11 @@ export class TerminalView {
   /** Called for every state while the console is open; most frames change nothing here. */
   open(): void {
     const { shown, console, opening } = this.#store.state;
-    const isNew = !this.#place?.isConnected;
-    const now = [shown?.position, shown?.timeline, console?.tool, opening === null];
-    if (!isNew && now.every((part, n) => part === this.#drawnFor[n])) return;
-    this.#drawnFor = now;
-    if (isNew) this.#place = this.#root.querySelector('.terminal');
+    const isNew = !this.#container?.isConnected;
+    const inputs = [shown?.position, shown?.timeline, console?.tool, opening === null];
+    if (!isNew && inputs.every((part, n) => part === this.#drawnFor[n])) return;
+    this.#drawnFor = inputs;
+    if (isNew) this.#container = this.#root.querySelector('.terminal');
     this.#draw();
     if (!isNew) return;
     if (console === initialConsole && this.#terminal.entries.length > 0) this.#showTranscript();
@@ -48,12 +48,12 @@ export class TerminalView {
 
   /** The panel's script may arrive after this one. The page is then drawn again with the same state. */
   update(): void {
-    if (this.#place === null && this.#store.state.console !== null && this.#root.querySelector('.terminal'))
+    if (this.#container === null && this.#store.state.console !== null && this.#root.querySelector('.terminal'))
       this.open();
   }
 
   close(): void {
-    this.#place = null;
+    this.#container = null;
   }
 
   end(): void {
@@ -68,7 +68,7 @@ export class TerminalView {
     this.#prompt.read();
     this.#focus();
     // Scrolling needs the layout, which would lengthen this task.
-    requestAnimationFrame(() => this.#place?.querySelector('.transcript')?.scrollTo(0, 0));
+    requestAnimationFrame(() => this.#container?.querySelector('.transcript')?.scrollTo(0, 0));
   }
 
   #showTranscript(): void {
@@ -76,17 +76,17 @@ export class TerminalView {
   }
 
   #focus(): void {
-    this.#place?.querySelector('textarea')?.focus();
+    this.#container?.querySelector('textarea')?.focus();
   }
 
   #draw(): void {
-    if (this.#place === null) return;
+    if (this.#container === null) return;
     const terminal = this.#terminal;
     const isTyped = this.#store.state.console?.tool === 'typed';
     render(
       html`${isTyped ? transcript(terminal, (job) => this.#perform(() => terminal.stop(job))) : nothing}
         ${terminal.editor === null ? this.#prompt.template() : this.#editor(terminal.editor)}`,
-      this.#place,
+      this.#container,
     );
   }
 

@@ -26,25 +26,27 @@ const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstP
 const go = (store: Store, step: number) => store.send({ want: 'go', position: firstPosition + step });
 const act = (store: Store, line: string) => store.send({ want: 'act', line });
 const pause = (store: Store) => store.send({ want: 'pause' });
-const words = ({ title, act }: Branch) => title ?? act?.label ?? 'original';
-const others = ({ state: { branches, branch } }: Store) => branches.filter(({ id }) => id !== branch).map(words);
-const here = ({ state: { branches, branch } }: Store) => branches.filter(({ id }) => id === branch).map(words)[0];
+const nameOf = ({ title, act }: Branch) => title ?? act?.label ?? 'original';
+const otherBranches = ({ state: { branches, branch } }: Store) =>
+  branches.filter(({ id }) => id !== branch).map(nameOf);
+const currentBranch = ({ state: { branches, branch } }: Store) =>
+  branches.filter(({ id }) => id === branch).map(nameOf)[0];
 const goTo = (store: Store, name: string) =>
-  store.send({ want: 'return-to', branch: store.state.branches.find((one) => words(one) === name)?.id ?? -1 });
+  store.send({ want: 'return-to', branch: store.state.branches.find((one) => nameOf(one) === name)?.id ?? -1 });
 
 describe('acting in the past', () => {
   it('forks the run: the old branch keeps its name, and the new one is named after the act', () => {
     const store = openStore();
     go(store, 2);
     act(store, 'crash b1');
-    expect([here(store), others(store)]).toEqual(['crash b1', ['original']]);
+    expect([currentBranch(store), otherBranches(store)]).toEqual(['crash b1', ['original']]);
     const [original, crashed] = store.state.branches;
     expect(original?.parted).toBeNull();
     expect(crashed?.parted).toEqual({ from: original?.id, position: firstPosition + 2, time: 4_000 });
     pause(store);
     go(store, 1);
     act(store, 'cut b1-b2');
-    expect([here(store), others(store)]).toEqual(['cut b1-b2', ['original', 'crash b1']]);
+    expect([currentBranch(store), otherBranches(store)]).toEqual(['cut b1-b2', ['original', 'crash b1']]);
   });
 
   it('makes no branch of a future that has no acts and was never shown', () => {
@@ -53,7 +55,7 @@ describe('acting in the past', () => {
     act(store, 'crash b1');
     pause(store);
     act(store, 'start b1');
-    expect([here(store), others(store)]).toEqual(['crash b1', []]);
+    expect([currentBranch(store), otherBranches(store)]).toEqual(['crash b1', []]);
     expect(store.state.branches[0]?.more).toBe(1);
   });
 
@@ -61,7 +63,7 @@ describe('acting in the past', () => {
     const store = openStore();
     const original = store.storyText;
     act(store, 'crash b9');
-    expect([here(store), others(store), store.storyText]).toEqual(['original', [], original]);
+    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['original', [], original]);
   });
 });
 
@@ -76,10 +78,10 @@ describe('switching branches', () => {
     const place = [stepsShown(store), store.state.shown?.time];
     expect(store.state.branches.find(({ id }) => id === store.state.compared)?.act).toBeNull();
     goTo(store, 'original');
-    expect([here(store), others(store), store.storyText]).toEqual(['original', ['crash b1'], original]);
+    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['original', ['crash b1'], original]);
     expect(store.state.shown?.time).toBe(place[1]);
     goTo(store, 'crash b1');
-    expect([here(store), others(store), store.storyText]).toEqual(['crash b1', ['original'], crashed]);
+    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['crash b1', ['original'], crashed]);
     expect([stepsShown(store), store.state.shown?.time]).toEqual(place);
   });
 
@@ -107,7 +109,7 @@ describe('switching branches', () => {
       pause(store);
       texts.set(`crash b${step}`, store.storyText);
     }
-    expect(others(store)).toHaveLength(5);
+    expect(otherBranches(store)).toHaveLength(5);
     for (const [name, text] of texts) {
       goTo(store, name);
       expect(store.storyText).toBe(text);
@@ -123,13 +125,13 @@ describe('nothing is lost', () => {
     pause(store);
     const crashed = store.storyText;
     store.open({ name: 'another' });
-    expect([store.state.story?.name, here(store), others(store)]).toEqual([
+    expect([store.state.story?.name, currentBranch(store), otherBranches(store)]).toEqual([
       'another',
       'original',
       ['original', 'crash b1'],
     ]);
     store.open({ name: 'the_life_of_a_batch' });
-    expect([here(store), others(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 0]);
+    expect([currentBranch(store), otherBranches(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 0]);
     goTo(store, 'crash b1');
     expect(store.storyText).toBe(crashed);
     store.open({ name: 'another' });
@@ -144,7 +146,7 @@ describe('nothing is lost', () => {
     store.open({ text: 'crash b9' });
     expect(store.state.trouble?.kind).toBe('story-broken');
     store.send({ want: 'recover' });
-    expect(others(store)).toContain('crash b1');
+    expect(otherBranches(store)).toContain('crash b1');
   });
 
   it('when the engine panics', () => {
@@ -159,7 +161,7 @@ describe('nothing is lost', () => {
     faults.trapOnce = 'act';
     act(store, 'crash b2');
     expect(store.state.trouble?.kind).toBe('engine-stopped');
-    expect([here(store), others(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 1]);
+    expect([currentBranch(store), otherBranches(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 1]);
     goTo(store, 'crash b1');
     expect(store.storyText).toBe(crashed);
   });
@@ -171,8 +173,8 @@ describe("a branch's name", () => {
     act(store, 'crash b1');
     const { branch } = store.state;
     store.send({ want: 'rename', branch: branch ?? -1, title: '  What if it crashed?  ' });
-    expect(here(store)).toBe('What if it crashed?');
+    expect(currentBranch(store)).toBe('What if it crashed?');
     store.send({ want: 'rename', branch: branch ?? -1, title: '' });
-    expect(here(store)).toBe('crash b1');
+    expect(currentBranch(store)).toBe('crash b1');
   });
 });

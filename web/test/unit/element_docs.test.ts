@@ -12,6 +12,7 @@ type Own<Element> = Omit<
   Element,
   keyof HTMLElement | 'connectedCallback' | 'disconnectedCallback' | 'attributeChangedCallback'
 >;
+/** `true` if both types are equal, otherwise `never`, so that the assignments below fail to compile. */
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : never) : never;
 const typesAgree: Same<Own<Published>, Own<Actual>> = true;
 const troublesAgree: Same<HighwaterTrouble['kind'], Trouble['kind']> = true;

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-function pass(frameCount = 4_000): void {
+function runFrames(frameCount = 4_000): void {
   for (let i = 0; i < frameCount && frames.length > 0; i++) {
     const due = frames;
     frames = [];
@@ -96,10 +96,10 @@ describe('before the engine has loaded', () => {
     const end = stepsShown(store);
     expect(end).toBeGreaterThan(4);
     store.send({ want: 'play', direction: 'backwards' });
-    pass();
+    runFrames();
     expect(stepsShown(store)).toBe(0);
     store.send({ want: 'step', by: 1 });
-    pass();
+    runFrames();
     expect(stepsShown(store)).toBe(1);
     expect(wanted()).toBe(0);
     expect(store.digest).toBeNull();
@@ -127,7 +127,7 @@ describe('before the engine has loaded', () => {
     expect(stepsShown(store)).toBe(0);
     store.engineLoaded(host);
     expect(store.state.waiting).toBe(false);
-    pass(60);
+    runFrames(60);
     expect({ ...store.state, at: stepsShown(store) }).toMatchObject(
       {
         menu: { menu: { target: { kind: 'broker', id: 1 } } },
@@ -154,10 +154,10 @@ describe('before the engine has loaded', () => {
     store.send({ want: 'end' });
     const end = stepsShown(store);
     store.send({ want: 'play', direction: 'forwards' });
-    pass();
+    runFrames();
     expect([wanted(), store.state.waiting, stepsShown(store)]).toEqual([1, true, end]);
     store.engineLoaded(host);
-    pass();
+    runFrames();
     expect(store.state.stopped).not.toBeNull();
   });
 
@@ -186,7 +186,7 @@ describe('the engine takes over', () => {
   it('not while the story plays', () => {
     const { store, host } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass(5);
+    runFrames(5);
     store.engineLoaded(host);
     expect(store.digest).toBeNull();
     store.send({ want: 'pause' });
@@ -206,7 +206,7 @@ describe('the engine takes over', () => {
     expect(store.digest).not.toBeNull();
   });
 
-  it('and a failed download is not reported while nothing waits for it', () => {
+  it('or fails to load, which is not reported while nothing waits for it', () => {
     const { store } = openStore();
     store.engineFailed({ kind: 'no-webassembly' });
     expect(store.state.trouble).toBeNull();

@@ -10,7 +10,7 @@ import { PACKED, pack, UNPACKED, unpack } from '../../src/share/packed';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
 
-const plain: LinkContent = {
+const minimalContent: LinkContent = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
   story: { name: 'the_life_of_a_batch', hash: 'fedcba9876543210' },
@@ -103,34 +103,34 @@ describe('a link', () => {
   });
 
   it('is read without its number sign too', async () => {
-    const link = await writeLink(plain);
-    expect(await readLink(link.slice(1))).toEqual({ linked: plain });
+    const link = await writeLink(minimalContent);
+    expect(await readLink(link.slice(1))).toEqual({ linked: minimalContent });
   });
 
   it.each(['.', ',', ')', '>', '"', '%20', '%22', '&utm_source=chat', '?ref=mail', '%20and%20more', '\r\n'])(
     'is read with %j after it',
     async (extra) => {
-      expect(await readLink((await writeLink(plain)) + extra)).toEqual({ linked: plain });
+      expect(await readLink((await writeLink(minimalContent)) + extra)).toEqual({ linked: minimalContent });
     },
   );
 
   it.each([' ', '%20', '\n> ', '%0D%0A', '%E2%80%8B'])('is read with %j in its middle', async (extra) => {
-    const link = await writeLink(plain);
-    expect(await readLink(`${link.slice(0, 70)}${extra}${link.slice(70)}.`)).toEqual({ linked: plain });
+    const link = await writeLink(minimalContent);
+    expect(await readLink(`${link.slice(0, 70)}${extra}${link.slice(70)}.`)).toEqual({ linked: minimalContent });
   });
 
   it('is read with a capital V', async () => {
-    expect(await readLink((await writeLink(plain)).replace('#v', '#V'))).toEqual({ linked: plain });
+    expect(await readLink((await writeLink(minimalContent)).replace('#v', '#V'))).toEqual({ linked: minimalContent });
   });
 
   it('is short for an unchanged story', async () => {
-    expect((await writeLink(plain)).length).toBeLessThan(220);
+    expect((await writeLink(minimalContent)).length).toBeLessThan(220);
   });
 
   it('holds the longest story there may be', async () => {
     const random = seeded(3);
     const words = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
-    const linked: LinkContent = { ...plain, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
+    const linked: LinkContent = { ...minimalContent, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
     const link = await writeLink(linked);
     expect(link.length).toBeLessThan(PACKED);
     expect(await readLink(link)).toEqual({ linked });
@@ -160,7 +160,7 @@ describe('an invalid link', () => {
   });
 
   it('is damaged when a letter is missing, added or another one', async () => {
-    const link = await writeLink(plain);
+    const link = await writeLink(minimalContent);
     const random = seeded(11);
     for (let i = 0; i < 500; i++) {
       const at = 4 + random(link.length - 4);
@@ -173,7 +173,7 @@ describe('an invalid link', () => {
       ][i % 4] as string;
       const read = await readLink(changed);
       // The last character has unused bits.
-      if ('linked' in read) expect(read.linked).toEqual(plain);
+      if ('linked' in read) expect(read.linked).toEqual(minimalContent);
       else expect(['damaged', 'too-long']).toContain(read.wrong.kind);
     }
   });

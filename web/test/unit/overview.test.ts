@@ -44,7 +44,7 @@ describe('tiles', () => {
     return partition.replicas.map((replica) => tileOf(partition, replica));
   };
 
-  it('are the less filled, the farther a replica is behind', () => {
+  it('are emptier for a replica that is further behind', () => {
     const [leader, near, far] = tiles({}, 100, 99, 60).map(({ fill }) => fill) as [number, number, number];
     expect(leader === 1 && near < leader && far < near).toBe(true);
   });

@@ -90,7 +90,7 @@ describe('a picture of a moment', () => {
     for (const offset of ['42', '43', '44']) expect(description).toContain(offset);
   });
 
-  it('is told in words to who cannot see it', () => {
+  it('has a title and a description for screen readers', () => {
     const [title, desc] = parse(picture(moment(boards.oneOfTwo), 'light')).children;
     expect(title?.text).toBe(
       'The life of a batch, at 0.009 s: One follower is not enough.'.replace('0.009', clockOf(boards.oneOfTwo)),
@@ -99,7 +99,7 @@ describe('a picture of a moment', () => {
     expect(desc?.text).toContain('high watermark 42, log end offset 45.');
   });
 
-  it('keeps everything inside', () => {
+  it('keeps every element inside its view box', () => {
     for (const board of [...storyBoards, boards.large(5, 9, 6), boards.large(12, 3, 0)]) {
       const root = parse(picture(moment(numbered(board)), 'light', board.partitionCount > 2));
       const [, , width, height] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number) as [
@@ -117,7 +117,7 @@ describe('a picture of a moment', () => {
     }
   });
 
-  it('has what is flushed where that is shown', () => {
+  it('shows flushed offsets only with the disk layer', () => {
     const description = (diskLayer: boolean) =>
       textsOf(parse(picture(moment(boards.oneOfTwo, { diskLayer }), 'light')));
     expect([false, true].map((diskLayer) => description(diskLayer).join().includes('0 flushed'))).toEqual([
@@ -143,7 +143,7 @@ describe('a picture of a moment', () => {
     expect(parse(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });
 
-  it('shows of more than a list can have the map of each topic', () => {
+  it('shows a map of each topic when there are too many partitions to list', () => {
     const board = many(12, 1024);
     const root = parse(picture(moment(board), 'dark', true));
     const description = textsOf(root);

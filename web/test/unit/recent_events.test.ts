@@ -13,6 +13,6 @@ test.each([
   ['at it', 10, 1_000_000, LOG_LINES],
   ['while its records are on the stage', 20, 1_250_000, LOG_LINES],
   ['once they have gone', 21, 1_250_001, 1],
-])('events that are read %s', (_, position, time, count) => {
+])('the number of events needed %s', (_, position, time, count) => {
   expect(eventsNeeded(timeline, { position, time })).toBe(count);
 });

@@ -144,23 +144,23 @@ describe('messages', () => {
   });
 });
 
-describe('what runs out', () => {
+describe('a countdown on the stage', () => {
   const timers = (board: Board) =>
     scene(board).waits.flatMap(({ kind, key, since, until }) => (kind === 'timer' ? [[key, since, until]] : []));
 
-  it('is a parked fetch', () => {
+  it('shows how long a fetch stays parked', () => {
     const [fetch] = scene(boards.start).waits;
     expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
   });
 
-  it('is the session of a broker that is not heard of, until it is fenced', () => {
+  it('shows the session of a silent broker, until it is fenced', () => {
     const silent = boards.broker(2, { lastHeartbeat: 16_000_000, sessionEnds: 25_000_000 });
     const heard = boards.broker(3, { lastHeartbeat: 18_500_000, sessionEnds: 27_500_000 });
     expect(timers({ ...boards.crashed, brokers: [silent, heard] })).toEqual([['timer|b2|orders.placed-0', 16e6, 25e6]]);
     expect(timers(boards.elected)).toEqual([]);
   });
 
-  it('is the time a follower has left in the ISR, once it is behind for longer than a moment', () => {
+  it('shows the time a follower has left in the ISR, once it is behind for longer than a moment', () => {
     const behind = (caughtUpAt: number) =>
       timers(withReplica(boards.cutOff, 3, { membership: 'in', caughtUpAt, lagEnds: caughtUpAt + 30e6 })).filter(
         ([key]) => String(key).includes('b3'),
@@ -170,7 +170,7 @@ describe('what runs out', () => {
   });
 });
 
-describe('what has no room', () => {
+describe('when the stage is short of room', () => {
   it('on a phone, the other partitions are slim columns beside the log', () => {
     const { headings, rows, more } = scene(boards.large(3, 3, 0), { openPartition: 'big-1' }, phone);
     expect([headings.map(({ partition }) => partition.name), more]).toEqual([['big-1'], null]);

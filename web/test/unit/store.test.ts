@@ -22,7 +22,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals());
 
 /** Runs frames until none is requested, or until `enough` returns true. */
-function pass(enough: () => boolean = () => now > 200_000): void {
+function runFrames(enough: () => boolean = () => now > 200_000): void {
   while (frames.length > 0 && !enough()) {
     const due = frames;
     frames = [];
@@ -93,7 +93,7 @@ describe('undoing', () => {
     const original = store.storyText;
     store.send({ want: 'go', position: firstPosition + 2 });
     store.send({ want: 'act', line: 'crash b1' });
-    pass();
+    runFrames();
     store.send({ want: 'undo' });
     expect(stepsShown(store)).toBe(2);
     expect(undone(store)).toEqual({ text: original, branches: ['crash b1'], redo: 'crash b1' });
@@ -105,7 +105,7 @@ describe('undoing', () => {
     const { store } = openStore();
     for (const line of ['crash b1', 'crash b2', 'start b1']) {
       store.send({ want: 'act', line });
-      pass();
+      runFrames();
     }
     const whole = store.storyText;
     store.send({ want: 'undo' });
@@ -124,7 +124,7 @@ describe('undoing', () => {
   it('a new act clears the redo stack, and keeps the undone run as a branch', () => {
     const { store } = openStore();
     store.send({ want: 'act', line: 'crash b1' });
-    pass();
+    runFrames();
     store.send({ want: 'undo' });
     store.send({ want: 'act', line: 'crash b2' });
     expect(store.state.undone).toBeNull();
@@ -210,10 +210,10 @@ describe('playing', () => {
     const { store } = openStore();
     const digest = store.digest;
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => stepsShown(store) === 6);
+    runFrames(() => stepsShown(store) === 6);
     expect(stepsShown(store)).toBe(6);
     store.send({ want: 'play', direction: 'backwards' });
-    pass();
+    runFrames();
     expect(stepsShown(store)).toBe(0);
     expect(store.digest).toBe(digest);
     expect(store.state.playing).toBeNull();
@@ -222,7 +222,7 @@ describe('playing', () => {
   it('shows every step once on the way, in order', () => {
     const { store, states } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => stepsShown(store) === 6);
+    runFrames(() => stepsShown(store) === 6);
     const seen = [...new Set(states.map(({ shown }) => (shown?.position ?? firstPosition) - firstPosition))];
     expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
@@ -230,7 +230,7 @@ describe('playing', () => {
   it('reports the length of a skipped wait', () => {
     const { store, states } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => stepsShown(store) === 6);
+    runFrames(() => stepsShown(store) === 6);
     const folds = new Set(states.flatMap(({ skipping }) => skipping?.fold ?? []));
     expect([...folds]).toEqual([22_931_000 - 7_000 - 7_000]);
   });
@@ -238,7 +238,7 @@ describe('playing', () => {
   it('looks six minutes ahead, then stops and says so', () => {
     const { store } = openStore();
     store.send({ want: 'play', direction: 'forwards' });
-    pass();
+    runFrames();
     expect(store.state.stopped).toMatchObject({ looked: 360_000_000, at: store.state.shown?.time });
     expect(store.state.playing).toBeNull();
     expect(stepsShown(store)).toBe(6);
@@ -248,7 +248,7 @@ describe('playing', () => {
     const { store, states } = openStore();
     store.set({ reducedMotion: true });
     store.send({ want: 'play', direction: 'forwards' });
-    pass(() => stepsShown(store) === 6);
+    runFrames(() => stepsShown(store) === 6);
     // Half a millisecond before an arrival its message is seen on the way.
     const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
     expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 6_000, 6_500]);
@@ -261,7 +261,7 @@ describe('next', () => {
     const stops: number[] = [];
     for (let i = 0; i < 3; i++) {
       store.send({ want: 'next' });
-      pass();
+      runFrames();
       stops.push(stepsShown(store));
     }
     expect(stops).toEqual([2, 3, 5]);
@@ -270,7 +270,7 @@ describe('next', () => {
   it('jumps there when it is pressed again on the way', () => {
     const { store } = openStore();
     store.send({ want: 'next' });
-    pass(() => now > 200);
+    runFrames(() => now > 200);
     store.send({ want: 'next' });
     expect(stepsShown(store)).toBe(2);
     expect(store.state.playing).toBeNull();
@@ -290,7 +290,7 @@ describe('stepping', () => {
     const { store } = openStore();
     store.send({ want: 'step', by: 1 });
     expect(store.state.announcement).toBe('');
-    pass();
+    runFrames();
     expect(stepsShown(store)).toBe(1);
     expect(store.state.announcement).toContain('orders.placed-0: It is produce-sent.');
     store.send({ want: 'step', by: -1 });
@@ -303,7 +303,7 @@ describe('stepping', () => {
     const { store } = openStore();
     store.send({ want: 'end' });
     store.send({ want: 'step', by: 1 });
-    pass();
+    runFrames();
     expect(stepsShown(store)).toBe(7);
   });
 });
@@ -313,7 +313,7 @@ describe('acting', () => {
     const { store } = openStore();
     store.send({ want: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
     store.send({ want: 'produce' });
-    pass();
+    runFrames();
     expect(store.storyText).toContain(
       'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
     );
@@ -338,12 +338,12 @@ describe('when the engine panics', () => {
     const { store } = openStore({ trapOnce: 'run-on' });
     store.send({ want: 'produce' });
     const before = store.storyText;
-    pass();
+    runFrames();
     expect(store.state.trouble).toMatchObject({ kind: 'engine-stopped', rebuilt: firstPosition + 1 });
     expect(store.storyText).toBe(before);
     expect(store.state.shown).not.toBeNull();
     store.send({ want: 'play', direction: 'forwards' });
-    pass();
+    runFrames();
     expect(store.state.shown?.happened.at(-1)?.event.kind).toBe('acknowledged');
   });
 
