@@ -4,7 +4,7 @@
 //! log at start-up, a snapshot is written at a clean stop, after recovery and after a truncation. A snapshot holds only
 //! the last batch of each producer, so after a restart older duplicates are no longer recognised.
 //!
-//! Simplified: no segments, so there is no snapshot at a roll.
+//! Simplified: no snapshot is taken when a segment rolls.
 //!
 //! Source: ProducerStateManager, UnifiedLog.rebuildProducerState.
 

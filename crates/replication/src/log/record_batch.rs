@@ -3,7 +3,7 @@
 //! A batch is written by the producer, given its base offset and leader epoch by the leader, and copied unchanged by the
 //! followers. A control batch is written by a transaction coordinator: it ends a transaction, and no application sees it.
 //! Simplified: bytes are counted by Kafka's v2 layout without compression or varint savings; checksums are not
-//! modelled, since nothing in the model corrupts a byte.
+//! modelled; a raw request can only mark a batch as corrupt.
 //!
 //! Source: DefaultRecordBatch, EndTransactionMarker.
 
