@@ -189,7 +189,9 @@ impl Planner {
     /// Halfway between the rate that the copies need to keep up and the bandwidth that is left for them.
     fn suggested_throttle(&self, transfer: &Transfer) -> u64 {
         let needed = transfer.loads.values().map(LinkLoad::steady_rate).max().unwrap_or(0);
-        let available = self.copy_loads(transfer, None).iter().map(|(_, load)| load.bandwidth).min().unwrap_or(0);
+        // One throttle serves all links, so it cannot spare a link that has less bandwidth left than the busiest one needs.
+        let bandwidths = self.copy_loads(transfer, None).into_iter().map(|(_, load)| load.bandwidth);
+        let available = bandwidths.filter(|bandwidth| *bandwidth > needed).min().unwrap_or(needed);
         // Kafka's tool asks for at least 1 KB/s.
         two_digits(available.midpoint(needed).min(self.bandwidth())).max(1_000)
     }

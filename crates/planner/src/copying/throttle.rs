@@ -64,7 +64,9 @@ impl Planner {
         let rate = rate.unwrap_or(suggested);
         advice.instructions = match given {
             Some(given) if given == rate => format!(" The commands set the throttle of {}.", per_second(rate)),
-            _ if advice.never_ends => format!(" The commands set a throttle of {}.", per_second(rate)),
+            _ if advice.never_ends => {
+                format!(" Start it only when less is written. The commands set a throttle of {}.", per_second(rate))
+            }
             _ => format!(
                 " The suggested throttle of {} uses half of what the writes leave of {}.",
                 per_second(rate),
@@ -134,10 +136,15 @@ impl Planner {
                     (self.describe_stall(&estimate) + " The steps use a higher throttle.", true, raised);
             }
         }
-        advice.forecast += &self.describe_estimate(transfer, &estimate, receiver);
         advice.never_ends = never_ends(&estimate);
+        // If copying does not end without a throttle either, the bandwidth is to blame.
+        let unthrottled = if advice.never_ends { self.estimate(transfer, None)?.filter(never_ends) } else { None };
+        advice.forecast += &self.describe_estimate(transfer, &unthrottled.unwrap_or(estimate), receiver);
         if advice.never_ends {
-            advice.forecast += " Copy fewer partitions at a time, or while less is written.";
+            advice.forecast += match transfer.partitions.len() {
+                1 => " Copy while less is written.",
+                _ => " Copy fewer partitions at a time, or while less is written.",
+            };
         }
         advice.partitions.clone_from(&transfer.partitions);
         advice.lacks_sizes = transfer.has_unknown_size;

@@ -193,6 +193,19 @@ fn a_throttle_below_the_writes_is_warned_of_wherever_the_two_come_from() {
     }
     let overloaded = ask(LARGE, &rates("10MB/s", "20MB/s", ""), &Question::Reassignment);
     assert_eq!(overloaded.verdict, "Not at this rate of writes.", "{overloaded:#}");
+    assert_mentions(&overloaded, "the bandwidth of 10 MB/s is below the rate of writes");
+}
+
+/// Broker 1 must send 3 × 20 MB/s of its 100. Broker 4 has only 40 MB/s left, which is enough for the 20 that it receives.
+#[test]
+fn a_busy_receiver_does_not_push_the_throttle_below_what_the_leader_needs() {
+    let text = r#"Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+Topic: logs Partition: 0 Leader: 4 Replicas: 4 Isr: 4
+{"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/d","error":null,"partitions":[{"partition":"orders-0","size":50000000000,"offsetLag":0,"isFuture":false}]}]}]}
+{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}"#;
+    let answer = ask(text, &rates("100MB/s", "orders=20MB/s,logs=60MB/s", ""), &Question::Reassignment);
+    assert_ne!(answer.verdict, "Not at this rate of writes.", "{answer:#}");
+    assert_mentions(&answer, "--throttle 80000000");
 }
 
 #[test]
