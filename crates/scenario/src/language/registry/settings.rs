@@ -2,7 +2,7 @@
 
 use replication::base::config::{
     BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
-    TopicConfig,
+    TopicConfig, has_cluster_default,
 };
 use replication::base::rule::Rule;
 use replication::message::Request;
@@ -50,8 +50,16 @@ const CONFIG_CLUSTER: Spec = Spec {
     example: "config cluster unclean.leader.election.enable=true",
     menu: &[(MenuTarget::Cluster, "Settings")],
     lab: Lab::Runs,
-    build: |args| alter_configs(args, ConfigResource::Cluster),
+    build: config_cluster,
 };
+
+fn config_cluster(args: &mut Args<'_>) -> BuildResult {
+    if let Some((name, _, at, _)) = args.extra.iter().find(|(name, ..)| !has_cluster_default(name)) {
+        let expected = "Kafka has no cluster-wide default for it; it belongs on a `config topic` line";
+        return Err(StoryError::new(Code::UnknownKey, *at, quoted(name), expected));
+    }
+    alter_configs(args, ConfigResource::Cluster)
+}
 
 const CONFIG_BROKER: Spec = Spec {
     name: "config broker",
