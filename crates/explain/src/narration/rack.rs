@@ -4,7 +4,7 @@ use replication::base::id::BrokerId;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Racks};
 use scenario::language::value::NodeName;
-use view::board::RackView;
+use view::board::{BrokerView, RackView};
 
 use super::caption::{Caption, Rank};
 use super::situation::{Situation, is_internal};
@@ -64,7 +64,12 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
         return;
     }
-    let brokers = Vec::from_iter(racks.clone().flat_map(|rack| rack.brokers.iter().copied()));
+    // The line may name single brokers beside its racks.
+    let is_hit = |broker: &&BrokerView| {
+        situation.processes.contains(&broker.node) && !is_isolated
+            || racks.clone().any(|rack| rack.brokers.contains(&broker.id))
+    };
+    let brokers = Vec::from_iter(situation.board.brokers.iter().filter(is_hit).map(|broker| broker.id));
     let partitions = image.partitions.iter().filter(|(id, registration)| {
         let is_own = image.topic_name(id.topic).is_some_and(|topic| !is_internal(topic));
         is_own && registration.replicas.iter().all(|replica| brokers.contains(&replica.0))
