@@ -24,24 +24,24 @@ export function branchControls(state: State, send: Send): TemplateResult | typeo
 }
 
 function historyButton(
-  sign: Icon,
+  iconName: Icon,
   name: string,
   what: string,
   keys: string,
   title: string,
-  go: () => void,
+  onClick: () => void,
 ): TemplateResult {
-  return html`<button type="button" class="quiet-button with-icon" aria-keyshortcuts=${keys || nothing} title=${title} @click=${go}>
-    ${icon(sign)}<span>${name}${what === '' ? nothing : html` <code>${what}</code>`}</span></button>`;
+  return html`<button type="button" class="quiet-button with-icon" aria-keyshortcuts=${keys || nothing} title=${title} @click=${onClick}>
+    ${icon(iconName)}<span>${name}${what === '' ? nothing : html` <code>${what}</code>`}</span></button>`;
 }
 
 /** The collapsible list of all branches, those of the current story first. */
 function branchList({ branches, branch, story }: State, send: Send): TemplateResult {
-  const here = branches.find(({ id }) => id === branch);
+  const current = branches.find(({ id }) => id === branch);
   const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
   const elsewhere = branches.filter((one) => !ofThisStory.includes(one));
   return html`<details class="branches" part="branches">
-    <summary><span>${branchWords.runs(branches.length)} <strong>${here === undefined ? '' : runName(here)}</strong></span></summary>
+    <summary><span>${branchWords.runs(branches.length)} <strong>${current === undefined ? '' : runName(current)}</strong></span></summary>
     <ul>${[...ofThisStory, ...elsewhere].map((one) => branchItem(one, branches, one.id === branch, ofThisStory.includes(one), send))}</ul>
   </details>`;
 }
@@ -55,11 +55,11 @@ function branchItem(
 ): TemplateResult {
   const name = runName(one);
   const parent = all.find(({ id }) => id === one.parted?.from);
-  const parts =
+  const origin =
     one.parted === null
       ? branchWords.first
       : branchWords.parts(parent === undefined ? branchWords.asTold : runName(parent), one.parted.time);
-  const of = isOfThisStory
+  const storyNote = isOfThisStory
     ? ''
     : `${branchWords.ofStory(one.story === null || one.story.title === '' ? page.ownStory : storyTitle(one.story.title))}, `;
   const rename = (event: Event) => {
@@ -68,7 +68,7 @@ function branchItem(
   };
   return html`<li class=${isHere ? 'here' : ''}>
     <span class="branch-words"><input class="branch-name" aria-label=${branchWords.name(name)} .value=${name} maxlength="80" size=${Math.max(8, name.length)} @change=${rename} />
-      <span class="quiet">${of}${parts}${branchWords.more(one.more)}</span></span>
+      <span class="quiet">${storyNote}${origin}${branchWords.more(one.more)}</span></span>
     ${
       isHere
         ? html`<span class="quiet">${branchWords.here}</span>`

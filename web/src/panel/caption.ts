@@ -36,7 +36,7 @@ export function primaryButton({ shown, story }: State, send: Send): TemplateResu
 function nextWords(shown: Shown): string | null {
   if (shown.live) return shown.suggestion && frameWords.tryThis(say(shown.suggestion.words));
   if (shown.next !== 'step') return shown.next === 'story' ? page.nextStory : page.playOn;
-  const act = firstNamed(actsAhead(shown, shown.position));
+  const act = firstProcessAct(actsAhead(shown, shown.position));
   return act === undefined ? page.nextStep : page.next(act.what);
 }
 
@@ -49,10 +49,11 @@ function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeo
     return html`<button type="button" class="plain suggestion"
       @click=${() => send({ want: 'play', direction: 'forwards' })}>${frameWords.letItPass}</button>`;
   const { timeline, position } = shown;
-  const done = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
-  const beyond = firstNamed(actsAfterNextStop(shown, position));
-  if (beyond === undefined || firstNamed([...done, ...actsAhead(shown, position)]) !== undefined) return nothing;
-  const { act, what } = beyond;
+  const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
+  const laterAct = firstProcessAct(actsAfterNextStop(shown, position));
+  if (laterAct === undefined || firstProcessAct([...pastActs, ...actsAhead(shown, position)]) !== undefined)
+    return nothing;
+  const { act, what } = laterAct;
   return html`<button type="button" class="plain suggestion"
     @click=${() => send({ want: 'go', position: act.position, time: act.time })}>${page.orNow(what)}</button>`;
 }
@@ -65,7 +66,8 @@ function changes(shown: Shown | null): TemplateResult | typeof nothing {
     <ol id="changes" class="changes" popover aria-label=${frameWords.changesTitle}>${all.map((one) => html`<li>${say(one)}</li>`)}</ol>`;
 }
 
-function firstNamed(acts: readonly ActMark[]): { act: ActMark; what: string } | undefined {
+/** The first act on a process, with its description, such as "crash broker 1". */
+function firstProcessAct(acts: readonly ActMark[]): { act: ActMark; what: string } | undefined {
   for (const act of acts) {
     const what = comingAct(act);
     if (what !== null) return { act, what };

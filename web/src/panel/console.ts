@@ -16,8 +16,8 @@ export function consolePanel({ shown, console: open }: State, send: Send): Templ
   if (shown === null || open === null) return html``;
   const runs = shown.printed ?? [];
   const isTyped = open.tool === 'typed';
-  const says = (event: Event) => explain(event, send);
-  return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${says} @focusin=${says}>
+  const onField = (event: Event) => explain(event, send);
+  return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${onField} @focusin=${onField}>
     <div class="console-head">
       <h3 id="console-title">${page.console}</h3>
       ${button(words.copy, (event) => copy(event, send))}
@@ -42,11 +42,11 @@ function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateRe
 function hint(tool: Tool, runs: readonly Printed[]): string {
   const isEmpty = tool === 'ran' ? runs.length === 0 : runs.every(({ output }) => output === '');
   if (isEmpty) return words.nothing[tool] ?? words.nothingAtAll;
-  const cut = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.leftOut(leftOut));
-  return [words.hintOf[tool] ?? words.hint, ...cut].join(' ');
+  const omissions = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.leftOut(leftOut));
+  return [words.hintOf[tool] ?? words.hint, ...omissions].join(' ');
 }
 
-/** These are buttons; the other tools are in a list. */
+/** These tools get a button each; the others are in a drop-down list. */
 const COMMON: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
 
 /** The tools that have something to show, and the options of the chosen one. */

@@ -60,12 +60,12 @@ export function fold(summary: string, content: unknown): TemplateResult {
 /** Moves the focus among the handler's descendants that match `selector`, by the step for the pressed key. Returns the new one. */
 export function moveFocus(event: KeyboardEvent, selector: string, steps: Record<string, number>) {
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
-  const [here, step] = [items.indexOf(event.target as HTMLElement), steps[event.key]];
-  if (here < 0 || step === undefined) return undefined;
+  const [index, step] = [items.indexOf(event.target as HTMLElement), steps[event.key]];
+  if (index < 0 || step === undefined) return undefined;
   event.preventDefault();
   event.stopPropagation();
-  items[here + step]?.focus();
-  return items[here + step];
+  items[index + step]?.focus();
+  return items[index + step];
 }
 
 /** Tabs that the arrow keys move between. */

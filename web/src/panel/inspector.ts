@@ -45,11 +45,11 @@ function content({ notes, sections }: Inspection, questions: unknown): TemplateR
 function facts(fields: readonly Field[], markedTerms: Set<Entry>): TemplateResult | typeof nothing {
   if (fields.length === 0) return nothing;
   return html`<dl class="facts">
-    ${fields.map(({ name, value, meaning }) => fact(named(say(name)), say(value), withTerms(say(meaning), markedTerms)))}
+    ${fields.map(({ name, value, meaning }) => fact(withDefinition(say(name)), say(value), withTerms(say(meaning), markedTerms)))}
   </dl>`;
 }
 
-function named(name: string): TemplateResult | string {
+function withDefinition(name: string): TemplateResult | string {
   const entry = definitionOf(name);
   return entry === undefined ? name : term(name, entry);
 }

@@ -4,6 +4,7 @@ import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
 import { toolsButtonOf } from './controls';
 
+/** The keys that a presentation remote (a clicker) sends. */
 const CLICKER: Record<string, 'next' | 'back'> = {
   PageDown: 'next',
   ArrowRight: 'next',
@@ -18,8 +19,8 @@ export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State,
   const want = CLICKER[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
   if (want === undefined || clusterOpen || whatIf?.change === null || event.defaultPrevented || hasModifier) return;
-  const keepsKey = `select, .side, .console, .ledger, .ov, .st-internals, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
-  if ((event.target as Element).closest(keepsKey) !== null) return;
+  const keyOwners = `select, .side, .console, .ledger, .ov, .st-internals, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
+  if ((event.target as Element).closest(keyOwners) !== null) return;
   event.preventDefault();
   send({ want });
 }

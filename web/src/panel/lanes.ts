@@ -30,7 +30,7 @@ import { type LineMark, marks, toolbar } from './marks';
 
 /** Row heights in px at the default font size. They scale with the font. */
 export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
-const BAND = 14;
+const BAND_HEIGHT = 14;
 /** Heights within a compact lane: leader above, ISR below. */
 const THIN = { leader: 6, isr: 2 } as const;
 const TICKS = 6;
@@ -80,12 +80,14 @@ function computeLaneData({ schedule, timeline, lanes, rows }: Shown, state: Stat
 /** The points where other branches fork from this one, and where this one forked. */
 function forks({ branches, branch, story }: State): { place: Mark; name: string }[] {
   const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
-  const here = ofThisStory.find(({ id }) => id === branch);
-  const parent = ofThisStory.find(({ id }) => id === here?.parted?.from);
-  const away = ofThisStory.flatMap((one) =>
+  const current = ofThisStory.find(({ id }) => id === branch);
+  const parent = ofThisStory.find(({ id }) => id === current?.parted?.from);
+  const children = ofThisStory.flatMap((one) =>
     one.parted?.from === branch ? [{ place: one.parted, name: runName(one) }] : [],
   );
-  return here?.parted == null || parent === undefined ? away : [...away, { place: here.parted, name: runName(parent) }];
+  return current?.parted == null || parent === undefined
+    ? children
+    : [...children, { place: current.parted, name: runName(parent) }];
 }
 
 export function lanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send: Send): TemplateResult {
@@ -144,9 +146,9 @@ function bandLane(kind: 'leader' | 'isr', { lane, at, partition }: LaneData, sen
     const says = kind === 'isr' ? isrSaid(label, interval) : leaderSaid(state.leader, state.leaderEpoch, interval);
     // A nested svg cuts off what does not fit.
     return svg`<svg class="band ${kind === 'isr' ? kind : tone(state)}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
-      x=${percent(from)} width=${percent(to - from)} y=${remOf((heights.leader - BAND) / 2)} height=${remOf(BAND)}>
+      x=${percent(from)} width=${percent(to - from)} y=${remOf((heights.leader - BAND_HEIGHT) / 2)} height=${remOf(BAND_HEIGHT)}>
       <rect width="100%" height="100%" rx="2" />
-      <text x=${remOf(6)} y=${remOf(BAND - 3.5)} aria-hidden="true">${label}</text>
+      <text x=${remOf(6)} y=${remOf(BAND_HEIGHT - 3.5)} aria-hidden="true">${label}</text>
       <title>${says}</title>
     </svg>`;
   });
@@ -158,15 +160,15 @@ function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResu
   const all = stretches<LaneOffsets>(offsets, at);
   const low = Math.min(...all.map(({ state }) => state.highWatermark));
   const high = Math.max(...all.map(({ state }) => state.logEndOffset));
-  const [top, swing] = [3, heights.offsets - 6];
-  const y = (offset: number) => remOf(top + (high === low ? swing : (1 - (offset - low) / (high - low)) * swing));
+  const [top, range] = [3, heights.offsets - 6];
+  const y = (offset: number) => remOf(top + (high === low ? range : (1 - (offset - low) / (high - low)) * range));
   const line = (kind: string, of: (state: LaneOffsets) => number) =>
     all.map(({ state, from, to }, i) => {
-      const here = y(of(state));
+      const level = y(of(state));
       const before = all[i - 1];
-      const rise = before === undefined ? here : y(of(before.state));
-      return svg`<line class=${kind} x1=${percent(from)} x2=${percent(to)} y1=${here} y2=${here} />
-        ${rise === here ? '' : svg`<line class=${kind} x1=${percent(from)} x2=${percent(from)} y1=${rise} y2=${here} />`}`;
+      const previousLevel = before === undefined ? level : y(of(before.state));
+      return svg`<line class=${kind} x1=${percent(from)} x2=${percent(to)} y1=${level} y2=${level} />
+        ${previousLevel === level ? '' : svg`<line class=${kind} x1=${percent(from)} x2=${percent(from)} y1=${previousLevel} y2=${level} />`}`;
     });
   return svg`<g role="img" aria-label=${offsetsSaid(offsets)}>
     ${line('log-end', (state) => state.logEndOffset)}${line('high-watermark', (state) => state.highWatermark)}
@@ -201,13 +203,13 @@ function partitionName(partition: string): TemplateResult {
 
 /** A compact lane: the leader above, and the ISR below. The ISR line is dashed where the ISR is below its largest size. */
 function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
-  const whole = Math.max(...bands.map(({ isr }) => isr.length));
+  const largestIsr = Math.max(...bands.map(({ isr }) => isr.length));
   const top = (heights.other - THIN.leader - THIN.isr - 1) / 2;
   const bar = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
     svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(THIN.leader)} />`;
-  const under = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
-    svg`<line class="thin-isr ${state.isr.length < whole ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + THIN.leader + 2)} y2=${remOf(top + THIN.leader + 2)} />`;
-  return [...stretches(bands, at, bandLabel.leader).map(bar), ...stretches(bands, at, bandLabel.isr).map(under)];
+  const isrLine = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
+    svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + THIN.leader + 2)} y2=${remOf(top + THIN.leader + 2)} />`;
+  return [...stretches(bands, at, bandLabel.leader).map(bar), ...stretches(bands, at, bandLabel.isr).map(isrLine)];
 }
 
 /** Shades the shortened waits across all lanes. */

@@ -1,4 +1,4 @@
-// The full page's language switch, and its one offer of the browser's language. index.html reads the stored choice.
+// The full page's language switch, and a one-time offer to switch to the browser's language. index.html reads the stored choice.
 
 import { html, nothing, render } from 'lit/html.js';
 import { language } from '../text/language';

@@ -26,7 +26,7 @@ export function menu(state: State, send: Send): TemplateResult {
     event.preventDefault();
     send({ want: 'offer', key: null });
   };
-  // A fold changes the menu's height. Its event does not bubble.
+  // Expanding a section changes the menu's height, so it is placed again. The `toggle` event does not bubble.
   const toggled = { capture: true, handleEvent: (event: Event) => place(event.currentTarget as HTMLElement, open) };
   // New content is placed again, and its first control gets the focus.
   const show = (dialog: HTMLDialogElement) => {
@@ -41,7 +41,7 @@ export function menu(state: State, send: Send): TemplateResult {
   </dialog>`;
 }
 
-/** In a narrow window the style sheet pins the menu to the bottom instead. */
+/** Puts the menu next to its anchor, or else in the centre. In a narrow window the style sheet pins it to the bottom instead. */
 function place(dialog: HTMLElement, open: OpenMenu | null): void {
   const left = (innerWidth - dialog.offsetWidth) / 2;
   if (open !== null) placeNear(dialog, open.at ?? { left, right: left, top: 0, bottom: innerHeight / 4 });
@@ -84,9 +84,9 @@ function titleOf(target: Target, { sections: [first] }: Menu): string {
 function list(state: State, shown: Shown, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send) {
   const entries = (rare: boolean) =>
     sections.flatMap(({ subject, offers }, i) => {
-      const some = offers.filter(({ command, choice }) => isRare(command.name, choice) === rare);
-      const title = some.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.of, subject.name)}</h3>`] : [];
-      return [...title, ...some.map((offer) => offerEntry(offer, send))];
+      const matching = offers.filter(({ command, choice }) => isRare(command.name, choice) === rare);
+      const title = matching.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.of, subject.name)}</h3>`] : [];
+      return [...title, ...matching.map((offer) => offerEntry(offer, send))];
     });
   const more = [
     ...entries(true),
@@ -124,7 +124,7 @@ function offerEntry(offer: MenuEntry, send: Send): TemplateResult {
  */
 function intentOf(offer: MenuEntry): Intent {
   const [command, { of, name }] = [offer.command.name, offer.subject];
-  const printing = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...initialConsole, ...view } });
+  const openConsole = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...initialConsole, ...view } });
   const settings = (scope: ConfigOf['scope']): Intent => ({
     want: 'edit',
     editing: { tab: 'settings', of: { scope, of: name } },
@@ -132,9 +132,9 @@ function intentOf(offer: MenuEntry): Intent {
   const tool = (['describe', 'get-offsets', 'reassign list', 'groups describe'] as const).find(
     (one) => one === command,
   );
-  if (tool) return printing({ tool, topic: of === 'topic' ? name : null });
+  if (tool) return openConsole({ tool, topic: of === 'topic' ? name : null });
   if (of === 'producer' || of === 'consumer') {
-    if (command === 'print') return printing({ tool: of, client: name });
+    if (command === 'print') return openConsole({ tool: of, client: name });
     if (command === `config ${of}`) return settings(of);
   }
   if (command === 'config process') return settings(name.startsWith('c') ? 'controller' : 'broker');
@@ -151,15 +151,16 @@ function recipes(shown: Shown, target: Target, send: Send): unknown {
   const line = addMember(shown, group);
   const member = line === null ? nothing : entry(words.member, { want: 'act', line }, send);
   if (target.kind === 'group') return member;
-  const now = words.controllers(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
+  const current = words.controllers(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
   // The last choice is three combined nodes.
   const counts = [1, 3, 5, 3];
   const names = counts.map((count, index) => words.controllers(count, index === 3));
   const choose = (name: string) =>
-    name !== now && send({ want: 'controllers', count: counts[names.indexOf(name)] ?? 1, combined: name === names[3] });
+    name !== current &&
+    send({ want: 'controllers', count: counts[names.indexOf(name)] ?? 1, combined: name === names[3] });
   return html`${member}${entry(words.transactional, { want: 'act', line: addTransactionalProducer(shown) }, send)}
     <div class="field"><span aria-hidden="true">${words.runAgain}</span>
-      ${choices(words.runAgain, asOptions(names), [now], choose)}</div>`;
+      ${choices(words.runAgain, asOptions(names), [current], choose)}</div>`;
 }
 
 /** Narrows a connection to one direction or one kind of traffic. */

@@ -39,7 +39,7 @@ function field({ formValues, shown }: State, offer: MenuEntry, field: Field, sen
   const value = fieldValue(formValues, offer, field);
   const enter = (value: string) => send({ want: 'enter', key: enteredKey(offer.key, field.name), value });
   const label = fieldLabel(offer.command.name, field.name);
-  // Buttons need no description of their values, unless they are a setting's.
+  // The help text is omitted for a common field that offers values to pick from and has no default.
   const hasHint = field.fallback !== '' || !field.isCommon || field.choices.length + field.presets.length === 0;
   const brokers = field.name === 'replicas' ? shown?.board.brokers.map(({ id }) => String(id)) : undefined;
   return html`<div class="field"><span aria-hidden="true">${label}</span>

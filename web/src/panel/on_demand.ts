@@ -21,7 +21,7 @@ function drawAgain(): void {
   for (const redraw of redraws) redraw();
 }
 
-/** Never rejects. */
+/** Starts the download unless it has started already. Never rejects: after a failure, a later call tries again. */
 export function fetchPanels(): Promise<void> {
   download ??= inTime('the panels', import('./panels')).then(
     (loaded) => {

@@ -35,13 +35,13 @@ export function produce({ shown, draft, draftError }: State, hiddenClass: string
       autocapitalize="off" enterkeyhint="send" @input=${(event: Event) => enter(inputValue(event))} />`,
     );
   const numbers = numbersOf(partitions, draft.topic);
-  const aim = (chosen: string) =>
+  const choosePartition = (chosen: string) =>
     change({ partition: numbers.find((number) => String(number) === chosen) ?? (chosen || 'auto') });
   const partition =
     numbers.length > MAX_CHOICES
-      ? input('partition', words.auto, draft.partition === 'auto' ? '' : draft.partition, aim)
+      ? input('partition', words.auto, draft.partition === 'auto' ? '' : draft.partition, choosePartition)
       : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
-          ${choices(words.partition, [['auto', words.auto], ...asOptions(numbers.map(String))], [String(draft.partition)], aim)}</div>`;
+          ${choices(words.partition, [['auto', words.auto], ...asOptions(numbers.map(String))], [String(draft.partition)], choosePartition)}</div>`;
   return html`<section class="produce ${hiddenClass}" part="produce" aria-labelledby="produce-title">
     <h3 id="produce-title">${words.heading(draft.topic)}</h3>
     <form @submit=${submit} autocomplete="off">

@@ -21,7 +21,7 @@ export function pointsOf({ timeline }: Shown, { at }: LaneData): (Mark & { x: nu
   return moments.map((mark) => ({ ...mark, x: at(mark) }));
 }
 
-export function rail(shown: Shown, laneData: LaneData, played: number): TemplateResult {
+export function rail(shown: Shown, laneData: LaneData, playedShare: number): TemplateResult {
   const marks = () => [
     stretches(laneData.lane?.bands ?? [], laneData.at).map(
       ({ state, from, to }) =>
@@ -31,6 +31,6 @@ export function rail(shown: Shown, laneData: LaneData, played: number): Template
   ];
   return html`<div class="rail" aria-hidden="true">
     <svg width="${(100 / spanOf(shown)).toFixed(1)}%" height="100%">${guard([laneData], marks)}</svg>
-    <div class="rail-ahead" ${styled(`translate: ${played * 100}%`)}></div>
+    <div class="rail-ahead" ${styled(`translate: ${playedShare * 100}%`)}></div>
   </div>`;
 }

@@ -12,10 +12,10 @@ import { closeButton, placeNear, whenChanged } from './controls';
 export function rulePopover(state: State, send: Send): TemplateResult {
   const { rule: open, rules } = state;
   const rule = open === null ? undefined : rules.statement.find(({ name }) => name === open.name);
-  const closed = (event: ToggleEvent) => {
+  const onToggle = (event: ToggleEvent) => {
     if (event.newState === 'closed') send({ want: 'rule', rule: null });
   };
-  return html`<div class="definition rule" popover role="dialog" aria-label=${ruleWords.title} @toggle=${closed}
+  return html`<div class="definition rule" popover role="dialog" aria-label=${ruleWords.title} @toggle=${onToggle}
     ${whenChanged([open], (popover) => open && show(popover, open.at))}>${rule === undefined ? nothing : content(rule, state)}</div>`;
 }
 
@@ -30,11 +30,11 @@ function content(rule: EventRule, { rules, shown }: State): TemplateResult {
       parts.length === 0
         ? nothing
         : html`<p class="quiet">${ruleWords.without}</p>
-      <ul>${parts.map((part) => withoutIt(part, shown?.board.rulesOff.includes(part.name) ?? false))}</ul>`
+      <ul>${parts.map((part) => switchItem(part, shown?.board.rulesOff.includes(part.name) ?? false))}</ul>`
     }`;
 }
 
-function withoutIt({ name, says, without, since }: RuleListing, isOff: boolean): TemplateResult {
+function switchItem({ name, says, without, since }: RuleListing, isOff: boolean): TemplateResult {
   return html`<li><code>${name}</code> <span class="quiet">${ruleWords.since(since)}</span>
     <p>${says} ${without}${isOff ? html` <strong>${ruleWords.isOff}</strong>` : nothing}</p></li>`;
 }
@@ -47,8 +47,8 @@ function show(popover: HTMLElement, anchor: ScreenRect): void {
   const opener = root.activeElement as HTMLElement | null;
   popover.querySelector('button')?.focus({ preventScroll: true });
   // Browsers do not give the focus back by themselves within a shadow root.
-  const back = () => {
+  const restoreFocus = () => {
     if (popover.contains(root.activeElement)) opener?.focus({ preventScroll: true });
   };
-  popover.addEventListener('beforetoggle', back, { once: true });
+  popover.addEventListener('beforetoggle', restoreFocus, { once: true });
 }

@@ -21,13 +21,13 @@ export interface TabbedDialogOwner<Tab extends string> {
 
 export class TabbedDialog<Tab extends string> {
   readonly #owner: TabbedDialogOwner<Tab>;
-  readonly #place = document.createElement('div');
+  readonly #container = document.createElement('div');
   #tab: Tab | null = null;
 
   constructor(root: ShadowRoot, owner: TabbedDialogOwner<Tab>) {
     this.#owner = owner;
     root.adoptedStyleSheets.push(sheet(style), sheet(owner.style));
-    root.append(this.#place);
+    root.append(this.#container);
   }
 
   /** Renders the dialog with this tab; null closes it. */
@@ -41,14 +41,15 @@ export class TabbedDialog<Tab extends string> {
       html`<dialog class="tabbed ${name}" aria-labelledby="${name}-title" @close=${closed}>
         ${tab === null ? nothing : this.#content(tab, closed)}
       </dialog>`,
-      this.#place,
+      this.#container,
     );
-    setModal(this.#place.querySelector('dialog') as HTMLDialogElement, tab !== null);
+    setModal(this.#container.querySelector('dialog') as HTMLDialogElement, tab !== null);
   }
 
+  /** Removes the dialog from the page for good. */
   end(): void {
-    render(nothing, this.#place);
-    this.#place.remove();
+    render(nothing, this.#container);
+    this.#container.remove();
   }
 
   /** Each tab gets a new panel element, so that it does not inherit the scroll position of the previous one. */

@@ -11,13 +11,13 @@ export function withTerms(text: string, markedTerms?: Set<Entry>): (string | Tem
 }
 
 export function term(text: string, entry: Entry): TemplateResult {
-  const opens = (event: Event) => {
+  const onActivate = (event: Event) => {
     if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    open(event, entry);
+    showDefinition(event, entry);
   };
   // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
-  return html`<span class="term" role="button" tabindex="0" title=${entry.definition} @click=${opens} @keydown=${opens}>${text}</span>`;
+  return html`<span class="term" role="button" tabindex="0" title=${entry.definition} @click=${onActivate} @keydown=${onActivate}>${text}</span>`;
 }
 
 /** The shared popover for definitions. */
@@ -25,7 +25,7 @@ export function definitionPopover(): TemplateResult {
   return html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;
 }
 
-function open(event: Event, entry: Entry): void {
+function showDefinition(event: Event, entry: Entry): void {
   const root = (event.currentTarget as HTMLElement).getRootNode() as ShadowRoot;
   const popover = root.getElementById('definition');
   if (popover === null) return;

@@ -54,7 +54,7 @@ function slider({ wall, time, caption }: Shown, length: number, send: Send): Tem
 }
 
 /** The pointer's x as a share (0 to 1) of the time axis. */
-function share(event: PointerEvent, over: Element): number {
+function pointerShare(event: PointerEvent, over: Element): number {
   const { left, width } = over.getBoundingClientRect();
   return width === 0 ? 0 : Math.min(1, Math.max(0, (event.clientX - left) / width));
 }
@@ -71,17 +71,17 @@ function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: numb
   const { left, width } = over.getBoundingClientRect();
   if (event.clientX < left - SNAP_PX) return;
   const kind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
-  const near = event.pointerType === 'touch' ? TOUCH_SNAP_PX : SNAP_PX;
+  const snapPx = event.pointerType === 'touch' ? TOUCH_SNAP_PX : SNAP_PX;
   const marks: readonly (Mark & { x: number })[] =
     kind === undefined ? pointsOf(shown, laneData) : kind === 'clients' || kind === 'acts' ? laneData[kind] : [];
-  const apart = ({ x }: { x: number }) => Math.abs(x / span - share(event, over)) * width;
-  const [mark] = marks.filter((one) => apart(one) <= near).sort((a, b) => apart(a) - apart(b));
+  const distancePx = ({ x }: { x: number }) => Math.abs(x / span - pointerShare(event, over)) * width;
+  const [mark] = marks.filter((one) => distancePx(one) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
   (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
   const scrub = (moved: PointerEvent) =>
-    send({ want: 'scrub', wall: share(moved, over) * span * shown.schedule.length });
+    send({ want: 'scrub', wall: pointerShare(moved, over) * span * shown.schedule.length });
   if (mark === undefined) scrub(event);
   else send({ want: 'go', position: mark.position, time: mark.time });
   track.setPointerCapture(event.pointerId);
@@ -96,17 +96,17 @@ function showReadout(event: PointerEvent, { schedule }: Shown, { lane, others }:
   const tip = track.querySelector<HTMLElement>('.peek');
   if (event.pointerType === 'touch' || over === null || tip === null) return;
   const row = (event.target as Element).closest<HTMLElement>('[data-lane]');
-  const at = share(event, over);
+  const at = pointerShare(event, over);
   const place = placeAt(schedule, at * span * schedule.length);
   const { left } = over.getBoundingClientRect();
   tip.hidden = place === undefined || event.clientX < left;
   if (place === undefined) return;
   const other = row?.dataset.partition;
-  const under = other === undefined ? lane : others.find(({ partition }) => partition === other)?.lane;
+  const hoveredLane = other === undefined ? lane : others.find(({ partition }) => partition === other)?.lane;
   const stateThere = <T extends Mark>(states: readonly T[] = []) =>
     states.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.most)) ??
     states[0];
-  const words = readout(place.time, stateThere(under?.bands), stateThere(under?.offsets));
+  const words = readout(place.time, stateThere(hoveredLane?.bands), stateThere(hoveredLane?.offsets));
   tip.textContent = other === undefined ? words : `${other} · ${words}`;
   tip.style.setProperty('left', `${at * 100}%`);
   tip.style.setProperty('--back', `${-at * 100}%`);

@@ -18,8 +18,8 @@ export function why({ shown, selected, userQuestion }: State, hiddenClass: strin
   const others = (inspected?.questions ?? []).filter(
     (other) => question === null || !sameQuestion(other.question, question),
   );
-  const many = (board?.partitions.length ?? 0) > 1;
-  const partition = question !== null && 'partition' in question && many ? question.partition : null;
+  const hasSeveralPartitions = (board?.partitions.length ?? 0) > 1;
+  const partition = question !== null && 'partition' in question && hasSeveralPartitions ? question.partition : null;
   const offersDefault =
     (selected !== null || userQuestion !== null) &&
     !isDefaultQuestion(question) &&
@@ -41,7 +41,7 @@ export function questionButtons(questions: readonly SuggestedQuestion[], send: S
   return html`<ul class="asks" aria-label=${page.askAlso}>${questions.map(one)}</ul>`;
 }
 
-/** Whether this is the default question. */
+/** The default question asks about a partition's high watermark, without naming a broker. */
 function isDefaultQuestion(question: Question | null): boolean {
   return question?.kind === 'high-watermark' && question.broker === undefined;
 }
@@ -63,13 +63,13 @@ function causeItem(
   markedTerms: Set<Entry>,
 ): TemplateResult {
   const isRoot = isLast && branches.length === 0;
-  const shown = isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
+  const expanded = isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
   const branch = (markedTerms: Set<Entry>) => (chain: Step[]) =>
     html`<li>${causeList(chain, isLong, markedTerms)}</li>`;
   return html`<li class=${isRoot ? 'root' : ''}>
     ${isRoot ? html`<span class="unseen">${whyWords.root}: </span>` : nothing}${withTerms(say(message), markedTerms)}
-    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, shown).map(branch(markedTerms))}</ul>`}
-    ${shown === branches.length ? nothing : html`<details class="between"><summary>${whyWords.branchesMore(branches.length - shown)}</summary><ul class="branching">${branches.slice(shown).map(branch(new Set(markedTerms)))}</ul></details>`}
+    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, expanded).map(branch(markedTerms))}</ul>`}
+    ${expanded === branches.length ? nothing : html`<details class="between"><summary>${whyWords.branchesMore(branches.length - expanded)}</summary><ul class="branching">${branches.slice(expanded).map(branch(new Set(markedTerms)))}</ul></details>`}
   </li>`;
 }
 

@@ -82,7 +82,7 @@ export class OverviewView {
     this.#frame = null;
   }
 
-  get #names(): number {
+  get #namesWidth(): number {
     return this.#size.width < 50 * this.#size.em ? NARROW_NAMES : WIDE_NAMES;
   }
 
@@ -90,7 +90,7 @@ export class OverviewView {
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;
-    const count = Math.max(1, Math.floor((size.width / size.em - this.#names) / MIN_COLUMN));
+    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / MIN_COLUMN));
     this.#page = { ...this.#page, count };
     this.#follow(this.#frame.board);
   }
@@ -135,7 +135,7 @@ export class OverviewView {
     const topic = (one: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${one.name === this.#page.topic}
         .interaction=${{ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }}><b>${one.name}</b> ${text.topic(one)}</span>
-      ${guard([one.name, one.health, this.#size], () => this.#map(one))}
+      ${guard([one.name, one.health, this.#size], () => this.#healthMap(one))}
     </li>`;
     return html`<div class="ov-finder">
         <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ find: field(event).value.trim(), first: 0 })} />
@@ -146,19 +146,21 @@ export class OverviewView {
   }
 
   /** One cell for each partition of a topic. The keyboard reaches them through the topic's columns or the search. */
-  #map(topic: TopicView): TemplateResult {
+  #healthMap(topic: TopicView): TemplateResult {
     const cell = matchMedia('(pointer: coarse)').matches ? TOUCH_MAP_CELL : MAP_CELL;
     const across = Math.max(1, Math.floor(this.#size.width / cell) - 2);
-    const under = (use: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
-      const map = event.currentTarget as HTMLElement;
-      const [{ left, top }, size] = [map.getBoundingClientRect(), cell * scaleOf(map)];
-      const column = Math.min(across - 1, Math.floor((event.clientX - left) / size));
-      const index = Math.floor((event.clientY - top) / size) * across + column;
-      if (index >= 0 && index < topic.health.length) use(`${topic.name}-${index}`, topic.health[index] as Health, map);
-    };
+    const withCellAtPointer =
+      (use: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
+        const map = event.currentTarget as HTMLElement;
+        const [{ left, top }, size] = [map.getBoundingClientRect(), cell * scaleOf(map)];
+        const column = Math.min(across - 1, Math.floor((event.clientX - left) / size));
+        const index = Math.floor((event.clientY - top) / size) * across + column;
+        if (index >= 0 && index < topic.health.length)
+          use(`${topic.name}-${index}`, topic.health[index] as Health, map);
+      };
     const paths = Object.entries(mapPaths(topic, across, cell));
-    return html`<div class="ov-map" aria-hidden="true" @click=${under(this.#intents.open)}
-      @pointermove=${under((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
+    return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.open)}
+      @pointermove=${withCellAtPointer((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
       <svg width=${across * cell} height=${Math.ceil(topic.health.length / across) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
     </div>`;
   }
@@ -166,22 +168,25 @@ export class OverviewView {
   #pager({ total }: OverviewScene): TemplateResult {
     const { first, count } = this.#page;
     const button = (label: string, sign: string, to: number) => {
-      const isThere = to > -count && to < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!isThere} @click=${() => isThere && this.#setPage({ first: Math.max(0, to) })}>${sign}</button>`;
+      const hasPage = to > -count && to < total;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, to) })}>${sign}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', first - count)}
       ${text.page(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {
-    const ems = Math.min(MAX_COLUMN, (this.#size.width / this.#size.em - this.#names) / Math.max(1, columns.length));
+    const ems = Math.min(
+      MAX_COLUMN,
+      (this.#size.width / this.#size.em - this.#namesWidth) / Math.max(1, columns.length),
+    );
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
       return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
         .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
     };
-    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#names === NARROW_NAMES}
-      ${styled(`--columns:${this.#names}em repeat(${Math.max(1, columns.length)},${ems.toFixed(3)}em)`)}>
+    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#namesWidth === NARROW_NAMES}
+      ${styled(`--columns:${this.#namesWidth}em repeat(${Math.max(1, columns.length)},${ems.toFixed(3)}em)`)}>
       <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + 2}/span ${span}`)}>${name}</b>`)}</div>
       <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
       ${rows.map((row, index) => this.#row(row, rows[index - 1], ems))}
@@ -194,9 +199,9 @@ export class OverviewView {
     const { id, rack, leads } = broker;
     const entity = { kind: 'broker', id } as const;
     const facts = state || text.leads(leads);
-    const begins = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
+    const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
     const description = `${boardText.broker(id)}: ${facts}`;
-    return html`${begins ? html`<div role="row"><div role="gridcell">${divider(rackDivider(begins), '', { frame, send })}</div></div>` : nothing}
+    return html`${newRack ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>` : nothing}
     <div class="ov-row" role="row" data-ov-broker=${id}>
       <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${state !== ''}
         .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>

@@ -29,7 +29,7 @@ function restyle(style: CSSStyleDeclaration, before: string, css: string): void 
     style.cssText = css;
     return;
   }
-  const known = before.split(';');
+  const previous = before.split(';');
   for (const [index, declaration] of css.split(';').entries())
-    if (declaration !== known[index]) style.setProperty(...(declaration.split(':') as [string, string]));
+    if (declaration !== previous[index]) style.setProperty(...(declaration.split(':') as [string, string]));
 }

@@ -13,9 +13,9 @@ export function tooltipOf(root: HTMLElement): (element?: Interactive) => void {
     if (!element || !text) return;
     tip.textContent = text;
     const { offsetWidth: width, offsetHeight: height } = tip;
-    const [near, within, scale] = [element.getBoundingClientRect(), root.getBoundingClientRect(), scaleOf(root)];
-    const x = Math.max(0, Math.min((near.left - within.left) / scale, root.offsetWidth - width));
-    const [above, below] = [(near.top - within.top) / scale - height - 6, (near.bottom - within.top) / scale + 6];
+    const [target, bounds, scale] = [element.getBoundingClientRect(), root.getBoundingClientRect(), scaleOf(root)];
+    const x = Math.max(0, Math.min((target.left - bounds.left) / scale, root.offsetWidth - width));
+    const [above, below] = [(target.top - bounds.top) / scale - height - 6, (target.bottom - bounds.top) / scale + 6];
     const y = below + height > root.offsetHeight && above > 0 ? above : below;
     tip.style.transform = `translate(${Math.round(x)}px,${Math.round(y)}px)`;
   };

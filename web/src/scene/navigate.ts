@@ -15,7 +15,7 @@ export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, directi
   const isHorizontal = direction === 'left' || direction === 'right';
   const forward = direction === 'right' || direction === 'down' ? 1 : -1;
   let best: Key | null = null;
-  let least = Number.POSITIVE_INFINITY;
+  let lowestCost = Number.POSITIVE_INFINITY;
   for (const [key, rect] of targets) {
     if (key === from) continue;
     const { x, y } = middle(rect);
@@ -25,8 +25,8 @@ export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, directi
       ? distanceToInterval(origin.y, rect.y, rect.height)
       : distanceToInterval(origin.x, rect.x, rect.width);
     const cost = ahead + (isHorizontal && aside > 0 ? OFF_ROW_PENALTY : 0) + aside * 1.5;
-    if (cost < least) {
-      least = cost;
+    if (cost < lowestCost) {
+      lowestCost = cost;
       best = key;
     }
   }

@@ -12,6 +12,7 @@ const latin1 = Array.from({ length: 256 }, (_, code) => emsOf(String.fromCharCod
 export function textWidth(text: string, size: number, { bold = false, mono = false } = {}): number {
   let ems = 0;
   for (const letter of text) {
+    // Chinese, Japanese and Korean characters are full width.
     if (letter >= '\u2e80') ems += 1.05;
     else if (mono) ems += 0.61;
     else ems += latin1[letter.charCodeAt(0)] ?? emsOf(letter);

@@ -4,8 +4,8 @@ import type { Board, BrokerView, ReplicaView } from '../engine/view';
 
 /** The share of the time that is left. */
 export function remainingShare({ since, until }: { since: number; until: number }, time: number): number {
-  const whole = until - since;
-  return whole <= 0 ? 0 : Math.min(1, Math.max(0, (until - time) / whole));
+  const duration = until - since;
+  return duration <= 0 ? 0 : Math.min(1, Math.max(0, (until - time) / duration));
 }
 
 /** The session countdown of a running broker appears after this share of the timeout has passed without a heartbeat. */

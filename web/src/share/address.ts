@@ -1,4 +1,4 @@
-// Where links lead, and how an address names a moment.
+// The parts of a shared address: the page that a link opens, and the `at` value that names a moment.
 
 import { packageUrl } from '../engine/package_url';
 import type { Shown } from '../model/state';

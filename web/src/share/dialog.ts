@@ -32,9 +32,9 @@ interface ShareOptions {
 export class ShareDialog {
   readonly #host: HTMLElement;
   readonly #root: ShadowRoot;
-  readonly #copied: (link: string) => void;
+  readonly #onLinkCopied: (link: string) => void;
   readonly #dialog: TabbedDialog<Tab>;
-  readonly #picture = new PictureTab((status) => this.#choose({ status }));
+  readonly #picture = new PictureTab((status) => this.#setOptions({ status }));
   readonly #store: Store;
   #shared: SharedRun | null = null;
   /** The run has pasted names, and the user has not decided yet what to do with them. */
@@ -48,10 +48,10 @@ export class ShareDialog {
     this.#store = store;
     this.#host = host;
     this.#root = root;
-    this.#copied = copied;
+    this.#onLinkCopied = copied;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'share', tabs, words, style },
-      turn: (tab) => this.#choose({ tab }),
+      turn: (tab) => this.#setOptions({ tab }),
       closed: () => this.#store.send({ want: 'share', open: false }),
       panel: () => this.#panel(),
     });
@@ -68,7 +68,7 @@ export class ShareDialog {
     this.#content = { of: '', text: '' };
     const isDarkPage = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
     this.#picture.open(shared, isDarkPage ? 'dark' : 'light');
-    this.#choose({ from: shared.caption, to: shared.now, status: '' });
+    this.#setOptions({ from: shared.caption, to: shared.now, status: '' });
     void shared.link.then((link) => {
       if (this.#shared !== shared) return;
       this.#link = link ?? '';
@@ -77,23 +77,26 @@ export class ShareDialog {
     });
   }
 
+  /** Hides the dialog. It can be opened again. */
   close(): void {
     this.#release();
     this.#draw();
   }
 
+  /** Removes the dialog from the page for good. */
   end(): void {
     this.#release();
     this.#dialog.end();
   }
 
+  /** Stops any export in progress, and frees the copy of the run. */
   #release(): void {
     this.#picture.close();
     this.#shared?.free();
     this.#shared = null;
   }
 
-  #choose(change: Partial<ShareOptions>): void {
+  #setOptions(change: Partial<ShareOptions>): void {
     this.#options = { ...this.#options, status: '', ...change };
     this.#draw();
   }
@@ -113,13 +116,13 @@ export class ShareDialog {
           this.#draw();
         },
         replaced: () => this.open(),
-        failed: (message) => this.#choose({ status: message }),
+        failed: (message) => this.#setOptions({ status: message }),
       });
     }
     const text = this.#text();
     const missing = this.#whyUnavailable(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
-      ${this.#choices()}
+      ${this.#optionsForm()}
       ${tab === 'picture' ? this.#picture.preview() : nothing}
       ${
         missing === null
@@ -191,19 +194,19 @@ export class ShareDialog {
     </div>`;
   }
 
-  #choices(): TemplateResult | typeof nothing {
+  #optionsForm(): TemplateResult | typeof nothing {
     const { tab, embed, idle } = this.#options;
     switch (tab) {
       case 'link':
         return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
       case 'embed':
-        return embedForm(embed, this.#store.storage !== noStorage, (choices) => this.#choose({ embed: choices }));
+        return embedForm(embed, this.#store.storage !== noStorage, (choices) => this.#setOptions({ embed: choices }));
       case 'picture':
         return this.#picture.choices();
       case 'text':
         return html`<div class="share-choices">${this.#interval()}</div>`;
       case 'diagram':
-        return html`<div class="share-choices">${this.#interval()}${checkbox(words.idle, idle, () => this.#choose({ idle: !idle }))}</div>`;
+        return html`<div class="share-choices">${this.#interval()}${checkbox(words.idle, idle, () => this.#setOptions({ idle: !idle }))}</div>`;
       default:
         return nothing;
     }
@@ -212,7 +215,7 @@ export class ShareDialog {
   #interval(): TemplateResult | typeof nothing {
     return this.#shared === null
       ? nothing
-      : intervalFields(this.#options, this.#shared, (times) => this.#choose(times));
+      : intervalFields(this.#options, this.#shared, (times) => this.#setOptions(times));
   }
 
   // ── copying ──
@@ -228,8 +231,8 @@ export class ShareDialog {
       area?.select();
       status = words.notCopied;
     }
-    if (tab === 'link' && this.#link) this.#copied(this.#link);
-    this.#choose({ status });
+    if (tab === 'link' && this.#link) this.#onLinkCopied(this.#link);
+    this.#setOptions({ status });
   }
 }
 

@@ -1,4 +1,4 @@
-// The code of an embed, in the forms that pages are written in. Each has the picture of the moment as its fallback.
+// Generates the code that embeds a run in another page: HTML, MDX, Markdown or an iframe. Each includes a still picture as fallback.
 
 import { language } from '../text/language';
 import { shareWords } from '../text/share';
@@ -12,6 +12,7 @@ export interface Embed {
   folder: string;
   /** False where the site loads the script in every page already. */
   withScript: boolean;
+  /** Show only the minimal controls. */
   bare: boolean;
   /** The fragment that leads to the moment. */
   link: string;
@@ -27,7 +28,7 @@ export interface Embed {
 
 export function embedCode(format: EmbedFormat, embed: Embed): string {
   const { folder, withScript, bare, link, story, at, picture, words } = embed;
-  const whatIf = embed.whatIf ? ` what-if="${inert(embed.whatIf)}"` : '';
+  const whatIf = embed.whatIf ? ` what-if="${escapeForTemplates(embed.whatIf)}"` : '';
   const controls = `${bare ? ' controls="minimal"' : ''}${language ? ` lang="${language.code}"` : ''}`;
   const pageLink = (...parameters: string[]) => {
     const query = [...parameters, ...(language ? [`lang=${language.code}`] : [])].join('&');
@@ -38,16 +39,16 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
   const script = withScript
     ? [`<script type="module" async src="${escaped(folder)}highwater-playground.js"></script>`, '']
     : [];
-  const image = `<img alt="${inert(words)}" width="100%" src="${dataUrl(picture)}" />`;
+  const image = `<img alt="${escapeForTemplates(words)}" width="100%" src="${dataUrl(picture)}" />`;
   const lines = {
     // The div makes it a block for Markdown converters that do not know the tag.
     html: [
       ...script,
       '<div>',
       element,
-      // As wide as the text around it. By an attribute, because a strict content security policy refuses inline style.
+      // Make the SVG full width. This uses an attribute, because a strict content security policy refuses inline style.
       withoutBraces(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role'),
-      `<p>${inert(words)} <a href="${pageLink()}">${shareWords.playIt}</a></p>`,
+      `<p>${escapeForTemplates(words)} <a href="${pageLink()}">${shareWords.playIt}</a></p>`,
       '</highwater-playground>',
       '</div>',
     ],
@@ -56,21 +57,21 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
     markdown: [
       ...script,
       [
-        `<highwater-playground${at === null ? '' : ` at="${inert(at)}"`}${whatIf}${controls} markdown="1">`,
+        `<highwater-playground${at === null ? '' : ` at="${escapeForTemplates(at)}"`}${whatIf}${controls} markdown="1">`,
         fenced(story),
         image,
         '</highwater-playground>',
       ].join('\n\n'),
     ],
     iframe: [
-      `<iframe src="${bare ? pageLink('controls=minimal') : pageLink()}" title="${inert(words)}" width="100%" height="640" loading="lazy"></iframe>`,
+      `<iframe src="${bare ? pageLink('controls=minimal') : pageLink()}" title="${escapeForTemplates(words)}" width="100%" height="640" loading="lazy"></iframe>`,
       `<noscript>${image}</noscript>`,
     ],
   };
   return `${lines[format].join('\n')}\n`;
 }
 
-/** The folder that somebody means by what they typed or pasted, which may be the address of a file in it. */
+/** Turns typed or pasted text into a folder's address: drops quotes, query and file name, and adds `https://` before a bare host. */
 export function folderOf(typed: string): string {
   const address = typed.replace(/^[\s"'“‘]+|[\s"'”’]+$/g, '').replaceAll('\\', '/');
   const folder = address.replace(/[?#].*/, '').replace(/[^/]*\.(js|html)$/i, '');
@@ -84,7 +85,7 @@ function fenced(story: string): string {
   return `${fence}highwater\n${story.trim()}\n${fence}`;
 }
 
-function inert(text: string): string {
+function escapeForTemplates(text: string): string {
   return withoutBraces(escaped(text));
 }
 

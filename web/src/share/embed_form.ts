@@ -19,7 +19,7 @@ export interface EmbedChoices {
 const KEY = 'highwater-embed';
 
 export function rememberedChoices(): EmbedChoices {
-  const { format, folder, withScript, bare } = stored();
+  const { format, folder, withScript, bare } = readStored();
   return {
     format: embedFormats.find((known) => known === format) ?? 'html',
     folder: typeof folder === 'string' ? folder : siteFolder(isServedFromPackage ? packageUrl('./') : null),
@@ -28,7 +28,7 @@ export function rememberedChoices(): EmbedChoices {
   };
 }
 
-const stored = (): Record<string, unknown> => tryStorage(() => JSON.parse(localStorage.getItem(KEY) ?? '{}')) ?? {};
+const readStored = (): Record<string, unknown> => tryStorage(() => JSON.parse(localStorage.getItem(KEY) ?? '{}')) ?? {};
 
 export function embedForm(
   choices: EmbedChoices,
@@ -38,7 +38,7 @@ export function embedForm(
   const { format, folder, withScript, bare } = choices;
   const choose = (change: Partial<EmbedChoices>) => {
     changed({ ...choices, ...change });
-    if (remembers) tryStorage(() => localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change })));
+    if (remembers) tryStorage(() => localStorage.setItem(KEY, JSON.stringify({ ...readStored(), ...change })));
   };
   return html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>
       ${embedFormats.map(

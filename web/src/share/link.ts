@@ -13,16 +13,16 @@ export type LinkWrong =
 
 export type LinkRead = { linked: LinkContent } | { wrong: LinkWrong };
 
-const newest = 1;
+const NEWEST_VERSION = 1;
 
 export async function writeLink(linked: LinkContent): Promise<string> {
-  return `#v${newest}.${await pack(v1.write(linked))}`;
+  return `#v${NEWEST_VERSION}.${await pack(v1.write(linked))}`;
 }
 
 export async function readLink(fragment: string): Promise<LinkRead> {
   const [, version, packed] = fragment.match(/^\s*#?v(\d{1,6})\.(.*)$/is) ?? [];
   if (version === undefined || packed === undefined) return { wrong: { kind: 'damaged' } };
-  if (Number(version) > newest) return { wrong: { kind: 'newer', version: Number(version) } };
+  if (Number(version) > NEWEST_VERSION) return { wrong: { kind: 'newer', version: Number(version) } };
   if (Number(version) < 1) return { wrong: { kind: 'damaged' } };
   const unpacked = await unpackPasted(packed);
   if ('wrong' in unpacked) return { wrong: { kind: unpacked.wrong } };

@@ -6,11 +6,11 @@ import type { LinkContent, LinkedPlace, LinkedStory } from '../model/link_conten
 import { eventSpeeds, type Pace, steadyRates } from '../model/pacing';
 import { UNPACKED } from './packed';
 
-/** Bytes of a story, and of what was done in it: `TEXT_BYTES` of the story language. */
+/** The size limit for a story, and for the user's acts in it. It equals `TEXT_BYTES` of the story language. */
 export const MAX_STORY_BYTES = 1024 * 1024;
 /** Enough for a topic name of 249 characters with a prefix and a suffix. */
 const MAX_NAME_LENGTH = 400;
-/** An hour and what comes before `begin`, in µs. */
+/** The limit for a time in a link, before or after the story's `begin`: one hour, in µs. */
 export const TIME = 3_600_000_000;
 const MAX_STEPS = 1_000_000;
 
@@ -40,7 +40,7 @@ export function write({ engine, outcome, story, byHand, at, ...view }: LinkConte
 export function read(json: string): Read {
   if (json.length > UNPACKED) return { wrong: 'length' };
   try {
-    return { linked: linked(JSON.parse(json)) };
+    return { linked: parseContent(JSON.parse(json)) };
   } catch (error) {
     return { wrong: error instanceof InvalidField ? error.message : 'JSON' };
   }
@@ -48,38 +48,41 @@ export function read(json: string): Read {
 
 const knownKeys = 'engine outcome story hash text done at caption selected open pace idle disk whatIf'.split(' ');
 
-function linked(parsed: unknown): LinkContent {
+function parseContent(parsed: unknown): LinkContent {
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new InvalidField('JSON');
   const fields = new Map<string, unknown>(Object.entries(parsed));
   const unknown = [...fields.keys()].find((key) => !knownKeys.includes(key));
   if (unknown !== undefined) throw new InvalidField(unknown.slice(0, MAX_NAME_LENGTH));
   return {
-    engine: text(fields, 'engine', 40, /^[\w.+-]+$/),
-    outcome: text(fields, 'outcome', 16, /^[0-9a-f]{16}$/),
-    story: story(fields),
-    byHand: fields.has('done') ? text(fields, 'done', MAX_STORY_BYTES) : '',
-    at: place(fields),
-    selected: fields.has('selected') ? entity(fields.get('selected')) : null,
-    openPartition: fields.has('open') ? text(fields, 'open', MAX_NAME_LENGTH) : null,
-    pace: fields.has('pace') ? pace(fields.get('pace')) : null,
-    idleMessages: flag(fields, 'idle'),
-    diskLayer: flag(fields, 'disk'),
-    ...(fields.has('whatIf') && { whatIf: whatIf(fields.get('whatIf')) }),
+    engine: parseText(fields, 'engine', 40, /^[\w.+-]+$/),
+    outcome: parseText(fields, 'outcome', 16, /^[0-9a-f]{16}$/),
+    story: parseStory(fields),
+    byHand: fields.has('done') ? parseText(fields, 'done', MAX_STORY_BYTES) : '',
+    at: parsePlace(fields),
+    selected: fields.has('selected') ? parseEntity(fields.get('selected')) : null,
+    openPartition: fields.has('open') ? parseText(fields, 'open', MAX_NAME_LENGTH) : null,
+    pace: fields.has('pace') ? parsePace(fields.get('pace')) : null,
+    idleMessages: parseFlag(fields, 'idle'),
+    diskLayer: parseFlag(fields, 'disk'),
+    ...(fields.has('whatIf') && { whatIf: parseWhatIf(fields.get('whatIf')) }),
   };
 }
 
-function story(fields: Map<string, unknown>): LinkedStory {
+function parseStory(fields: Map<string, unknown>): LinkedStory {
   if (fields.has('text') === fields.has('story')) throw new InvalidField('story');
-  if (fields.has('text')) return { text: text(fields, 'text', MAX_STORY_BYTES) };
-  return { name: text(fields, 'story', MAX_NAME_LENGTH, /^\w+$/), hash: text(fields, 'hash', 16, /^[0-9a-f]{16}$/) };
+  if (fields.has('text')) return { text: parseText(fields, 'text', MAX_STORY_BYTES) };
+  return {
+    name: parseText(fields, 'story', MAX_NAME_LENGTH, /^\w+$/),
+    hash: parseText(fields, 'hash', 16, /^[0-9a-f]{16}$/),
+  };
 }
 
-function place(fields: Map<string, unknown>): LinkedPlace {
+function parsePlace(fields: Map<string, unknown>): LinkedPlace {
   const at = fields.get('at');
   if (!Array.isArray(at) || at.length < 1 || at.length > 2) throw new InvalidField('at');
   const [time, back = 0] = at;
   if (!isIntegerIn(time, -TIME, TIME) || !isIntegerIn(back, 0, MAX_STEPS)) throw new InvalidField('at');
-  return { time, back, caption: fields.has('caption') ? text(fields, 'caption', MAX_NAME_LENGTH) : null };
+  return { time, back, caption: fields.has('caption') ? parseText(fields, 'caption', MAX_NAME_LENGTH) : null };
 }
 
 /** The fields of each kind of entity, and whether they are numbers, texts or may be missing (as null). */
@@ -97,7 +100,7 @@ const entityFields: { [Kind in Entity['kind']]: Record<string, 'number' | 'text'
   connection: { from: 'text', to: 'text?' },
 };
 
-function entity(value: unknown): Entity {
+function parseEntity(value: unknown): Entity {
   if (typeof value !== 'object' || value === null) throw new InvalidField('selected');
   const { kind, ...rest } = value as Record<string, unknown>;
   const shape =
@@ -114,27 +117,27 @@ function entity(value: unknown): Entity {
 }
 
 /** A pace that this page does not offer is left out. */
-function pace(value: unknown): Pace | null {
+function parsePace(value: unknown): Pace | null {
   const [kind, number] = Array.isArray(value) && value.length === 2 ? value : [];
   if ((kind !== 'event' && kind !== 'steady') || typeof number !== 'number') throw new InvalidField('pace');
   if (kind === 'event') return eventSpeeds.includes(number) ? { kind, speed: number } : null;
   return steadyRates.includes(number) ? { kind, rate: number } : null;
 }
 
-/** The engine reads the change, and says so if it knows no such one. */
-function whatIf(value: unknown): NonNullable<LinkContent['whatIf']> {
+/** Checks only the shape. The engine parses the change later, and reports an unknown one. */
+function parseWhatIf(value: unknown): NonNullable<LinkContent['whatIf']> {
   const [change, time] = Array.isArray(value) && value.length === 2 ? value : [];
   if (typeof change !== 'string' || change.length > MAX_NAME_LENGTH || !isIntegerIn(time, 0, TIME))
     throw new InvalidField('whatIf');
   return { change, time };
 }
 
-function flag(fields: Map<string, unknown>, name: string): boolean {
+function parseFlag(fields: Map<string, unknown>, name: string): boolean {
   if (fields.has(name) && fields.get(name) !== true) throw new InvalidField(name);
   return fields.has(name);
 }
 
-function text(fields: Map<string, unknown>, name: string, max: number, shape = /(?:)/): string {
+function parseText(fields: Map<string, unknown>, name: string, max: number, shape = /(?:)/): string {
   const value = fields.get(name);
   if (typeof value !== 'string' || value.length > max || !shape.test(value)) throw new InvalidField(name);
   return value;

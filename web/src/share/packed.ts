@@ -3,26 +3,26 @@
 
 import { hash } from './hash';
 
-/** Characters of a packed text: half of the longest address that Firefox takes. */
+/** The maximum length of a packed text: half of the longest address that Firefox takes. */
 export const PACKED = 512 * 1024;
-/** Bytes of the text itself. */
+/** The maximum size of the unpacked text, in bytes. */
 export const UNPACKED = 4 * 1024 * 1024;
-const CHECKSUM = 4;
+const CHECKSUM_BYTES = 4;
 
 export type Unpacked = { text: string } | { wrong: 'too-long' | 'damaged' };
 
 export async function pack(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
-  const deflated = await collect(through(bytes, new CompressionStream('deflate-raw')), Number.POSITIVE_INFINITY);
-  return toBase64Url(joined([checksum(bytes), deflated as Uint8Array]));
+  const deflated = await collect(pipeThrough(bytes, new CompressionStream('deflate-raw')), Number.POSITIVE_INFINITY);
+  return toBase64Url(concatenate([checksum(bytes), deflated as Uint8Array]));
 }
 
 export async function unpack(letters: string): Promise<Unpacked> {
   if (letters.length > PACKED) return { wrong: 'too-long' };
   const packed = fromBase64Url(letters);
-  if (packed === null || packed.length <= CHECKSUM) return { wrong: 'damaged' };
+  if (packed === null || packed.length <= CHECKSUM_BYTES) return { wrong: 'damaged' };
   try {
-    const inflating = through(packed.subarray(CHECKSUM), new DecompressionStream('deflate-raw'));
+    const inflating = pipeThrough(packed.subarray(CHECKSUM_BYTES), new DecompressionStream('deflate-raw'));
     const bytes = await collect(inflating, UNPACKED);
     if (bytes === null) return { wrong: 'too-long' };
     if (checksum(bytes).some((byte, i) => byte !== packed[i])) return { wrong: 'damaged' };
@@ -33,11 +33,11 @@ export async function unpack(letters: string): Promise<Unpacked> {
 }
 
 function checksum(bytes: Uint8Array): Uint8Array {
-  const digits = hash(bytes).slice(-2 * CHECKSUM);
-  return Uint8Array.from({ length: CHECKSUM }, (_, i) => Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16));
+  const digits = hash(bytes).slice(-2 * CHECKSUM_BYTES);
+  return Uint8Array.from({ length: CHECKSUM_BYTES }, (_, i) => Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16));
 }
 
-function through(bytes: Uint8Array, stream: GenericTransformStream): ReadableStream<Uint8Array> {
+function pipeThrough(bytes: Uint8Array, stream: GenericTransformStream): ReadableStream<Uint8Array> {
   const writer = stream.writable.getWriter();
   // The reader gets the same errors.
   void writer.write(bytes).catch(() => {});
@@ -45,16 +45,16 @@ function through(bytes: Uint8Array, stream: GenericTransformStream): ReadableStr
   return stream.readable;
 }
 
-/** The whole stream, or null as soon as it exceeds `most` bytes. */
-async function collect(stream: ReadableStream<Uint8Array>, most: number): Promise<Uint8Array | null> {
+/** The whole stream, or null as soon as it exceeds `maxBytes` bytes. */
+async function collect(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<Uint8Array | null> {
   const reader = stream.getReader();
   const parts: Uint8Array[] = [];
   let length = 0;
   for (;;) {
     const { done, value } = await reader.read();
-    if (done) return joined(parts);
+    if (done) return concatenate(parts);
     length += value.length;
-    if (length > most) {
+    if (length > maxBytes) {
       void reader.cancel().catch(() => {});
       return null;
     }
@@ -62,7 +62,7 @@ async function collect(stream: ReadableStream<Uint8Array>, most: number): Promis
   }
 }
 
-function joined(parts: readonly Uint8Array[]): Uint8Array {
+function concatenate(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   let at = 0;
   for (const part of parts) {

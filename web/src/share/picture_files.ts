@@ -13,13 +13,13 @@ type Encoders = typeof import('./canvas');
 const SLICE_MS = 40;
 
 export class PictureFiles {
-  readonly #changed: (status: string) => void;
+  readonly #showStatus: (status: string) => void;
   /** The file being made, and its progress from 0 to 1. */
   #job: { done: number } | null = null;
 
   /** `changed` redraws the dialog with this status. */
   constructor(changed: (status: string) => void) {
-    this.#changed = changed;
+    this.#showStatus = changed;
   }
 
   get isBusy(): boolean {
@@ -27,7 +27,7 @@ export class PictureFiles {
   }
 
   saveSvg(name: string, { svg }: Picture): void {
-    this.#changed(saved(`${name}.svg`, new Blob([svg], { type: 'image/svg+xml' })));
+    this.#showStatus(downloadAndDescribe(`${name}.svg`, new Blob([svg], { type: 'image/svg+xml' })));
   }
 
   stop(): void {
@@ -40,7 +40,7 @@ export class PictureFiles {
       // This button is about to be removed.
       (target as HTMLElement).parentElement?.querySelector<HTMLElement>('button:enabled')?.focus();
       this.stop();
-      this.#changed(words.stopped);
+      this.#showStatus(words.stopped);
     };
     return html`<progress .value=${this.#job.done} aria-label=${words.making}></progress>
       <button type="button" class="quiet-button" @click=${stop}>${words.stop}</button>`;
@@ -51,12 +51,12 @@ export class PictureFiles {
     if (this.#job !== null) return;
     const job = { done: 0 };
     this.#job = job;
-    this.#changed(words.loading);
+    this.#showStatus(words.loading);
     let lastTurn = performance.now();
     const progress = async (done: number) => {
       if (this.#job === job && performance.now() - lastTurn > SLICE_MS) {
         job.done = done;
-        this.#changed('');
+        this.#showStatus('');
         await new Promise<void>(inNextTask);
         lastTurn = performance.now();
       }
@@ -67,19 +67,19 @@ export class PictureFiles {
       const encoders = await inTime('share', import('./canvas'));
       status = words.failed;
       if (this.#job !== job) return;
-      this.#changed('');
+      this.#showStatus('');
       const file = await make(encoders, progress);
-      if (this.#job === job) status = saved(name, file);
+      if (this.#job === job) status = downloadAndDescribe(name, file);
     } catch (error) {
       if (error instanceof RangeError) status = error.message;
     }
     if (this.#job !== job) return;
     this.#job = null;
-    this.#changed(status);
+    this.#showStatus(status);
   }
 }
 
-function saved(name: string, file: Blob): string {
+function downloadAndDescribe(name: string, file: Blob): string {
   download(name, file, file.type);
   return words.saved(name, Math.ceil(file.size / 1000));
 }

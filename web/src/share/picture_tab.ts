@@ -112,7 +112,7 @@ export class PictureTab {
 
   preview(): unknown {
     const { svg } = this;
-    return guard([svg], () => (svg === '' ? nothing : html`<div class="share-preview">${parsed(svg)}</div>`));
+    return guard([svg], () => (svg === '' ? nothing : html`<div class="share-preview">${parseSvg(svg)}</div>`));
   }
 
   /** An animation needs an interval, so its button first asks for one. */
@@ -133,6 +133,7 @@ export class PictureTab {
   }
 }
 
+/** Returns the result of `work`, or the error message if the picture exceeds a limit. */
 function withinLimits<T>(work: () => T): T | string {
   try {
     return work();
@@ -143,7 +144,7 @@ function withinLimits<T>(work: () => T): T | string {
 }
 
 /** Parsed as XML, like the saved file, so that the preview shows malformed markup. */
-function parsed(svg: string): Element {
+function parseSvg(svg: string): Element {
   return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 }
 

@@ -45,8 +45,8 @@ export class SharedRun {
     this.begin = timeline.begin.time;
     this.now = Math.floor(shown.time);
     this.end = Math.max(timeline.end.time, this.now);
-    const began = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
-    const before = began.filter((mark) => mark.position < position && mark.time < board.time);
+    const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
+    const before = starts.filter((mark) => mark.position < position && mark.time < board.time);
     this.caption = Math.max(this.begin, ...before.map(({ time }) => time));
   }
 
@@ -67,7 +67,7 @@ export class SharedRun {
     return { begin, end: Math.max(end.time, now), caption, now, place: { position, time } };
   }
 
-  /** Null if the engine has panicked. */
+  /** Calls `work` with the camera, which is created on first use. Returns null if the engine has panicked. */
   withCamera<T>(work: (camera: Camera) => T): T | null {
     return this.#store.read((run, state) => {
       const { comparison, engine } = this.#store;

@@ -1,4 +1,4 @@
-// Words of What if …? The outcomes and the first difference are the engine's messages.
+// Texts of the What-if panel, which compares two runs. Their outcomes and first difference are worded by the engine.
 
 export const compareWords = {
   choose: 'What if one thing had been different?',

@@ -20,11 +20,11 @@ export interface Produced {
 export function produceLine({ topic, key, value, acks, from, ...typed }: Produced): string {
   const [headers, count, rate] = [typed.headers.trim(), typed.count.trim(), typed.rate.trim()];
   const partition = String(typed.partition).trim();
-  const many = count !== '' && count !== '1';
-  const words = ['produce', topic, ...keyWords(key, many)];
+  const isSeveral = count !== '' && count !== '1';
+  const words = ['produce', topic, ...keyWords(key, isSeveral)];
   words.push(`value=${quoted(value)}`);
   if (headers !== '') words.push(`headers=${quoted(headers)}`);
-  if (many || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
+  if (isSeveral || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
   if (rate !== '') words.push(`rate=${quoted(rate)}`);
   if (typed.size?.trim()) words.push(`size=${quoted(typed.size.trim())}`);
   if (partition !== 'auto' && partition !== '') words.push(`partition=${quoted(partition)}`);
@@ -33,9 +33,9 @@ export function produceLine({ topic, key, value, acks, from, ...typed }: Produce
   return words.join(' ');
 }
 
-/** Several records count on from a key that ends in a number. The engine counts with up to 18 digits. */
-function keyWords(key: string, many: boolean): string[] {
-  const [, stem, digits] = (many && /^(.*?)(\d{1,18})$/.exec(key)) || [];
+/** For several records, a key's trailing number (up to 18 digits) becomes a counter: `order-7` gives `key="order-{n}" first=7`. */
+function keyWords(key: string, isSeveral: boolean): string[] {
+  const [, stem, digits] = (isSeveral && /^(.*?)(\d{1,18})$/.exec(key)) || [];
   if (digits === undefined) return key === '' ? [] : [`key=${quoted(key)}`];
   const padding = /^0\d/.test(digits) ? [`digits=${digits.length}`] : [];
   return [`key=${quoted(`${stem}{n}`)}`, `first=${BigInt(digits)}`, ...padding];

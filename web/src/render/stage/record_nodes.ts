@@ -15,8 +15,9 @@ export const recordNodes = directive(
     #shift = 0;
 
     render(records: Records, template: (record: Records[number]) => unknown) {
-      const [before, now] = [this.#drawn[0], records[0]];
-      const moved = before === undefined || now === undefined ? 0 : now.offset - before.offset;
+      const [oldFirst, newFirst] = [this.#drawn[0], records[0]];
+      const moved = oldFirst === undefined || newFirst === undefined ? 0 : newFirst.offset - oldFirst.offset;
+      // If no drawn record stays visible, shift the keys so that the new records take over the old nodes.
       if (moved >= this.#drawn.length || -moved >= records.length) this.#shift += moved;
       this.#drawn = records;
       return repeat(records, ({ offset }) => offset - this.#shift, template);

@@ -12,14 +12,15 @@ export const recycled = directive(
   class extends Directive {
     /** The id of each item's DOM node, by the item's key. */
     #nodes = new Map<string, number>();
-    #made = 0;
+    #nextId = 0;
 
     render(items: readonly Keyed[], template: (item: Keyed) => unknown) {
       const before = this.#nodes;
       const keys = new Set(items.map(({ key }) => key));
       const spare = [...before.keys()].filter((key) => !keys.has(key));
       this.#nodes = new Map();
-      for (const key of keys) this.#nodes.set(key, before.get(key) ?? before.get(spare.shift() ?? key) ?? this.#made++);
+      for (const key of keys)
+        this.#nodes.set(key, before.get(key) ?? before.get(spare.shift() ?? key) ?? this.#nextId++);
       return repeat(items, ({ key }) => this.#nodes.get(key), template);
     }
   },

@@ -124,7 +124,7 @@ function fetchOf(
 
 /**
  * Between neighbouring rows the arrow is straight. Otherwise it goes around the rows in between, so that no follower seems to
- * pass records on.
+ * pass records on. `cut` is the largest number of just-truncated cells in any log; the detour keeps clear of them.
  */
 function arrowRoute(
   from: PanelScene,
@@ -134,36 +134,36 @@ function arrowRoute(
   em: number,
 ): Pick<ArrowScene, 'route' | 'recordRoute' | 'labelRect'> {
   const { grid } = from;
-  const [own, asked] = [cellRect(from, offset), cellRect(to, offset)];
-  const height = Math.max(24, Math.min(own.height, 1.9 * em));
-  const afterLog = grid.x(from.replica.logEndOffset) + from.cut.length * own.width + 0.35 * em;
+  const [followerCell, leaderCell] = [cellRect(from, offset), cellRect(to, offset)];
+  const height = Math.max(24, Math.min(followerCell.height, 1.9 * em));
+  const afterLog = grid.x(from.replica.logEndOffset) + from.cut.length * followerCell.width + 0.35 * em;
   const labelRect = {
     x: Math.min(afterLog, right(from.panel) - grid.labelWidth),
-    y: middle(own).y - height / 2,
+    y: middle(followerCell).y - height / 2,
     width: grid.labelWidth,
     height,
   };
   const goesUp = to.row < from.row;
-  const tip = goesUp ? bottom(asked) + 1 : asked.y - 1;
-  const between = goesUp
-    ? Math.max(bottom(to.panel) + 0.7 * em, tip + 1.4 * em)
-    : Math.min(to.panel.y + 0.3 * em, tip - 1.4 * em);
+  const tipY = goesUp ? bottom(leaderCell) + 1 : leaderCell.y - 1;
+  const turnY = goesUp
+    ? Math.max(bottom(to.panel) + 0.7 * em, tipY + 1.4 * em)
+    : Math.min(to.panel.y + 0.3 * em, tipY - 1.4 * em);
   if (Math.abs(to.row - from.row) === 1) {
-    const x = asked.x + Math.max(asked.width * 0.45, 1.1 * em);
+    const x = leaderCell.x + Math.max(leaderCell.width * 0.45, 1.1 * em);
     const start = { x: Math.max(x, labelRect.x + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
-    const route = roundedRoute([start, { x: start.x, y: between }, { x, y: between }, { x, y: tip }], em);
-    return { labelRect, route, recordRoute: roundedRoute([middle(own), middle(asked)], 0) };
+    const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
+    return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
-  const x = asked.x + Math.max(asked.width * 0.8, 2 * em);
-  const lane = Math.max(Math.min(grid.lane + cut * own.width, right(from.panel)), right(labelRect) + 0.4 * em);
-  const round = [
-    { x: lane, y: middle(own).y },
-    { x: lane, y: between },
-    { x, y: between },
+  const x = leaderCell.x + Math.max(leaderCell.width * 0.8, 2 * em);
+  const lane = Math.max(Math.min(grid.lane + cut * followerCell.width, right(from.panel)), right(labelRect) + 0.4 * em);
+  const detour = [
+    { x: lane, y: middle(followerCell).y },
+    { x: lane, y: turnY },
+    { x, y: turnY },
   ];
   return {
     labelRect,
-    route: roundedRoute([{ x: right(labelRect), y: middle(own).y }, ...round, { x, y: tip }], 1.4 * em),
-    recordRoute: roundedRoute([middle(own), ...round, middle(asked)], 2 * em),
+    route: roundedRoute([{ x: right(labelRect), y: middle(followerCell).y }, ...detour, { x, y: tipY }], 1.4 * em),
+    recordRoute: roundedRoute([middle(followerCell), ...detour, middle(leaderCell)], 2 * em),
   };
 }

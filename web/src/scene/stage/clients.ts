@@ -71,21 +71,25 @@ export function clientsScene(
 ): ClientsScene {
   const { board, live, canAct } = frame;
   const hasButton = live && canAct;
-  const own = board.producers.filter(({ node }) => hasButton && FREE_PLAY_PRODUCERS.includes(node));
-  const producers = board.producers.filter((one) => !own.includes(one)).map((one) => reword(producerOf(one)));
+  // Free play's own producers are not drawn: the send button stands for them.
+  const freePlayProducers = board.producers.filter(({ node }) => hasButton && FREE_PLAY_PRODUCERS.includes(node));
+  const producers = board.producers
+    .filter((one) => !freePlayProducers.includes(one))
+    .map((one) => reword(producerOf(one)));
   for (const raw of board.rawClients ?? []) {
     // Raw requests in a story's set-up only prepare the log, so they are not shown.
     const records = sentRecords([raw], 0);
     if (records.length > 0) producers.push({ kind: 'producer', node: raw.node, name: raw.node, lines: [], records });
   }
   const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, frame, partitions)));
-  const isWanted =
+  const showsController =
     frame.idleMessages ||
     hasSign(frame, 'controller') ||
     board.messages.some(({ kind }) => kind.startsWith('alter-partition'));
   const controllers = (board.quorum === undefined ? board.controllers : [])
     .filter(
-      ({ state, node }) => state !== 'running' || frame.focus.includes(node) || (isWanted && layout.shape !== 'narrow'),
+      ({ state, node }) =>
+        state !== 'running' || frame.focus.includes(node) || (showsController && layout.shape !== 'narrow'),
     )
     .map(
       ({ node, state }): Client => ({
@@ -107,10 +111,10 @@ export function clientsScene(
 
   const size = smallText(em);
   const captionText = language ? inEnglish(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
-  const named = live ? [] : (captionText.match(/[\w-]+/g) ?? []);
+  const captionWords = live ? [] : (captionText.match(/[\w-]+/g) ?? []);
   const listIn = ({ width, height }: Rect, records: ListedRecord[] = [], textLines: number, padding: number) => {
     const count = Math.floor((height / size - textLines * TEXT_LINE - padding) / RECORD_LINE + 0.01);
-    return recordLines(records, width - 0.6 * size, count, size, named);
+    return recordLines(records, width - 0.6 * size, count, size, captionWords);
   };
   const clients = placed.map((client) => {
     const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
@@ -126,7 +130,7 @@ export function clientsScene(
   return {
     clients,
     send,
-    results: resultsRect && { rect: resultsRect, list: listIn(resultsRect, sentRecords(own, 0), 1, 0) },
+    results: resultsRect && { rect: resultsRect, list: listIn(resultsRect, sentRecords(freePlayProducers, 0), 1, 0) },
     anchor(node) {
       const client = clients.find((one) => one.node === node);
       return client === undefined ? anchor : anchorOf(client, layout);
@@ -151,6 +155,7 @@ function fittingBelow(
 
 /** The point on a client's edge where its messages begin and end. */
 export function anchorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout): Point {
+  // Only the controller is at the very top.
   if (rect.y === 0) return { x: rect.x + em, y: bottom(rect) };
   if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
   return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
@@ -188,34 +193,41 @@ function placeBeside(
       return y > bottom(within) + 1 ? [] : { ...client, rect: { ...within, y: y - height, height: height - 0.3 * em } };
     });
   };
-  const levelOf = ({ source = '' }: Client) => (cards.get(source) ?? body).y;
-  let free = Math.max(body.y, consumersTop);
+  const sourceY = ({ source = '' }: Client) => (cards.get(source) ?? body).y;
+  let nextY = Math.max(body.y, consumersTop);
   const x = right(body) + aside + 0.4 * em;
-  const side = { x, y: free, width: width - x, height: bottom(body) - free };
-  const readers = stack(
-    consumers.toSorted((a, b) => levelOf(a) - levelOf(b)),
+  const side = { x, y: nextY, width: width - x, height: bottom(body) - nextY };
+  // Each consumer is level with its broker, as far as the consumers above and below it allow.
+  const placedConsumers = stack(
+    consumers.toSorted((a, b) => sourceY(a) - sourceY(b)),
     side,
   ).map((client, index, all) => {
     const step = client.rect.height + 0.3 * em;
     const rest = all.slice(index).reduce((sum, { rect }) => sum + rect.height + 0.3 * em, 0);
-    const y = Math.max(free, Math.min(levelOf(client), bottom(body) - rest));
-    free = y + step;
+    const y = Math.max(nextY, Math.min(sourceY(client), bottom(body) - rest));
+    nextY = y + step;
     return { ...client, rect: { ...client.rect, y } };
   });
   const anchor = { x: body.x - 1.1 * em, y: body.y + (BUTTON / 2) * em };
+  // In free play the send button is at the top of the left column. In a story it is at the bottom.
   if (live && canAct) {
     const rect = column(body.y, Math.max(13 * em, Math.min((SEND + LOSE_ANSWER) * em, body.height - 5.5 * em)));
     const free = bottom(body) - bottom(rect) - 0.8 * em;
     const resultsRect = column(bottom(rect) + 0.8 * em, producers.length === 0 ? free : Math.min(5 * em, free));
     const others = stack(producers, column(bottom(resultsRect), bottom(body) - bottom(resultsRect) - buttons));
-    return { placed: [...others, ...readers], send: { rect, hasAcks: true }, resultsRect, anchor };
+    return { placed: [...others, ...placedConsumers], send: { rect, hasAcks: true }, resultsRect, anchor };
   }
   const needed = producers.reduce((sum, one) => sum + textHeight(one) + 3 * RECORD_LINE * size, buttons);
   const hasAcks = body.height >= needed + SEND * em;
   const height = canAct ? (hasAcks ? SEND : BUTTON) * em : 0;
   const send = canAct ? { rect: column(bottom(body) - height, height), hasAcks } : null;
   const available = body.height - height - (needed + height > body.height ? 0 : buttons);
-  return { placed: [...stack(producers, column(body.y, available)), ...readers], send, resultsRect: null, anchor };
+  return {
+    placed: [...stack(producers, column(body.y, available)), ...placedConsumers],
+    send,
+    resultsRect: null,
+    anchor,
+  };
 }
 
 /**

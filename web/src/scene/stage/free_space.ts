@@ -23,20 +23,21 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
   return {
     /** The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside the route. */
     placeMessage({ route, recordLabels }: MessageScene, box: Rect, shrink: () => Rect) {
-      const here = middle(box);
-      const places = () =>
+      const origin = middle(box);
+      const nearestFirst = () =>
         Array.from({ length: PLACES + 1 }, (_, i) => pointAlong(route, i / PLACES)).sort(
-          (a, b) => distance(a, here) - distance(b, here),
+          (a, b) => distance(a, origin) - distance(b, origin),
         );
       // Full-size records far from their true position would look like a second log, so they are shrunk instead.
-      const isNear = (place: Point) => recordLabels.length === 0 || distance(place, here) < 1.5 * em;
-      const beside = (by: number) =>
-        [here, ...places()].flatMap(({ x, y }) => [
-          { x: x + by * em, y },
-          { x, y: y + by * em },
+      const isNear = (place: Point) => recordLabels.length === 0 || distance(place, origin) < 1.5 * em;
+      const beside = (ems: number) =>
+        [origin, ...nearestFirst()].flatMap(({ x, y }) => [
+          { x: x + ems * em, y },
+          { x, y: y + ems * em },
         ]);
       return (
-        claim(box, () => places().filter(isNear)) ?? claim(shrink(), () => [0, 0.5, -0.5, 1, -1, 2, -2].flatMap(beside))
+        claim(box, () => nearestFirst().filter(isNear)) ??
+        claim(shrink(), () => [0, 0.5, -0.5, 1, -1, 2, -2].flatMap(beside))
       );
     },
     /** A free place for a label next to its message. */

@@ -67,9 +67,9 @@ export function gridOf(
   const start = Math.min(end, ...partition.replicas.map(({ logStartOffset }) => logStartOffset));
   const hasNotes = panel.height >= 5.7 * em;
   // Marks take one or two lines below the cells, and one above them if there is room.
-  const under = markLines > 0 ? (markLines > 1 && panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;
-  const over = markLines > 0 && panel.height - under >= 6.5 * em ? 3.7 * em : 2.05 * em;
-  const [above, below] = hasNotes ? [over, under] : [1.65 * em, 0.3 * em];
+  const notesBelow = markLines > 0 ? (markLines > 1 && panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;
+  const notesAbove = markLines > 0 && panel.height - notesBelow >= 6.5 * em ? 3.7 * em : 2.05 * em;
+  const [above, below] = hasNotes ? [notesAbove, notesBelow] : [1.65 * em, 0.3 * em];
   const free = panel.height - above - below;
   // A narrow stage shrinks its cells until four of them fit.
   const widest =
@@ -84,43 +84,48 @@ export function gridOf(
     records.some(({ nature, gist }) => gist ?? (isRoomy && nature)),
   );
   const isInline = cellHeight < TWO_LINES;
-  const letter = MONO * smallText(em);
-  const edges = CELL_EDGES + (isInline ? (String(end).length + 0.5) * letter : 0);
+  const letterWidth = MONO * smallText(em);
+  const edges = CELL_EDGES + (isInline ? (String(end).length + 0.5) * letterWidth : 0);
   const labelWidth =
     textWidth(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
-  const space = panel.width - labelWidth - (panel.width > 34 * em ? 6.65 : 1.55) * em;
+  const logWidth = panel.width - labelWidth - (panel.width > 34 * em ? 6.65 : 1.55) * em;
   // Cells widen for names of one or two letters, and for longer ones as long as four cells fit.
   const names = partition.replicas.flatMap(({ records }) => records.map(({ name = '' }) => name.length));
   const cellWidth = Math.ceil(
     Math.max(
       Math.min(cellHeight, widest),
       ...names.map((length) =>
-        Math.min(Math.min(length, isRoomy ? 10 : 5) * letter + edges, length > 2 ? Math.floor(space / 4) : space),
+        Math.min(
+          Math.min(length, isRoomy ? 10 : 5) * letterWidth + edges,
+          length > 2 ? Math.floor(logWidth / 4) : logWidth,
+        ),
       ),
       hasWords ? (isRoomy ? 4.9 : 3.9) * smallText(em) : 0,
       textWidth(String(end), smallText(em), { mono: true }) + 0.7 * em,
     ),
   );
-  const count = Math.max(1, Math.floor(space / cellWidth));
+  const visibleCells = Math.max(1, Math.floor(logWidth / cellWidth));
   // Where records are hidden, an ellipsis stands before the first cell.
   const left =
     panel.x +
     0.65 * em +
-    (end - start > count ? Math.min(0.6 * em, Math.max(0, space - count * cellWidth) + 0.2 * em) : 0);
+    (end - start > visibleCells ? Math.min(0.6 * em, Math.max(0, logWidth - visibleCells * cellWidth) + 0.2 * em) : 0);
   // The window over a long log advances by several cells at once, so that most new records do not move the others.
-  const stride = Math.max(1, Math.floor(count / 3));
-  const strided = start + Math.max(0, Math.ceil((end - start - count) / stride) * stride);
+  const stride = Math.max(1, Math.floor(visibleCells / 3));
+  const strided = start + Math.max(0, Math.ceil((end - start - visibleCells) / stride) * stride);
   // A record that the caption names stays in sight as long as the end of the log does.
-  const named = focus.flatMap((one) => (one.startsWith(`${partition.name}@`) ? Number(one.split('@')[1]) : []));
-  const first = Math.max(start, end - count, Math.min(strided, ...named));
-  const x = (column: number) => left + Math.min(count, Math.max(0, column - first)) * cellWidth;
+  const focusedOffsets = focus.flatMap((one) =>
+    one.startsWith(`${partition.name}@`) ? Number(one.split('@')[1]) : [],
+  );
+  const first = Math.max(start, end - visibleCells, Math.min(strided, ...focusedOffsets));
+  const x = (column: number) => left + Math.min(visibleCells, Math.max(0, column - first)) * cellWidth;
   return {
     first,
     cellWidth,
     cellHeight,
     text,
     isInline,
-    letters: Math.floor((cellWidth - edges) / letter),
+    letters: Math.floor((cellWidth - edges) / letterWidth),
     top: above + (free - cellHeight) * 0.6,
     hasNotes,
     labelWidth,

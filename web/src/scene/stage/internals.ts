@@ -68,15 +68,15 @@ function bandOf(panel: PanelScene): BandScene {
   const { frame, em, partition, replica, grid } = panel;
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
   const late = behindSince === null ? 0 : frame.board.time - behindSince;
-  const counted = partition.replicas.filter(({ counts }) => counts).map(({ broker }) => broker);
+  const awaitedBrokers = partition.replicas.filter(({ counts }) => counts).map(({ broker }) => broker);
   const isHeard = leaderKnows !== null && leaderKnows >= 0;
-  const ofLeader = replica.standing === 'leads' ? text.waitsFor(counted.sort((a, b) => a - b)) : '';
-  const ofFollower = isHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
+  const leaderText = replica.standing === 'leads' ? text.waitsFor(awaitedBrokers.sort((a, b) => a - b)) : '';
+  const followerText = isHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
   return {
     panel,
     rect: { ...panel.panel, y: bottom(panel.panel), height: BAND * em },
-    known: leaderKnows === null ? ofLeader : joined(ofFollower, late >= MIN_LATENESS && text.late(late)),
-    description: leaderKnows === null ? ofLeader : text.known(replica.broker, leaderKnows),
+    known: leaderKnows === null ? leaderText : joined(followerText, late >= MIN_LATENESS && text.late(late)),
+    description: leaderKnows === null ? leaderText : text.known(replica.broker, leaderKnows),
     reach: isHeard ? grid.x(leaderKnows) - panel.panel.x : null,
     offsets: joined(
       text.logEnd(replica.logEndOffset),

@@ -119,7 +119,7 @@ function footOf(shape: Shape, { live, canAct }: StageContents): number {
   return CLIENTS_HEIGHT + (shape === 'narrow' ? 6.9 : 3.4);
 }
 
-/** A name without a button takes less room above a narrow log than beside it. */
+/** The height of the line for a broker's name above its log. It is used only on a narrow stage without buttons, to save width. */
 const nameLineOf = (shape: Shape, { canAct }: StageContents): number => (shape === 'narrow' && !canAct ? 1.8 : 0);
 
 function nameWidthOf(shape: Shape, { canAct }: StageContents, flat: boolean): number {
@@ -132,10 +132,10 @@ function nameWidthOf(shape: Shape, { canAct }: StageContents, flat: boolean): nu
 function heightFor(width: number, em: number, contents: StageContents, row: number): number {
   const shape = shapeOf(width / em);
   // On a narrow stage a button stands below the broker's name.
-  const each =
+  const rowHeight =
     Math.max(row + nameLineOf(shape, contents), shape === 'narrow' ? 5.6 : 0) + (contents.hasBands ? BAND : 0);
   const { head, body, foot, above, gauges } = reservedOf(contents, width / em);
-  const rows = contents.brokers * each + sum([...above, ...gauges]);
+  const rows = contents.brokers * rowHeight + sum([...above, ...gauges]);
   return (head + HEADING + Math.max(body, rows) + foot + footOf(shape, contents)) * em;
 }
 
@@ -182,43 +182,47 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     height: height - (head + HEADING + foot + footOf(shape, contents)) * em,
   };
 
-  const share = (body.height - sum([...above, ...gauges]) * em) / Math.max(1, contents.brokers);
-  const flat = shape !== 'narrow' && share < 6.4 * em;
+  const heightPerRow = (body.height - sum([...above, ...gauges]) * em) / Math.max(1, contents.brokers);
+  const flat = shape !== 'narrow' && heightPerRow < 6.4 * em;
   const isTight = flat || shape === 'narrow';
   const gap = (isTight ? 0.4 : 0.8) * em;
   const inset = (isTight ? 0.2 : 0.4) * em;
-  const rowHeight = Math.min(share - gap + gap / Math.max(1, contents.brokers), 17 * em);
+  const rowHeight = Math.min(heightPerRow - gap + gap / Math.max(1, contents.brokers), 17 * em);
   const nameWidth = Math.max(inset, nameWidthOf(shape, contents, flat) * em);
   const nameHeight = Math.max(inset, nameLineOf(shape, contents) * em);
 
+  // Columns: as many full logs as fit, then slim folded columns for further partitions.
   const free = (body.width - nameWidth) / em;
   const fitting = free >= 3 * MIN_PANEL_OF_THREE ? 3 : Math.floor(free / MIN_PANEL);
-  const count = Math.max(1, Math.min(contents.partitions, MAX_PARTITIONS, fitting));
+  const logColumns = Math.max(1, Math.min(contents.partitions, MAX_PARTITIONS, fitting));
   const folded = Math.max(
     0,
-    Math.min(contents.partitions - count, Math.floor((free - count * MIN_BESIDE_FOLDED) / FOLDED)),
+    Math.min(contents.partitions - logColumns, Math.floor((free - logColumns * MIN_BESIDE_FOLDED) / FOLDED)),
   );
-  const logs = (free - folded * FOLDED) * em;
-  const headings = Array.from({ length: count }, (_, column) => ({
-    x: left + nameWidth + (column * logs) / count,
+  const logsWidth = (free - folded * FOLDED) * em;
+  const headings = Array.from({ length: logColumns }, (_, column) => ({
+    x: left + nameWidth + (column * logsWidth) / logColumns,
     y: head * em,
-    width: logs / count - inset,
+    width: logsWidth / logColumns - inset,
     height: HEADING * em,
   }));
   const rows = Array.from({ length: contents.brokers }, (_, index): RowPlace => {
     const y = body.y + index * (rowHeight + gap) + sum([...above.slice(0, index + 1), ...gauges.slice(0, index)]) * em;
-    const strip = (gauges[index] ?? 0) * em;
+    const gaugesHeight = (gauges[index] ?? 0) * em;
     const card = { ...body, y, height: rowHeight };
-    const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (contents.hasBands ? BAND * em : inset) };
+    const panelBounds = {
+      y: card.y + nameHeight,
+      height: rowHeight - nameHeight - (contents.hasBands ? BAND * em : inset),
+    };
     return {
-      card: { ...card, height: rowHeight + strip },
-      gauges: { ...card, y: y + rowHeight, height: strip },
+      card: { ...card, height: rowHeight + gaugesHeight },
+      gauges: { ...card, y: y + rowHeight, height: gaugesHeight },
       name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
-      panels: headings.map((heading) => ({ ...heading, ...level })),
+      panels: headings.map((heading) => ({ ...heading, ...panelBounds })),
       folded: Array.from({ length: folded }, (_, column) => ({
-        x: left + nameWidth + logs + column * FOLDED * em,
+        x: left + nameWidth + logsWidth + column * FOLDED * em,
         width: FOLDED * em - inset,
-        ...level,
+        ...panelBounds,
       })),
     };
   });

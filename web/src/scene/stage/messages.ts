@@ -51,19 +51,19 @@ export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] 
 /** A follower's fetch or its response, drawn once on the arrow of each partition that it covers. */
 function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly ArrowScene[]): MessageScene[] {
   const { requester, responder } = endpointsOf(message);
-  const own = arrows.filter(
+  const matchingArrows = arrows.filter(
     ({ from, to, phase }) => from.broker.node === requester && to.broker.node === responder && phase !== 'resting',
   );
   // A follower may have turned to another leader while the old one's answer is still on its way.
   const strays = message.parts
-    .filter(({ partition }) => !own.some(({ from }) => from.partition.name === partition))
+    .filter(({ partition }) => !matchingArrows.some(({ from }) => from.partition.name === partition))
     .flatMap((part) => {
       const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
       if (from === undefined || to === undefined || !isResponse(message) || message.idle) return [];
       const ends = [from, to].map((end) => ({ x: end.grid.lane, y: middle(cellRect(end, 0)).y }));
       return messageScene(scene, message, part, to, roundedRoute(ends, 0));
     });
-  const onArrows = own.map((arrow): MessageScene => {
+  const onArrows = matchingArrows.map((arrow): MessageScene => {
     const part = message.parts.find(({ partition }) => partition === arrow.from.partition.name) ?? null;
     const route = trimRoute(arrow.route, scene.layout.em, 1.5 * scene.layout.em);
     const sprite = { ...messageScene(scene, message, part, arrow.to, route), hasTrail: false };
@@ -94,8 +94,8 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
     ? roundedRoute([anchor, { x: side, y: anchor.y }, { x: side, y }, { x: cell.x, y }, cell], radius)
     : routeVia(anchor, x, cell, radius);
   // A response starts outside the log, so that it is visible in a still picture.
-  const clear = isResponse(message) && isWide ? target.grid.cellHeight * 0.9 : 0;
-  return [messageScene(scene, message, part, target, trimRoute(route, 0, clear))];
+  const trimmedEnd = isResponse(message) && isWide ? target.grid.cellHeight * 0.9 : 0;
+  return [messageScene(scene, message, part, target, trimRoute(route, 0, trimmedEnd))];
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */

@@ -88,7 +88,7 @@ export function recordLines(all: ListedRecord[], width: number, count: number, s
 
 /** Groups consecutive records with the same text into lines, and keeps the most important groups that fit into `count` lines. */
 function fittingLines(all: ListedRecord[], width: number, count: number, size: number, named: string[]) {
-  const lengthWith = (records: ListedRecord[], words: string) =>
+  const lineWidth = (records: ListedRecord[], words: string) =>
     records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), textWidth(words, size));
   // A single line is filled from the newest record, several from the oldest.
   const groups: RecordLine[] = [];
@@ -96,24 +96,24 @@ function fittingLines(all: ListedRecord[], width: number, count: number, size: n
   for (const one of count > 1 ? all : all.toReversed()) {
     const [{ words, error = null, warns }, last] = [one, groups.at(count > 1 ? -1 : 0)];
     const record = { ...one, shown: shortName(one.name, LONGEST_NAME) };
-    if (last?.words === words && last.error === error && lengthWith([record, ...last.records], words) <= width)
+    if (last?.words === words && last.error === error && lineWidth([record, ...last.records], words) <= width)
       add(last.records, record);
     else add(groups, { records: [record], words, error, warns });
   }
   const linesOf = (group: RecordLine): RecordLine[] => {
-    const isWrapped = group.words !== '' && lengthWith(group.records, group.words) > width;
+    const isWrapped = group.words !== '' && lineWidth(group.records, group.words) > width;
     const more = [isWrapped ? group.words : '', group.error ?? ''].flatMap((words) => wrapped(words, width, size));
     const first = isWrapped ? { ...group, words: '' } : group;
     return [first, ...more.map((words) => ({ ...group, records: [], words, gap: null }))].slice(0, count);
   };
-  let free = count;
+  let freeLines = count;
   const isUrgent = (group: RecordLine) => group.warns || (group === groups.at(-1) && !group.records[0]?.isDone);
   const isNamed = ({ records }: RecordLine) => records.some(({ name }) => named.includes(name));
   const weight = (group: RecordLine) => 2 * Number(isNamed(group)) + Number(isUrgent(group));
   const byImportance = groups.toReversed().sort((a, b) => weight(b) - weight(a));
   const kept = byImportance.filter((group) => {
-    free -= linesOf(group).length;
-    return free >= 0;
+    freeLines -= linesOf(group).length;
+    return freeLines >= 0;
   });
   const isLeftOut = (group: RecordLine | undefined) => group !== undefined && !kept.includes(group);
   return groups.flatMap((group, index) => {

@@ -90,8 +90,8 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const hasRoom = textWidth(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
   const role = hasRoom ? fullRole : fullRole.replace(/,.*/, '');
   // Fetch arrows pass just after the end of the log, so they would cross a role that is longer than the log.
-  const free = grid.x(replica.logEndOffset) - grid.x(grid.first);
-  const isCrossed = free < textWidth(`${role} · ${text.membership.in}`, smallText(em));
+  const logWidth = grid.x(replica.logEndOffset) - grid.x(grid.first);
+  const isCrossed = logWidth < textWidth(`${role} · ${text.membership.in}`, smallText(em));
   const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
   const marks = [
     ...spans.flatMap(({ words, labelX }) => (labelX === null ? words : [])),
@@ -99,7 +99,7 @@ export function panelScene(placed: PlacedReplica): PanelScene {
     ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
     ...(grid.hasNotes ? [] : notes.map(({ words }) => words)),
   ];
-  const indent = free === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
+  const indent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
   return {
     ...placed,
     tone: Math.max(0, replica.leaderEpoch) % epochTones,
@@ -133,8 +133,8 @@ export function panelScene(placed: PlacedReplica): PanelScene {
 }
 
 /**
- * Whether a record is lost or will be truncated. A diverging record is not while the leader is down, because another replica may
- * be elected.
+ * Whether a record is lost or will be truncated. A diverging record does not count while the leader is down, because another
+ * replica may be elected.
  */
 const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
   mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
@@ -222,8 +222,8 @@ function tailNote({ frame, partition, replica, grid }: PlacedReplica, records: R
   if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : fate, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
-  const alone = records.find((record) => !elsewhere.some(isRecord(record)));
-  return alone === undefined ? null : note(text.onlyHere, alone.offset);
+  const onlyHere = records.find((record) => !elsewhere.some(isRecord(record)));
+  return onlyHere === undefined ? null : note(text.onlyHere, onlyHere.offset);
 }
 
 /** The offsets that this replica has just truncated, as many as fit. */

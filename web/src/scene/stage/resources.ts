@@ -63,6 +63,7 @@ function dividersOf({ racks = [], splits = [] }: Board, brokers: BrokerView[]): 
   // A rack's own heading already says that it is cut off.
   const isRack = (side: string[]) =>
     racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
+  // The rows that get a split's heading: those where the side (0 or 1) changes, or else the first row.
   const boundaries = (split: SplitView) => {
     const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
     const previous = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);

@@ -145,6 +145,7 @@ function brokerWords(frame: Frame, broker: BrokerView, place: Rect, layout: Stag
     const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
     return others.length === 0 || (live && state === 'slow') ? [] : { state, others };
   });
+  // From the longest to the shortest: faults with the other ends' names, faults alone, and only the broker's state.
   const wordings = [
     links.map(({ state, others }) => `${text.links[state]} ${others.map(nodeName).join(', ')}`),
     links.map(({ state }) => text.linksBriefly[state]),
@@ -164,10 +165,10 @@ function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolea
   const size = smallText(em);
   if (flat || (shape === 'narrow' && !hasButton))
     return textWidth(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
-  const [across, down] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
-  const free = height - down - (hasButton ? Math.max(44, 2.9 * size) : 0);
+  const [paddingX, paddingY] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
+  const free = height - paddingY - (hasButton ? Math.max(44, 2.9 * size) : 0);
   return (
-    fillLines(words.split(/(?<=[ \u2e80-\uffef])/), width - across, size).length <=
+    fillLines(words.split(/(?<=[ \u2e80-\uffef])/), width - paddingX, size).length <=
     Math.min(3, Math.floor(free / (1.3 * size)))
   );
 }

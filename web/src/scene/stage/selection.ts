@@ -36,16 +36,16 @@ export function partitionsOnStage(frame: Frame, count = MAX_PARTITIONS): string[
   const picked = all.filter((name) => name === frame.openPartition);
   // With only one column, the user's pick wins even over an internal topic that the caption mentions.
   const wanted = picked.length === count ? picked : [...picked, ...frame.focus.filter((name) => all.includes(name))];
-  const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
-  const internal = wanted.filter((name) => !own.includes(name)).slice(0, 1);
+  const ordinary = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
+  const internal = wanted.filter((name) => !ordinary.includes(name)).slice(0, 1);
   const columns = count - internal.length;
   if (columns === 0) return internal;
-  const indexes = wanted.map((name) => own.indexOf(name)).filter((index) => index >= 0);
+  const indexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
   const [index = 0] = indexes;
-  const first = Math.max(0, Math.min(index - (index % columns), own.length - columns));
+  const first = Math.max(0, Math.min(index - (index % columns), ordinary.length - columns));
   const neighbours = Array.from({ length: columns }, (_, column) => first + column);
   const chosen = [...new Set([...indexes, ...neighbours])].slice(0, columns).sort((a, b) => a - b);
-  return [...chosen.flatMap((one) => own[one] ?? []), ...internal];
+  return [...chosen.flatMap((one) => ordinary[one] ?? []), ...internal];
 }
 
 /** The partitions that would be on the stage if it had room for more columns than `shown`. */

@@ -79,23 +79,26 @@ export function spansOf(placed: PlacedReplica, isBelowFree: boolean): SpanScene[
   return rangesOf(placed).map(({ kind, words, from, to }) => {
     const x = grid.x(from);
     const width = Math.max(grid.x(to) - x, kind === 'lost' && to > grid.first ? grid.cellWidth : 0);
-    const length = textWidth(words, size, { bold: true });
+    const labelWidth = textWidth(words, size, { bold: true });
     const isFree = (left: number) =>
       left >= panel.x + 4 &&
       (kind === 'behind'
         ? isBelowFree && grid.hasNotes
-        : grid.top >= 3.1 * size && left + length <= edge && occupied.every(([a, b]) => left > b || left + length < a));
+        : grid.top >= 3.1 * size &&
+          left + labelWidth <= edge &&
+          occupied.every(([a, b]) => left > b || left + labelWidth < a));
+    // Candidates for the label's left edge, best first.
     const places =
       kind === 'behind'
-        ? [x - length - 0.3 * em, ...(isOpenBelow && x + length < right(panel) ? [x + 2] : [])]
+        ? [x - labelWidth - 0.3 * em, ...(isOpenBelow && x + labelWidth < right(panel) ? [x + 2] : [])]
         : [
-            x + (width - length) / 2,
-            Math.min(x + width, edge) - length - 1,
+            x + (width - labelWidth) / 2,
+            Math.min(x + width, edge) - labelWidth - 1,
             ...occupied.map(([, end]) => end + 2),
-            x - length - 1,
+            x - labelWidth - 1,
           ];
     const labelX = places.find(isFree) ?? null;
-    if (labelX !== null && kind !== 'behind') occupied.push([labelX - 0.3 * em, labelX + length + 0.3 * em]);
+    if (labelX !== null && kind !== 'behind') occupied.push([labelX - 0.3 * em, labelX + labelWidth + 0.3 * em]);
     return { kind, words, x, width, labelX };
   });
 }

@@ -38,20 +38,20 @@ function fitsInPanel(words: string, x: number, { panel }: PanelScene, em: number
  * last record.
  */
 function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner: PanelScene): WaitScene[] {
-  const here = board.parked.flatMap((parked) => {
+  const requests = board.parked.flatMap((parked) => {
     const part = parked.parts.find(({ partition }) => partition === owner.partition.name);
     return part !== undefined && parked.broker === owner.broker.id && parked.kind !== 'consumer-fetch'
       ? { parked, part }
       : [];
   });
-  const fetches = here.filter(({ parked }) => parked.kind === 'fetch');
+  const fetches = requests.filter(({ parked }) => parked.kind === 'fetch');
   // The label is omitted if a timer, an arrow to a newer leader or a client's message may need the space right of the rings.
   const isLineFree =
     owner.replica.standing === 'leads' &&
     !showsSessionTimer(board, owner.broker) &&
     (shape === 'wide' ||
       !board.messages.some(({ kind, idle }) => !idle && /^(produce|consumer-fetch-answer)/.test(kind)));
-  return here.map((one): WaitScene => {
+  return requests.map((one): WaitScene => {
     const { key, since, until, from, kind } = one.parked;
     const { offset } = one.part;
     const cell = cellRect(owner, offset);
@@ -64,7 +64,7 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
       description: `${boardText.parkedSaid(nodeName(from), owner.broker.id, what)}, ${boardText.endsIn(until - board.time)}`,
     };
     // Anywhere but at the end of the log, the label would cover records.
-    const isLast = fetches.length === 0 && owner.grid.x(owner.replica.logEndOffset) === cell.x;
+    const isAtLogEnd = fetches.length === 0 && owner.grid.x(owner.replica.logEndOffset) === cell.x;
     if (kind === 'produce')
       return {
         ...wait,
@@ -74,7 +74,7 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
         y: cell.y + (shape === 'narrow' && owner.grid.top > 2.6 * em ? 0 : 0.2 * em),
         radius: 0.4 * em,
         label:
-          isLast && owner.grid.top > 2.6 * em && fitsInPanel(text.ackWaits, cell.x, owner, em) ? text.ackWaits : '',
+          isAtLogEnd && owner.grid.top > 2.6 * em && fitsInPanel(text.ackWaits, cell.x, owner, em) ? text.ackWaits : '',
       };
     const index = fetches.indexOf(one);
     const words = text.fetchesWait(fetches.length);

@@ -98,12 +98,12 @@ export class RunCamera implements Camera {
     const samples = narrated.filter((_, index) => index % Math.ceil(narrated.length / MAX_SAMPLES) === 0);
     const places = [...timeline.captions.map(stopOf).filter(isWithin), ...samples];
     const stills: Mark[] = [];
-    let before = '';
+    let previousText = '';
     for (const place of [...places.sort((a, b) => a.position - b.position), to]) {
       const { caption } = this.shot(place);
-      const words = `${caption?.headline} ${caption?.text}`;
-      if (words !== before && stills.push(place) > most) break;
-      before = words;
+      const text = `${caption?.headline} ${caption?.text}`;
+      if (text !== previousText && stills.push(place) > most) break;
+      previousText = text;
     }
     return stills.length > 1 || from.time === to.time ? stills : [from, to];
   }

@@ -14,27 +14,27 @@ export function drawClient(pen: Pen, client: ClientScene, isWide: boolean): void
   }
   const { small } = pen;
   const isMember = variant?.startsWith('member') ?? false;
-  const [step, padding, isDown] = [1.3 * small, 0.3 * small, variant?.endsWith('down') ?? false];
-  // Below the brokers, a client's words follow its name.
+  const [lineHeight, padding, isDown] = [1.3 * small, 0.3 * small, variant?.endsWith('down') ?? false];
+  // On a wide stage each line of text gets a row. Otherwise they all follow the name on its line.
   const [rest, rows] = isWide || lines.length === 0 ? ['', lines] : [` ${lines.join(' · ')}`, []];
-  const height = (1 + rows.length) * step + list.length * RECORD_LINE * small + (isWide ? 0.7 * small : 0);
-  const needed = Math.max(
+  const height = (1 + rows.length) * lineHeight + list.length * RECORD_LINE * small + (isWide ? 0.7 * small : 0);
+  const neededWidth = Math.max(
     widthOf(name, small, { bold: true }) + widthOf(rest, small),
     ...list.map((line) => lineWidth(line, small)),
   );
-  const width = isWide ? rect.width : Math.min(rect.width, needed + 2 * padding);
+  const width = isWide ? rect.width : Math.min(rect.width, neededWidth + 2 * padding);
   const box = isMember ? rect : { ...rect, x: kind === 'consumer' ? right(rect) - width : rect.x, width, height };
   const fill = highlighted ? HIGHLIGHT : variant === 'member' ? 'raised' : undefined;
   if (fill || isDown) pen.box(box, 0.7 * small, { fill, stroke: isDown ? 'wire' : undefined, dashed: isDown });
   const [x, maxWidth, quiet] = [box.x + padding, box.width - padding, isDown ? 'warning' : 'quiet'];
-  let y = middle(box).y - height / 2 + (isWide ? 0.35 * small : 0) + step / 2;
+  let y = middle(box).y - height / 2 + (isWide ? 0.35 * small : 0) + lineHeight / 2;
   pen.text(name, { x, y }, { fill: 'ink', bold: true, maxWidth, rest: { text: rest, fill: quiet } });
   for (const words of rows) {
-    y += step;
+    y += lineHeight;
     pen.text(words, { x, y }, { fill: quiet, maxWidth });
   }
   for (const [index, line] of list.entries())
-    drawRecordLine(pen, line, { x, y: y + step / 2 + (index + 0.5) * RECORD_LINE * small });
+    drawRecordLine(pen, line, { x, y: y + lineHeight / 2 + (index + 0.5) * RECORD_LINE * small });
 }
 
 function drawController(pen: Pen, { name, lines, rect, highlighted }: ClientScene): void {
@@ -58,6 +58,7 @@ function lineWidth({ records, words, gap }: RecordLine, size: number): number {
   return records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size) + 0.2 * size, text + 0.2 * size);
 }
 
+/** Draws a chip (a small labelled box) for each record, then their common result. An ellipsis marks records that are left out. */
 function drawRecordLine(pen: Pen, { records, words, warns, gap }: RecordLine, { x: left, y }: Point): void {
   const { small } = pen;
   const fill = warns ? 'error' : 'quiet';

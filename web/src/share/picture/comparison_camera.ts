@@ -44,7 +44,7 @@ export class ComparisonCamera implements Camera {
   shot({ time }: Mark, animates = false): Shot {
     const { comparison, state } = this;
     const { headline, summary, sides } = comparison.report;
-    const plain = {
+    const neutralState = {
       ...state,
       selected: null,
       skipping: null,
@@ -53,12 +53,12 @@ export class ComparisonCamera implements Camera {
     };
     const panes = sides.map(({ label, outcome, harmed }, side) => {
       const frameWith = (viewport: Viewport) =>
-        frameOf(plain, comparison.shownAt(side, time, viewport, state.shown as Shown));
-      const known = this.#viewports[side] ?? emptyViewport;
-      const first = frameWith(known);
+        frameOf(neutralState, comparison.shownAt(side, time, viewport, state.shown as Shown));
+      const lastViewport = this.#viewports[side] ?? emptyViewport;
+      const first = frameWith(lastViewport);
       const viewport = viewportFor(first);
-      const isSame = JSON.stringify(viewport) === JSON.stringify(known);
-      this.#viewports[side] = isSame ? known : viewport;
+      const isSame = JSON.stringify(viewport) === JSON.stringify(lastViewport);
+      this.#viewports[side] = isSame ? lastViewport : viewport;
       return {
         frame: { ...(isSame ? first : frameWith(viewport)), animates },
         hasOverview: false,

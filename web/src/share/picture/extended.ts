@@ -16,15 +16,17 @@ export function drawQuorum(pen: Pen, { heading, voters, place }: QuorumScene): v
   for (const voter of voters) drawVoter(pen, voter, place);
 }
 
+/** Draws one controller: its card, name and role, the batches of its metadata log, its high watermark flag and its note. */
 function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): void {
   const { controller, member, card, head, isWorking, flagAfter, note } = voter;
   const { em, small } = pen;
   const [tone, isDown, isQuiet] = [`epoch-${voter.tone}`, controller.state === 'down', place === 'quiet'];
-  const claims = ['leader', 'candidate', 'prospective'].includes(member.role ?? '');
+  const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(member.role ?? '');
   const radius = (place === 'beside' ? 1 : 0.7) * em;
   if (isWorking && !isQuiet) pen.box(card, radius, { fill: `${tone} 8% card`, stroke: tone, width: 2 });
   else if (isDown) pen.box(card, radius, { stroke: 'wire', width: 1.5, dashed: true });
-  else if (claims && !isWorking) pen.box(card, radius, { fill: 'card', stroke: 'warning', width: 2, dashed: true });
+  else if (claimsLeadership && !isWorking)
+    pen.box(card, radius, { fill: 'card', stroke: 'warning', width: 2, dashed: true });
   else pen.box(card, radius, place === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' });
   if (isDown) pen.hatch(card);
   const [x, y, maxWidth] = [head.x + 0.8 * em, middle(head).y, head.width - em];
@@ -64,21 +66,23 @@ export function drawGroup(pen: Pen, { card, head, title, lag, status, warns }: G
   }
 }
 
-const markTones = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
+const markColours = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
 
+/** Draws the labelled offsets of a log, such as consumer positions. The lines (stems) come first, so that labels cover them. */
 export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
   for (const { kind, stem } of marks) {
     if (stem === null) continue;
-    pen.box(stem, 0, { fill: markTones[kind] });
-    if (kind !== 'stable') pen.path(`M${stem.x + 1} ${stem.y - 2}l7 9h-14z`, { fill: markTones[kind] });
+    pen.box(stem, 0, { fill: markColours[kind] });
+    if (kind !== 'stable') pen.path(`M${stem.x + 1} ${stem.y - 2}l7 9h-14z`, { fill: markColours[kind] });
   }
   for (const { kind, words, rect } of marks) {
-    const [stroke, isFilled] = [markTones[kind], kind === 'saved' || kind === 'stable'];
+    const [stroke, isFilled] = [markColours[kind], kind === 'saved' || kind === 'stable'];
     pen.box(rect, 4, { fill: isFilled ? stroke : 'card', stroke, width: 2, dashed: kind === 'pending' });
     pen.text(words, middle(rect), { fill: isFilled ? 'on-epoch' : stroke, anchor: 'middle' });
   }
 }
 
+/** Draws the headings of racks and network splits, and the gauges. Only a rack has an `area`; a split gets a dashed line. */
 export function drawResourceText(pen: Pen, { dividers, gauges }: ResourceScene): void {
   for (const { rect, area, title, state } of dividers) {
     const [{ y }, fill] = [middle(rect), area ? 'ink' : 'error'];

@@ -11,30 +11,31 @@ import { inset, type Pen, type TextStyle, translation } from './pen';
 /** Sizes in px. */
 const [TEXT, ROW, NAMES, MAX_COLUMN, MAP_CELL] = [13, 22, 130, 150, 10];
 
-/** Returns the height that it takes. */
+/** Draws the overview and returns its height in px. `board.topics` is filled only for a large cluster. */
 export function drawOverview(pen: Pen, board: Board, width: number): number {
   let y = 0;
   const write = (text: string, x: number, style: TextStyle) =>
     pen.text(text, { x, y: y + ROW / 2 }, { fill: 'ink', size: TEXT, ...style });
-  const across = Math.floor(width / MAP_CELL);
+  const cellsPerLine = Math.floor(width / MAP_CELL);
   for (const topic of board.topics) {
-    const { w, u, m, n } = mapPaths(topic, across, MAP_CELL);
+    // The paths of the partitions that are healthy (w), under-replicated (u), under min ISR (m) and without a leader (n).
+    const { w, u, m, n } = mapPaths(topic, cellsPerLine, MAP_CELL);
     write(topic.name, 0, { bold: true, mono: true, maxWidth: width / 2 });
     write(overviewText.topic(topic), width, { fill: 'quiet', anchor: 'end', maxWidth: width / 2 });
     const transform = translation({ x: 0, y: y + ROW });
     pen.path(w, { fill: 'epoch-0', opacity: 0.3 }, { transform });
     pen.path(u + m, { fill: 'warning', stroke: 'warning' }, { transform, 'fill-rule': 'evenodd' });
     pen.path(n, { stroke: 'error', width: 2 }, { transform });
-    y += 1.3 * ROW + Math.ceil(topic.health.length / across) * MAP_CELL;
+    y += 1.3 * ROW + Math.ceil(topic.health.length / cellsPerLine) * MAP_CELL;
   }
   if (board.topics.length > 0) return y;
 
   const page = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
   const { columns, topics, rows } = overviewScene(board, page);
-  const each = Math.min(MAX_COLUMN, (width - NAMES) / Math.max(1, columns.length));
-  const left = (column: number) => NAMES + column * each;
+  const columnWidth = Math.min(MAX_COLUMN, (width - NAMES) / Math.max(1, columns.length));
+  const left = (column: number) => NAMES + column * columnWidth;
   for (const { name, column, span } of topics)
-    write(name, left(column), { bold: true, mono: true, maxWidth: span * each });
+    write(name, left(column), { bold: true, mono: true, maxWidth: span * columnWidth });
   y += ROW;
   for (const [column, { partition, warning }] of columns.entries())
     write(`${partition.partition}${warning && '!'}`, left(column + 0.5), {
@@ -45,7 +46,9 @@ export function drawOverview(pen: Pen, board: Board, width: number): number {
     y += ROW;
     write(`${boardText.broker(broker.id)} ${state}`.trim(), 0, { fill: state ? 'warning' : 'ink', maxWidth: NAMES });
     for (const { column, tile } of tiles)
-      drawTile(pen, tile, { x: left(column), y, width: each, height: ROW }, [tileWords(tile, each / TEXT)]);
+      drawTile(pen, tile, { x: left(column), y, width: columnWidth, height: ROW }, [
+        tileWords(tile, columnWidth / TEXT),
+      ]);
   }
   return y + ROW;
 }

@@ -20,9 +20,12 @@ function mix(colour: string, percent: number, background: string): string {
 }
 
 export function palette(theme: Theme): Palette {
-  const side = theme === 'light' ? 1 : 2;
+  // The capture group that holds this theme's colour in `light-dark(light, dark)`.
+  const themeGroup = theme === 'light' ? 1 : 2;
   const pairs = tokens.matchAll(/--(?:hw-)?[\w-]+: light-dark\((#\w+), (#\w+)\)/g);
-  const colours = new Map([...pairs].map((pair) => [pair[0].replace(/^--(hw-)?|:.*/g, ''), pair[side] as string]));
+  const colours = new Map(
+    [...pairs].map((pair) => [pair[0].replace(/^--(hw-)?|:.*/g, ''), pair[themeGroup] as string]),
+  );
   const colour: Palette = (name) => {
     const known = colours.get(name);
     if (known !== undefined) return known;
@@ -31,7 +34,7 @@ export function palette(theme: Theme): Palette {
     return mix(colour(top), Number(percent), colour(background));
   };
   const card = tokens.match(/--card: .*light-dark\((#\w+), (#\w+)\) (\d+)%/) as RegExpMatchArray;
-  colours.set('card', mix(card[side] as string, Number(card[3]), colour('paper')));
+  colours.set('card', mix(card[themeGroup] as string, Number(card[3]), colour('paper')));
   return colour;
 }
 

@@ -48,18 +48,18 @@ const totalWidth = (width: number, panes: number) => panes * width + (panes - 1)
 /** Sizes that fit all the shots, so that nothing jumps in an animation. */
 export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
   const panes = shots.flatMap((shot) => shot.panes);
-  const most = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
+  const largest = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
   const count = shots[0]?.panes.length ?? 1;
-  const width = wantedWidth ?? (count > 1 ? PANE_BESIDE_ANOTHER : most(panes, ({ frame }) => stageWidth(frame)));
+  const width = wantedWidth ?? (count > 1 ? PANE_BESIDE_ANOTHER : largest(panes, ({ frame }) => stageWidth(frame)));
   // The parts are drawn with a spare pen, to learn their heights.
   const pen = new Pen(palette('light'));
   const overviews = [...new Set(panes.flatMap(({ frame, hasOverview }) => (hasOverview ? frame.board : [])))];
   return {
     width,
-    caption: most(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION)),
-    label: most(panes, ({ label }) => drawHeading(pen, label, width, LABEL)),
-    overview: most(overviews, (board) => drawOverview(pen, board, width) + 16),
-    stage: most(panes, ({ frame }) => stageHeight(frame, width)),
+    caption: largest(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION)),
+    label: largest(panes, ({ label }) => drawHeading(pen, label, width, LABEL)),
+    overview: largest(overviews, (board) => drawOverview(pen, board, width) + 16),
+    stage: largest(panes, ({ frame }) => stageHeight(frame, width)),
   };
 }
 
@@ -67,13 +67,15 @@ export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
 export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
   const pen = new Pen(palette(theme));
   const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
-  const each = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT;
-  const height = shots.length * each;
+  const shotHeight = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT;
+  const height = shots.length * shotHeight;
   const description: string[] = [];
   pen.box({ x: 0, y: 0, width, height }, 0, { fill: 'paper' });
   for (const [index, shot] of shots.entries()) {
-    if (index > 0) pen.box({ x: 0, y: index * each, width, height: 1 }, 0, { fill: 'wire' });
-    pen.group(translation({ x: MARGIN, y: index * each + MARGIN }), () => drawShot(pen, shot, sizes, description));
+    if (index > 0) pen.box({ x: 0, y: index * shotHeight, width, height: 1 }, 0, { fill: 'wire' });
+    pen.group(translation({ x: MARGIN, y: index * shotHeight + MARGIN }), () =>
+      drawShot(pen, shot, sizes, description),
+    );
   }
   const [{ story, caption, panes }] = shots as [Shot];
   const size = { viewBox: `0 0 ${width} ${height}`, width, height };
@@ -110,7 +112,7 @@ function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: S
   pen.text(note, { x: 0, y }, { fill: 'accent', size: 14 });
 }
 
-/** Returns the height that it takes. */
+/** Draws a headline and its text, and returns their height in px. */
 function drawHeading(pen: Pen, heading: Heading | null | undefined, width: number, sizes: typeof CAPTION): number {
   if (!heading) return 0;
   let y = 0;

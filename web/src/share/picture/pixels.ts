@@ -40,14 +40,14 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
   }
   const [sizes, colours, encoder] = [sizesOf(shots, options.width), colourTable(options.theme), GIFEncoder()];
   const draw = (index: number) => picture(shots.slice(index, index + 1), options.theme, sizes);
-  const indexed = differences(colours);
+  const toIndexes = frameIndexer(colours);
   let next = draw(0);
   checkSize(next, MAX_GIF_PIXELS);
   for (let index = 0; index < count; ) {
     const [drawn, first] = [next, index];
     // While time stands still, one frame is shown for longer.
     while (next.svg === drawn.svg && ++index < count) next = draw(index);
-    encoder.writeFrame(indexed(await options.rasterise(drawn)), drawn.width, drawn.height, {
+    encoder.writeFrame(toIndexes(await options.rasterise(drawn)), drawn.width, drawn.height, {
       delay: (index - first) * FRAME_MS + (index === count ? LAST_FRAME_MS : 0),
       // Disposal method 1 leaves a frame in place below the next.
       dispose: 1,
@@ -63,7 +63,7 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
  * Returns a function that maps each successive frame to indexes into `colours`. The index `colours.length` means that the pixel
  * is unchanged.
  */
-function differences(colours: Rgb[]): (rgba: Uint8Array | Uint8ClampedArray) => Uint8Array {
+function frameIndexer(colours: Rgb[]): (rgba: Uint8Array | Uint8ClampedArray) => Uint8Array {
   const nearest = new Map<number, number>();
   let before: Uint32Array | null = null;
   return (rgba) => {

@@ -20,22 +20,23 @@ export function drawHeading(pen: Pen, { partition, rect, facts, warns }: Heading
   pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...style, maxWidth: rect.width - width - small });
 }
 
+/** Draws one broker: its card, its name with its state below, and its logs and tiles. */
 export function drawRow(pen: Pen, row: RowScene): void {
   const { broker, card, name, panels, replicas, tiles, state, highlighted } = row;
   const { em, small } = pen;
   const title = boardText.broker(broker.id);
   const isDown = broker.state === 'down';
   pen.box(card, em, isDown ? { stroke: 'wire', width: 1.5, dashed: true } : { fill: 'card', stroke: 'line' });
-  const [x, maxWidth, step] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
-  const most = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / step)));
-  const below = wrapLines(state, maxWidth, small, {}, most);
-  const y = middle(name).y - (below.length * step) / 2;
-  const height = 1.6 * em + below.length * step;
-  const width = below.length === 0 ? Math.min(maxWidth, widthOf(title, em, { bold: true }) + 1.75 * em) : maxWidth;
+  const [x, maxWidth, lineHeight] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
+  const maxLines = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / lineHeight)));
+  const stateLines = wrapLines(state, maxWidth, small, {}, maxLines);
+  const y = middle(name).y - (stateLines.length * lineHeight) / 2;
+  const height = 1.6 * em + stateLines.length * lineHeight;
+  const width = stateLines.length === 0 ? Math.min(maxWidth, widthOf(title, em, { bold: true }) + 1.75 * em) : maxWidth;
   if (highlighted) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: HIGHLIGHT });
   pen.processName(title, { x, y }, broker.state === 'running', em, maxWidth);
-  for (const [index, words] of below.entries())
-    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * step }, { fill: 'warning' });
+  for (const [index, words] of stateLines.entries())
+    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * lineHeight }, { fill: 'warning' });
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
     const absent = panel === null ? boardText.noReplica : stageText.noTopic;
@@ -49,6 +50,7 @@ function backgroundOf({ replica: { standing }, tone }: PanelScene): string {
   return standing === 'leads' ? `epoch-${tone} 8% card` : standing === 'offline' ? 'paper' : 'raised';
 }
 
+/** Draws one replica: its records, those just truncated (tilted and struck out), the last stable offset and the high watermark. */
 function drawLog(pen: Pen, scene: PanelScene): void {
   const { panel, grid, replica, flag, stable } = scene;
   const { em } = pen;
@@ -93,13 +95,13 @@ function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: R
   if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', width: 2 });
   pen.occupied.push(rect);
   const digits = { fill: style.ink, mono: true, bold: true };
-  const named = [
+  const stacked = [
     { ...digits, text: name, size },
     { ...digits, text: String(offset), ...(name === '' ? { size: grid.text } : { size: pen.small, bold: false }) },
   ];
   const inline = { ...digits, text: name, size, rest: { text: ` ${offset}`, fill: style.ink } };
   const word = { text: record.word ?? '', size: 0.93 * pen.small, fill: style.ink };
-  pen.stack(rect, [...(grid.isInline && name !== '' ? [inline] : named), word], Math.max(0, (cell.height - 37) / 9));
+  pen.stack(rect, [...(grid.isInline && name !== '' ? [inline] : stacked), word], Math.max(0, (cell.height - 37) / 9));
 }
 
 /** Draws a log's role, brackets and notes. Call it after the arrows, so that no line crosses the text. */

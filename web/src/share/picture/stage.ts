@@ -26,32 +26,36 @@ const TEXT = 16;
  */
 function withoutControls(frame: Frame): Frame {
   const { board } = frame;
-  const own = board.producers.filter(({ node }) => frame.live && FREE_PLAY_PRODUCERS.includes(node));
-  const told = own.flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const freePlay = board.producers.filter(({ node }) => frame.live && FREE_PLAY_PRODUCERS.includes(node));
+  // `told` lists a producer's records with their results. Those of the set-up (before time 0) are kept only if marked.
+  const told = freePlay.flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
   const newest = told.toSorted((a, b) => a.act - b.act).at(-1);
-  const acks = own.find(({ told }) => newest && told?.includes(newest))?.acks;
+  const acks = freePlay.find(({ told }) => newest && told?.includes(newest))?.acks;
   const producers = [
-    ...own.slice(0, 1).map((first) => ({ ...first, told, acks: acks ?? first.acks })),
-    ...board.producers.filter((one) => !own.includes(one)),
+    ...freePlay.slice(0, 1).map((first) => ({ ...first, told, acks: acks ?? first.acks })),
+    ...board.producers.filter((one) => !freePlay.includes(one)),
   ];
   return { ...frame, board: { ...board, producers }, canAct: false, internals: false };
 }
 
-function contentsIn(shown: Frame): StageContents {
+function contentsForExport(shown: Frame): StageContents {
   const frame = withoutControls(shown);
   return withResourceSpace(needsExtension(frame.board) ? extendedContents(frame) : contentsOf(frame), frame);
 }
 
 /** A width in px at which the clients fit beside the brokers, as on a laptop. */
 export const stageWidth = (frame: Frame): number =>
-  needsExtension(frame.board) || contentsIn(frame).partitions > 1 ? 1232 : 1000;
+  needsExtension(frame.board) || contentsForExport(frame).partitions > 1 ? 1232 : 1000;
 
 export const stageHeight = (frame: Frame, width: number): number =>
-  heightsFor({ width, height: 0, text: TEXT }, contentsIn(frame)).preferred;
+  heightsFor({ width, height: 0, text: TEXT }, contentsForExport(frame)).preferred;
 
-/** Returns sentences for screen readers about every unhealthy broker, partition, replica, rack and gauge. */
+/** Draws the stage from back to front. Returns sentences for screen readers: unhealthy brokers, partitions, replicas, racks, gauges. */
 export function drawStage({ colour, shapes }: Pen, shown: Frame, width: number, height: number): string[] {
-  const [frame, layout] = [withoutControls(shown), stageLayout({ width, height, text: TEXT }, contentsIn(shown))];
+  const [frame, layout] = [
+    withoutControls(shown),
+    stageLayout({ width, height, text: TEXT }, contentsForExport(shown)),
+  ];
   const extended = needsExtension(frame.board) ? extendedScene(frame, layout) : null;
   const scene = withResources(extended ?? stageScene(frame, layout), frame);
   const { headings, rows, arrows } = scene;

@@ -38,7 +38,7 @@ export function extendedClients(
   const consumers = board.consumers.filter(({ node }) => !members.includes(node));
   const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * (CLIENT - 1) * em);
   const consumersTop = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
-  const plain = clientsScene(
+  const base = clientsScene(
     { ...frame, board: { ...board, consumers } },
     shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, consumersTop - body.y) } },
     cards,
@@ -54,14 +54,14 @@ export function extendedClients(
   );
   const { placed, buttons } =
     shape === 'wide' && frame.canAct
-      ? withButtons(frame, layout, plain.clients, plain.send)
-      : { placed: plain.clients, buttons: [] };
+      ? withButtons(frame, layout, base.clients, base.send)
+      : { placed: base.clients, buttons: [] };
   const clients = [...placed, ...groups.flatMap((group) => group.members)];
   const anchor = (node: string) => {
     const client = clients.find((one) => one.node === node);
-    return client === undefined ? plain.anchor(node) : anchorOf(client, layout);
+    return client === undefined ? base.anchor(node) : anchorOf(client, layout);
   };
-  return { ...plain, clients, anchor, groups, buttons };
+  return { ...base, clients, anchor, groups, buttons };
 }
 
 /** Adds a client's process state, isolation level or transaction state to its lines of text. */

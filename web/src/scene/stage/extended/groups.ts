@@ -91,16 +91,19 @@ function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number
   const free = available.height - head.height;
   const share = (free - BUTTON * em) / group.members.length;
   const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((share / em - MEMBER) / RECORD_LINE)));
-  const each = Math.max(3.6 * em, Math.min((MEMBER + readLines * RECORD_LINE) * em, free / group.members.length));
+  const memberHeight = Math.max(
+    3.6 * em,
+    Math.min((MEMBER + readLines * RECORD_LINE) * em, free / group.members.length),
+  );
   const partitions = frame.board.partitions.map(({ name }) => name);
-  const members = membersOf(frame, group, Math.floor(free / each + 0.01), (index) =>
-    inner(bottom(head) + index * each, each),
+  const members = membersOf(frame, group, Math.floor(free / memberHeight + 0.01), (index) =>
+    inner(bottom(head) + index * memberHeight, memberHeight),
   ).map((member) => {
     const consumer = frame.board.consumers.find(({ node }) => node === member.node);
     const read = consumer === undefined ? [] : readRecords(consumer, partitions);
     return { ...member, list: recordLines(read, member.rect.width - 0.6 * em, readLines, em) };
   });
-  const end = bottom(head) + members.length * each;
+  const end = bottom(head) + members.length * memberHeight;
   const lines = frame.canAct && end + BUTTON * em <= bottom(available) ? addMember(frame, group) : null;
   return {
     card: { ...available, height: end - available.y + (lines === null ? 0 : BUTTON * em) },
@@ -114,11 +117,11 @@ function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number
 function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Places {
   const head = { ...card, height: HEAD_BELOW * em };
   const count = Math.min(group.members.length, Math.floor(card.width / (8 * em)));
-  const each = (card.width - 0.3 * em) / count;
+  const memberWidth = (card.width - 0.3 * em) / count;
   const members = membersOf(frame, group, count, (index) => ({
-    x: 0.3 * em + index * each,
+    x: 0.3 * em + index * memberWidth,
     y: bottom(head),
-    width: each - 0.3 * em,
+    width: memberWidth - 0.3 * em,
     height: card.height - head.height - 0.3 * em,
   }));
   return { card, head, members, add: null };

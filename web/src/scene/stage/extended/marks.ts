@@ -67,6 +67,7 @@ function placesFor(request: MarkRequest, { grid, panel, partition, em }: PanelSc
     y < top
       ? { y, height: top + grid.cellHeight - y }
       : { y: top + grid.cellHeight - 2, height: y + height + 2 - top - grid.cellHeight };
+  // `share` is the part of the label that lies left of the offset: 1 ends it there, and 0 starts it there.
   const place = (wording: string, share: number): MarkScene => {
     const words = isInSight ? wording : `← ${wording}`;
     const width = textWidth(words, size) * 1.04 + size;
@@ -101,7 +102,7 @@ export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkS
   );
   const marks: MarkScene[] = [];
   const unplaced: string[] = [];
-  const put = (request: MarkRequest, ys: number[]) => {
+  const placeMark = (request: MarkRequest, ys: number[]) => {
     const places = ys.flatMap((y) => placesFor(request, scene, y));
     const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.x(request.at) - size;
     const free = [...places.filter(isLeft), ...places].find(
@@ -113,23 +114,27 @@ export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkS
   // From left to right and downwards, so that no stem crosses a label.
   const below = requestedMarks(scene, lines.length).sort((a, b) => a.at - b.at);
   below.forEach((request, index) => {
-    if (below.length <= lines.length) put(request, lines.slice(index));
-    else put({ ...request, wordings: request.wordings.slice(-1) }, lines);
+    if (below.length <= lines.length) placeMark(request, lines.slice(index));
+    else placeMark({ ...request, wordings: request.wordings.slice(-1) }, lines);
   });
   const { holder, lastStableOffset: at, highWatermark } = replica;
   const isHeld = holder !== undefined && at !== null;
   if (isHeld) {
     const question: Question = { kind: 'last-stable-offset', partition: partition.name };
     const above = grid.top > 2 * line + 0.6 * size ? [panel.y + grid.top - line - 0.6 * size] : [];
-    put({ key: '', kind: 'stable', at, wordings: transactionText.holder(holder), question }, [...above, ...lines]);
+    placeMark({ key: '', kind: 'stable', at, wordings: transactionText.holder(holder), question }, [
+      ...above,
+      ...lines,
+    ]);
   }
   // Marks use the line that notes would use, so the notes move after the role.
   const displaced = marks.length > 0 ? scene.notes : [];
-  const namesFlag = highWatermark !== null && replica.role === 'leader' && displaced.some(({ warns }) => !warns);
+  const showsWatermarkText =
+    highWatermark !== null && replica.role === 'leader' && displaced.some(({ warns }) => !warns);
   const moved = [
     ...unplaced,
     ...displaced.flatMap(({ warns, words }) => (warns ? words : [])),
-    ...(namesFlag ? [stageText.flagAt(highWatermark)] : []),
+    ...(showsWatermarkText ? [stageText.flagAt(highWatermark)] : []),
   ];
   const kept = scene.marks.split(' · ').filter((words) => words !== '' && words !== stageText.lastStable);
   // A follower's own last stable offset matters only to those who read from it.

@@ -160,8 +160,8 @@ function voterScene(
   const batches = place === 'quiet' ? [] : batchesOf(frame.board, quorum, member, log, em);
   const role = roleWords(controller, member, quorum);
   const cut = cutOff(frame.board, node);
-  const second = cut !== '' && !hasNote ? text.isolated : boardText.epoch(member.epoch);
-  const brief = shape === 'narrow' ? [role] : [role, second];
+  const roleDetail = cut !== '' && !hasNote ? text.isolated : boardText.epoch(member.epoch);
+  const brief = shape === 'narrow' ? [role] : [role, roleDetail];
   const isStuck = holdsUncommitted(frame.board, member);
   const note = [cut, isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset)]
     .filter(Boolean)
@@ -208,9 +208,9 @@ export function isolated(board: Board): string[] {
 
 /** Says from which controllers this one is cut off; empty if from none. */
 function cutOff(board: Board, node: string): string {
-  const alone = isolated(board);
-  const lost = unreached(board, node).filter((other) => !alone.includes(other));
-  return alone.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
+  const isolatedNodes = isolated(board);
+  const lost = unreached(board, node).filter((other) => !isolatedNodes.includes(other));
+  return isolatedNodes.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
 }
 
 /** Whether to warn of uncommitted records. A working quorum always has one or two in progress, which is normal. */

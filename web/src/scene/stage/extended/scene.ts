@@ -80,28 +80,31 @@ function withCellWords(panel: PanelScene): PanelScene {
 
 export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {
   const [{ board }, { em }] = [frame, layout];
-  const plain = composeStage(withoutCoordination(withNamedTopics(frame)), layout, extendedClients);
-  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, layout, plain.rows);
+  const base = composeStage(withoutCoordination(withNamedTopics(frame)), layout, extendedClients);
+  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, layout, base.rows);
   const marks: MarkScene[] = [];
-  const rows = plain.rows.map((row) => {
+  const rows = base.rows.map((row) => {
     const replicas = row.replicas.map((panel) => panel && placeMarks(withCellWords(panel)));
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
     // A combined broker and controller share one card.
-    const half =
+    const combinedVoter =
       quorum?.place === 'within' ? quorum.voters.find(({ member }) => member.broker === row.broker.id) : undefined;
-    const card = half === undefined ? row.card : { ...row.card, width: right(half.card) + 0.4 * em - row.card.x };
+    const card =
+      combinedVoter === undefined
+        ? row.card
+        : { ...row.card, width: right(combinedVoter.card) + 0.4 * em - row.card.x };
     return { ...row, card, replicas: replicas.map((one) => one?.panel ?? null) };
   });
   return {
-    ...plain,
+    ...base,
     rows,
     quorum,
     marks,
     // The label of the last stable offset takes the place of "ack waits".
-    waits: plain.waits.map((wait) =>
+    waits: base.waits.map((wait) =>
       wait.kind === 'produce' && marks.some(({ kind }) => kind === 'stable') ? { ...wait, label: '' } : wait,
     ),
     wires: wiresOf(board, quorum, em),
-    messages: [...plain.messages, ...coordinationMessages(frame, plain, quorum)],
+    messages: [...base.messages, ...coordinationMessages(frame, base, quorum)],
   };
 }

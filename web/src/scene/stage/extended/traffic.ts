@@ -66,8 +66,8 @@ function routeOf(message: MessageView, scene: StageScene, quorum: QuorumScene | 
   const [from, to] = [voterOf(quorum, requester), voterOf(quorum, responder)];
   if (quorum !== null && from !== undefined && to !== undefined)
     return quorum.place === 'quiet' ? null : voterRoute(quorum, from, to, em);
-  const isReader = clients.some(({ node, kind }) => node === requester && kind === 'consumer');
-  const isOnTheRight = shape === 'wide' && (isReader || (to !== undefined && layout.aside > 0));
+  const isConsumer = clients.some(({ node, kind }) => node === requester && kind === 'consumer');
+  const isOnTheRight = shape === 'wide' && (isConsumer || (to !== undefined && layout.aside > 0));
   const x = isOnTheRight ? right(body) + 0.5 * em : Math.max(0.3 * em, body.x - 0.5 * em);
   const endOf = (node: string): Point | null => {
     const voter = voterOf(quorum, node)?.card;
