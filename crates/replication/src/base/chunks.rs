@@ -51,10 +51,10 @@ impl<T: Clone> Chunks<T> {
     }
 
     pub fn truncate(&mut self, length: usize) {
-        let full = length.saturating_sub(1) / CHUNK;
-        if let Some(last) = self.full.get(full) {
+        let full_chunks = length.saturating_sub(1) / CHUNK;
+        if let Some(last) = self.full.get(full_chunks) {
             self.last = last.clone();
-            Arc::make_mut(&mut self.full).truncate(full);
+            Arc::make_mut(&mut self.full).truncate(full_chunks);
         }
         Arc::make_mut(&mut self.last).truncate(length - self.full.len() * CHUNK);
     }

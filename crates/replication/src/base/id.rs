@@ -70,8 +70,8 @@ pub struct TopicPartition {
 impl Ord for TopicPartition {
     #[inline]
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        let number = |of: &Self| u64::from(of.topic.0) << 32 | u64::from(of.partition.abs_diff(i32::MIN));
-        number(self).cmp(&number(other))
+        let sort_key = |id: &Self| u64::from(id.topic.0) << 32 | u64::from(id.partition.abs_diff(i32::MIN));
+        sort_key(self).cmp(&sort_key(other))
     }
 }
 

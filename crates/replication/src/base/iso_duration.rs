@@ -4,7 +4,7 @@
 
 use super::time::Millis;
 
-/// `None` for anything else, and for a negative duration. What is finer than a millisecond is dropped.
+/// `None` if the text is not of that form, or is negative. Anything finer than a millisecond is dropped.
 pub fn parse(text: &str) -> Option<Millis> {
     let text = text.to_ascii_uppercase();
     let parts = text.strip_prefix('P').filter(|parts| !parts.is_empty() && !parts.ends_with('T'))?;

@@ -330,37 +330,41 @@ mod tests {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
-        let (mut map, mut twin) = (Map::new(), BTreeMap::new());
+        let (mut map, mut reference) = (Map::new(), BTreeMap::new());
         for n in 0..20_000_u64 {
             let (key, other) = (draw(24), draw(24));
             match draw(12) {
-                0..4 => assert_eq!(map.insert(key, n), twin.insert(key, n)),
-                4..6 => assert_eq!(map.remove(&key), twin.remove(&key)),
+                0..4 => assert_eq!(map.insert(key, n), reference.insert(key, n)),
+                4..6 => assert_eq!(map.remove(&key), reference.remove(&key)),
                 6 => {
                     *map.entry(key).or_default() += n;
-                    *twin.entry(key).or_default() += n;
+                    *reference.entry(key).or_default() += n;
                 }
                 7 => {
-                    let (value, of_twin) = (map.entry(key).or_insert_with(|| n), twin.entry(key).or_insert_with(|| n));
-                    assert_eq!(value, of_twin);
+                    let (value, reference_value) =
+                        (map.entry(key).or_insert_with(|| n), reference.entry(key).or_insert_with(|| n));
+                    assert_eq!(value, reference_value);
                 }
                 8 => {
                     map.retain(|key, value| key % 7 != other % 7 || *value % 2 == 0);
-                    twin.retain(|key, value| key % 7 != other % 7 || *value % 2 == 0);
+                    reference.retain(|key, value| key % 7 != other % 7 || *value % 2 == 0);
                 }
-                9 => assert!(map.split_off(&(key + 8)).into_iter().eq(twin.split_off(&(key + 8)))),
+                9 => assert!(map.split_off(&(key + 8)).into_iter().eq(reference.split_off(&(key + 8)))),
                 10 => {
                     map.values_mut().for_each(|value| *value /= 3);
-                    twin.values_mut().for_each(|value| *value /= 3);
+                    reference.values_mut().for_each(|value| *value /= 3);
                     let (from, to) = (key.min(other), key.max(other));
-                    assert!(map.range(from..=to).eq(twin.range(from..=to)));
-                    assert!(map.range(..to).rev().eq(twin.range(..to).rev()));
+                    assert!(map.range(from..=to).eq(reference.range(from..=to)));
+                    assert!(map.range(..to).rev().eq(reference.range(..to).rev()));
                 }
                 _ => {
-                    assert_eq!(map.get_mut(&key).map(|value| *value += 1), twin.get_mut(&key).map(|value| *value += 1))
+                    assert_eq!(
+                        map.get_mut(&key).map(|value| *value += 1),
+                        reference.get_mut(&key).map(|value| *value += 1)
+                    )
                 }
             }
-            assert!(map.iter().eq(&twin));
+            assert!(map.iter().eq(&reference));
         }
     }
 }

@@ -66,17 +66,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_behaves_like_a_plain_queue_and_leaves_its_copies_alone() {
-        let (mut queue, mut plain) = (SharedQueue::default(), VecDeque::new());
+    fn behaves_like_a_vec_deque_and_does_not_change_its_clones() {
+        let (mut queue, mut reference) = (SharedQueue::default(), VecDeque::new());
         for (pushes, pops) in [(3, 1), (500, 127), (1, 129), (256, 600), (129, 128)] {
-            let (copy, plain_copy) = (queue.clone(), plain.clone());
+            let (copy, reference_copy) = (queue.clone(), reference.clone());
             queue.extend(0..pushes);
-            plain.extend(0..pushes);
+            reference.extend(0..pushes);
             for _ in 0..pops {
-                assert_eq!((queue.len(), queue.front()), (plain.len(), plain.front()));
-                assert_eq!(queue.pop_front(), plain.pop_front());
+                assert_eq!((queue.len(), queue.front()), (reference.len(), reference.front()));
+                assert_eq!(queue.pop_front(), reference.pop_front());
             }
-            assert!(queue.iter().eq(&plain) && copy.iter().eq(&plain_copy));
+            assert!(queue.iter().eq(&reference) && copy.iter().eq(&reference_copy));
         }
     }
 }

@@ -41,6 +41,7 @@ macro_rules! rules {
     };
 }
 
+// Each entry: variant, name in stories, first Kafka version, source, what the rule says, what breaks without it.
 rules! {
     OldSessionEndsFirst "old-session-ends-first" "2.8" "ClusterControlManager.registerBroker; KIP-631"
         "A restarted broker cannot register while its old session may still be alive."

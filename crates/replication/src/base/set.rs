@@ -143,23 +143,23 @@ mod tests {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
-        let (mut set, mut twin) = (Set::new(), BTreeSet::new());
+        let (mut set, mut reference) = (Set::new(), BTreeSet::new());
         for _ in 0..20_000 {
             let members = [draw(24), draw(24), draw(24)];
             match draw(8) {
-                0..3 => assert_eq!(set.insert(members[0]), twin.insert(members[0])),
-                3..5 => assert_eq!(set.remove(&members[0]), twin.remove(&members[0])),
-                5 => assert_eq!(set.contains(&members[0]), twin.contains(&members[0])),
+                0..3 => assert_eq!(set.insert(members[0]), reference.insert(members[0])),
+                3..5 => assert_eq!(set.remove(&members[0]), reference.remove(&members[0])),
+                5 => assert_eq!(set.contains(&members[0]), reference.contains(&members[0])),
                 6 => {
-                    let (other, other_twin) = (Set::from(members), BTreeSet::from(members));
-                    assert!(set.difference(&other).eq(twin.difference(&other_twin)));
+                    let (other, other_reference) = (Set::from(members), BTreeSet::from(members));
+                    assert!(set.difference(&other).eq(reference.difference(&other_reference)));
                 }
                 _ => {
                     set.retain(|member| member % 5 != members[0] % 5);
-                    twin.retain(|member| member % 5 != members[0] % 5);
+                    reference.retain(|member| member % 5 != members[0] % 5);
                 }
             }
-            assert!(set.iter().eq(&twin));
+            assert!(set.iter().eq(&reference));
         }
     }
 }

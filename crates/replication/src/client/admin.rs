@@ -36,7 +36,7 @@ struct Call {
 
 impl Call {
     /// Shortens a wait so that it ends at the deadline.
-    fn bounded(&self, wait: Millis, at: SimTime) -> Delay {
+    fn capped_at_deadline(&self, wait: Millis, at: SimTime) -> Delay {
         Delay::Exactly(wait.micros().min(self.deadline.since(at)))
     }
 }
@@ -91,7 +91,7 @@ impl Admin {
             Input::Timer(Timer::AdminRetry(tag)) => {
                 match self.calls.get(&tag).filter(|call| at < call.deadline).cloned() {
                     Some(call) => self.send(call.to, &call.request, tag, at, out),
-                    None => self.fail(tag, at, out),
+                    None => self.retry_or_fail(tag, at, out),
                 }
             }
             Input::Message(envelope) => {
@@ -100,8 +100,8 @@ impl Admin {
                 {
                     out.cancel_timer(Timer::RequestTimeout(envelope.correlation));
                     // Fencing a producer takes a second request, once its transaction is aborted.
-                    if matches!(response, Response::InitProducerId(given) if given.error.is_retriable()) {
-                        return self.fail(open.tag, at, out);
+                    if matches!(response, Response::InitProducerId(initialized) if initialized.error.is_retriable()) {
+                        return self.retry_or_fail(open.tag, at, out);
                     }
                     self.calls.remove(&open.tag);
                     let answer = Answer::Response(Box::new(response.clone()));
@@ -112,10 +112,10 @@ impl Admin {
                 if let Some(open) = self.open.get(&correlation) {
                     let connection = self.connection_to(open.to);
                     out.disconnect(connection);
-                    self.lose(connection, at, out);
+                    self.fail_requests_on(connection, at, out);
                 }
             }
-            Input::Disconnected(connection) => self.lose(connection, at, out),
+            Input::Disconnected(connection) => self.fail_requests_on(connection, at, out),
             Input::Stop => out.exit(),
             _ => {}
         }
@@ -133,8 +133,10 @@ impl Admin {
         }
         let timeout = match (self.calls.get(&tag), request) {
             // A tool whose broker stays silent sends nothing again: it times out after one attempt. Source: observed on 4.3.1.
-            (Some(call), _) if request.is_forwarded() && to.broker().is_some() => call.bounded(API_TIMEOUT, at),
-            (Some(call), _) => call.bounded(REQUEST_TIMEOUT, at),
+            (Some(call), _) if request.is_forwarded() && to.broker().is_some() => {
+                call.capped_at_deadline(API_TIMEOUT, at)
+            }
+            (Some(call), _) => call.capped_at_deadline(REQUEST_TIMEOUT, at),
             // Wait for the response that the request's own timeout produces.
             (None, Request::DeleteRecords(delete)) => Millis(delete.timeout.0.saturating_add(REQUEST_TIMEOUT.0)).into(),
             (None, _) => REQUEST_TIMEOUT.into(),
@@ -144,22 +146,23 @@ impl Admin {
     }
 
     /// Fails every unanswered request on this connection, oldest first.
-    fn lose(&mut self, connection: Connection, at: SimTime, out: &mut Outbox) {
+    fn fail_requests_on(&mut self, connection: Connection, at: SimTime, out: &mut Outbox) {
         let lost = self.open.iter().filter(|(_, open)| open.to == connection.to);
         for (correlation, tag) in lost.map(|(correlation, open)| (*correlation, open.tag)).collect::<Vec<_>>() {
             self.open.remove(&correlation);
             out.cancel_timer(Timer::RequestTimeout(correlation));
-            self.fail(tag, at, out);
+            self.retry_or_fail(tag, at, out);
         }
     }
 
     /// Handles an attempt without a response. A call with time left is retried after a back-off; anything else fails.
-    fn fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
+    fn retry_or_fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.get_mut(&tag).filter(|call| at < call.deadline) {
-            out.set_timer(Timer::AdminRetry(tag), call.bounded(call.backoff, at));
+            out.set_timer(Timer::AdminRetry(tag), call.capped_at_deadline(call.backoff, at));
             if let NodeId::Broker(failed) = &mut call.to
                 && required_broker(&call.request).is_none()
             {
+                // Try the bootstrap broker with the next higher id, wrapping around to the lowest.
                 *failed = self.bootstrap.iter().copied().min_by_key(|id| (*id <= *failed, *id)).unwrap_or(*failed);
             }
             call.backoff = Millis(call.backoff.0 * 2).min(RETRY_BACKOFF_MAX);

@@ -70,7 +70,7 @@ impl ClientHarness<Producer> {
         let mut out = Outbox::default();
         let client = Producer::start(ME, vec![BrokerId(1)], SimTime::ZERO, &config, &mut out);
         let mut harness = ClientHarness::new(client, config);
-        harness.carry_out(out);
+        harness.apply_effects(out);
         harness
     }
 
@@ -98,7 +98,7 @@ impl ClientHarness<Consumer> {
         let mut out = Outbox::default();
         let client = Consumer::start(ME, vec![BrokerId(1)], SimTime::ZERO, &config, &mut out);
         let mut harness = ClientHarness::new(client, config);
-        harness.carry_out(out);
+        harness.apply_effects(out);
         harness
     }
 }
@@ -125,11 +125,11 @@ impl<C: Client> ClientHarness<C> {
     pub fn input(&mut self, input: Input<'_>) {
         let mut out = Outbox::default();
         self.client.handle(self.at, &self.config, input, &mut out);
-        self.carry_out(out);
+        self.apply_effects(out);
     }
 
     /// Applies a handler's effects before any request is answered.
-    fn carry_out(&mut self, out: Outbox) {
+    fn apply_effects(&mut self, out: Outbox) {
         let mut sent = Vec::new();
         for effect in out.into_effects() {
             match effect {
@@ -213,7 +213,8 @@ pub fn partition(index: i32) -> TopicPartition {
     TopicPartition::new(TOPIC, index)
 }
 
-/// Brokers 1 to 3 and topic `t`: leader (0 for none) and leader epoch of each partition; no partitions, no topic.
+/// Metadata of brokers 1 to 3 and topic `t`. Each pair is a partition's leader (0 for none) and leader epoch.
+/// With an empty list the topic does not exist.
 pub fn cluster(partitions: &[(i32, i32)]) -> MetadataResponse {
     let entry = |(index, (leader, epoch)): (usize, &(i32, i32))| PartitionMetadata {
         partition: index as i32,

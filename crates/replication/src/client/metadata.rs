@@ -226,9 +226,9 @@ impl Metadata {
         if !self.update_requested() || self.in_flight.is_some() || self.wait != Wait::NotStarted {
             return;
         }
-        let backoff = |n| exponential_backoff(settings.retry_backoff, settings.retry_backoff_max, n);
-        let n = self.attempts.saturating_sub(1).max(self.equivalent_count.saturating_sub(1));
-        let delay = self.last_refresh.and_then(|last| backoff(n).after(at.since(last)));
+        let backoff = |exponent| exponential_backoff(settings.retry_backoff, settings.retry_backoff_max, exponent);
+        let exponent = self.attempts.saturating_sub(1).max(self.equivalent_count.saturating_sub(1));
+        let delay = self.last_refresh.and_then(|last| backoff(exponent).after(at.since(last)));
         self.wait = match delay {
             Some(delay) => {
                 out.set_timer(Timer::MetadataRefresh, delay);
@@ -318,7 +318,7 @@ impl Metadata {
         new.names.insert(id, topic.name.clone());
         for entry in &topic.partitions {
             let partition = TopicPartition::new(id, entry.partition);
-            if let Some(entry) = self.newer_entry(partition, entry, same_topic, old, out) {
+            if let Some(entry) = self.accept_partition(partition, entry, same_topic, old, out) {
                 new.partitions.insert(partition, entry);
             }
             if entry.error.is_invalid_metadata() {
@@ -329,7 +329,7 @@ impl Metadata {
 
     /// The partition's entry after a response: the response's, unless its leader epoch is older than one already seen
     /// for this topic id. Source: Metadata.updateLatestMetadata; KIP-320.
-    fn newer_entry(
+    fn accept_partition(
         &mut self,
         partition: TopicPartition,
         entry: &PartitionMetadata,
@@ -361,11 +361,11 @@ impl Metadata {
     /// Source: ProducerMetadata.retainTopic.
     fn forget_idle_topics(&mut self, at: SimTime, max_idle: Millis) {
         let idle_for = |interest: &TrackedTopic| at.since(interest.last_used);
-        let forgotten = |interest: &TrackedTopic| !interest.is_new && idle_for(interest) >= max_idle.micros();
-        if !self.interest.values().any(forgotten) {
+        let is_idle = |interest: &TrackedTopic| !interest.is_new && idle_for(interest) >= max_idle.micros();
+        if !self.interest.values().any(is_idle) {
             return;
         }
-        self.interest.retain(|_, interest| !forgotten(interest));
+        self.interest.retain(|_, interest| !is_idle(interest));
         let snapshot = Arc::make_mut(&mut self.snapshot);
         let names: Vec<_> = snapshot.topics.keys().filter(|name| !self.interest.contains_key(*name)).cloned().collect();
         for name in names {
@@ -404,8 +404,8 @@ impl Metadata {
             entry.leader_epoch = hint.leader_epoch;
             entry.error = ErrorCode::None;
         }
-        if let Err(place) = snapshot.nodes.binary_search(&leader) {
-            snapshot.nodes.insert(place, leader);
+        if let Err(index) = snapshot.nodes.binary_search(&leader) {
+            snapshot.nodes.insert(index, leader);
         }
         snapshot.index_leaders();
         Arc::make_mut(&mut self.last_seen_leader_epoch).insert(partition, hint.leader_epoch);
@@ -425,7 +425,7 @@ impl Snapshot {
         }
     }
 
-    /// Partitions of a topic, leaderless ones included; `None` while the topic is not known.
+    /// The number of partitions of a topic, leaderless ones included; 0 while the topic is not known.
     pub fn partition_count(&self, topic: TopicId) -> i32 {
         // An imported topic may have gaps in its numbers.
         let of_newest_topic = self.partitions.last_key_value().filter(|(last, _)| last.topic == topic);
@@ -485,7 +485,7 @@ mod tests {
     use crate::outbox::{Delay, Effect};
 
     /// Metadata that wants topic `t`, asked as a consumer does: all topics every time.
-    fn interested() -> Metadata {
+    fn metadata_for_t() -> Metadata {
         let mut metadata = Metadata::new(vec![BrokerId(1)], false);
         metadata.add_topic(&"t".into(), SimTime::ZERO);
         metadata
@@ -495,7 +495,7 @@ mod tests {
         ClientSettings::from(&ProducerConfig::default())
     }
 
-    /// Asks, whether or not that is due, and takes the answer.
+    /// Starts a request, whether or not one is due, and applies this response.
     fn update(metadata: &mut Metadata, at: SimTime, response: &MetadataResponse) {
         metadata.new_request();
         metadata.accept(response, at, &settings(), &mut Outbox::default());
@@ -505,7 +505,7 @@ mod tests {
         response.topics[0].partitions[0].isr = isr.iter().copied().map(BrokerId).collect();
     }
 
-    fn stored(metadata: &Metadata) -> Option<(i32, usize)> {
+    fn stored_epoch_and_isr_size(metadata: &Metadata) -> Option<(i32, usize)> {
         let entry = metadata.snapshot().partitions.get(&partition(0))?;
         Some((entry.leader_epoch.0, entry.isr.len()))
     }
@@ -514,7 +514,7 @@ mod tests {
         metadata.last_seen_leader_epoch(partition(0)).map(|epoch| epoch.0)
     }
 
-    /// How long the next request has to wait; `None` if it may leave.
+    /// How long the next request has to wait; `None` if no timer is set for it.
     fn wait(metadata: &mut Metadata, at: SimTime) -> Option<Delay> {
         let mut out = Outbox::default();
         metadata.start_wait(at, &settings(), &mut out);
@@ -524,28 +524,28 @@ mod tests {
         })
     }
 
-    fn about(ms: u64) -> Option<Delay> {
+    fn jittered(ms: u64) -> Option<Delay> {
         Some(Delay::Between(Micros(ms * 800), Micros(ms * 1_200)))
     }
 
     /// As Kafka's MetadataTest.testUpdateMetadataAllowedImmediatelyAfterBootstrap.
     #[test]
-    fn the_first_request_may_leave_at_once() {
+    fn the_first_request_has_no_back_off() {
         let mut metadata = Metadata::new(vec![BrokerId(1)], true);
         assert_eq!(wait(&mut metadata, SimTime::ZERO), None);
         assert!(metadata.update_due());
     }
 
-    /// Two requests are a back-off apart; without anybody wanting one, none is due.
+    /// Two requests are a back-off apart; none is due until an update is requested.
     #[test]
     fn requests_keep_a_back_off_between_them() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         let at = SimTime(10_000_000);
         update(&mut metadata, at, &cluster(&[(1, 0)]));
         assert_eq!(wait(&mut metadata, at), None);
         assert!(!metadata.update_due());
         metadata.request_update(false);
-        assert_eq!(wait(&mut metadata, at), about(100));
+        assert_eq!(wait(&mut metadata, at), jittered(100));
         assert!(!metadata.update_due());
         metadata.wait_is_over();
         assert!(metadata.update_due());
@@ -555,46 +555,46 @@ mod tests {
     /// resets it.
     #[test]
     fn the_back_off_grows_with_failures_and_unchanged_responses() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         for expected in [100, 200, 400] {
             metadata.failed(SimTime::ZERO);
-            assert_eq!(wait(&mut metadata, SimTime::ZERO), about(expected));
+            assert_eq!(wait(&mut metadata, SimTime::ZERO), jittered(expected));
         }
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         for expected in [100, 100, 200, 400] {
             update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 0)]));
             metadata.request_update(false);
-            assert_eq!(wait(&mut metadata, SimTime::ZERO), about(expected));
+            assert_eq!(wait(&mut metadata, SimTime::ZERO), jittered(expected));
         }
         metadata.request_update(true);
-        assert_eq!(wait(&mut metadata, SimTime::ZERO), about(100));
+        assert_eq!(wait(&mut metadata, SimTime::ZERO), jittered(100));
     }
 
     /// With topic ids, any epoch is accepted after the topic has disappeared.
     #[test]
-    fn an_older_epoch_is_ignored_and_outlives_the_entry() {
-        let mut metadata = interested();
+    fn an_older_epoch_is_ignored_unless_the_topic_had_disappeared() {
+        let mut metadata = metadata_for_t();
         let at = SimTime::ZERO;
         update(&mut metadata, at, &cluster(&[(1, 100)]));
-        assert_eq!((stored(&metadata), seen(&metadata)), (Some((100, 3)), Some(100)));
+        assert_eq!((stored_epoch_and_isr_size(&metadata), seen(&metadata)), (Some((100, 3)), Some(100)));
         let mut older = cluster(&[(1, 99)]);
         isr(&mut older, &[]);
         update(&mut metadata, at, &older);
-        assert_eq!((stored(&metadata), seen(&metadata)), (Some((100, 3)), Some(100)));
+        assert_eq!((stored_epoch_and_isr_size(&metadata), seen(&metadata)), (Some((100, 3)), Some(100)));
         let mut same = cluster(&[(1, 100)]);
         isr(&mut same, &[]);
         update(&mut metadata, at, &same);
-        assert_eq!(stored(&metadata), Some((100, 0)));
+        assert_eq!(stored_epoch_and_isr_size(&metadata), Some((100, 0)));
         update(&mut metadata, at, &cluster(&[]));
-        assert_eq!((stored(&metadata), seen(&metadata)), (None, Some(100)));
+        assert_eq!((stored_epoch_and_isr_size(&metadata), seen(&metadata)), (None, Some(100)));
         update(&mut metadata, at, &older);
-        assert_eq!((stored(&metadata), seen(&metadata)), (Some((99, 0)), Some(99)));
+        assert_eq!((stored_epoch_and_isr_size(&metadata), seen(&metadata)), (Some((99, 0)), Some(99)));
     }
 
     /// As Kafka's MetadataTest.testStaleMetadata.
     #[test]
     fn a_stale_response_is_reported() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 10)]));
         let mut out = Outbox::default();
         metadata.new_request();
@@ -611,16 +611,16 @@ mod tests {
     /// As Kafka's MetadataTest.testUpdateLastEpoch, MetadataTest.testOutOfBandEpochUpdate.
     #[test]
     fn an_epoch_heard_elsewhere_hides_the_leader_until_metadata_is_as_new() {
-        let mut metadata = interested();
-        let hears =
+        let mut metadata = metadata_for_t();
+        let report_epoch =
             |metadata: &mut Metadata, epoch| metadata.update_last_seen_epoch_if_newer(partition(0), LeaderEpoch(epoch));
         for epoch in [0, 1, 2] {
-            assert!(!hears(&mut metadata, epoch));
+            assert!(!report_epoch(&mut metadata, epoch));
         }
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 10)]));
-        assert!(!hears(&mut metadata, 1));
-        assert!(!hears(&mut metadata, 10));
-        assert!(hears(&mut metadata, 12));
+        assert!(!report_epoch(&mut metadata, 1));
+        assert!(!report_epoch(&mut metadata, 10));
+        assert!(report_epoch(&mut metadata, 12));
         assert!(metadata.update_requested());
         let hidden = LeaderAndEpoch { leader: None, epoch: Some(LeaderEpoch(12)) };
         assert_eq!(metadata.current_leader(partition(0)), hidden);
@@ -633,7 +633,7 @@ mod tests {
     /// A topic that was created anew may begin at a lower epoch.
     #[test]
     fn a_new_topic_id_resets_the_known_epochs() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         for (id, epoch) in [(1, 10), (1, 12), (2, 3), (3, 20)] {
             let mut response = cluster(&[(1, epoch)]);
             response.topics[0].id = Some(TopicId(id));
@@ -647,7 +647,7 @@ mod tests {
     /// As Kafka's MetadataTest.testTopicMetadataOnUpdatePartitionLeadership.
     #[test]
     fn a_hint_moves_one_partition_if_its_epoch_is_newer() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 1), (1, 1)]));
         let hint = |leader: i32, epoch: i32| CurrentLeader {
             leader: Some(BrokerId(leader)).filter(|leader| leader.0 >= 0),
@@ -668,7 +668,7 @@ mod tests {
     /// An answer without brokers is a failure.
     #[test]
     fn an_answer_without_brokers_counts_as_a_failure() {
-        let mut metadata = interested();
+        let mut metadata = metadata_for_t();
         let mut response = cluster(&[(1, 0)]);
         response.brokers.clear();
         update(&mut metadata, SimTime::ZERO, &response);

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `producer/` | KafkaProducer, RecordAccumulator, ProducerBatch, Sender |
 //! | `consumer/` | KafkaConsumer with assign(), SubscriptionState, AbstractFetch, OffsetFetcher |
-//! | `admin.rs` | one request, one answer, no retry |
+//! | `admin.rs` | KafkaAdminClient, and the raw requests of stories |
 //! | `network.rs`, `metadata.rs`, `backoff.rs`, `settings.rs` | NetworkClient, Metadata, ExponentialBackoff |
 //! | `partitioner.rs` | BuiltInPartitioner, murmur2 |
 

@@ -99,8 +99,8 @@ enum LeastLoaded {
     None,
 }
 
-/// The node id of a consumer's separate connection to its group coordinator. As in Kafka it is `Integer.MAX_VALUE -
-/// id`, so the function is its own inverse.
+/// The node id of a consumer's separate connection to its group coordinator. Kafka uses `Integer.MAX_VALUE - id`;
+/// here it is the bitwise complement, which is negative. Applying the function twice gives the broker id back.
 pub fn coordinator_node(broker: BrokerId) -> BrokerId {
     BrokerId(!broker.0)
 }
@@ -121,6 +121,7 @@ impl<A> NetworkClient<A> {
         NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
     }
 
+    /// Gives each start of the process its own range of correlation ids.
     pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId) {
         self.next_correlation += u64::from(incarnation.0 - 1) << 32;
     }
@@ -177,7 +178,7 @@ impl<A> NetworkClient<A> {
         }
     }
 
-    /// Like `can_send`, and starts connecting if there is no connection. Source: NetworkClient.ready.
+    /// Like `readiness`, and starts connecting if there is no connection. Source: NetworkClient.ready.
     pub fn ready(
         &mut self,
         broker: BrokerId,
@@ -307,26 +308,26 @@ impl<A> NetworkClient<A> {
         None
     }
 
-    fn known(&self) -> impl Iterator<Item = (BrokerId, Option<&BrokerConnection<A>>)> {
+    fn known_brokers(&self) -> impl Iterator<Item = (BrokerId, Option<&BrokerConnection<A>>)> {
         let nodes = &self.metadata.snapshot().nodes;
         nodes.iter().map(|broker| (*broker, self.connections.get(broker)))
     }
 
     fn any_connecting(&self) -> bool {
-        self.known().any(|(_, connection)| {
+        self.known_brokers().any(|(_, connection)| {
             connection
                 .is_some_and(|c| matches!(c.state, ConnectionState::Connecting | ConnectionState::CheckingApiVersions))
         })
     }
 
     fn any_ready(&self) -> bool {
-        self.known().any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Ready))
+        self.known_brokers().any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Ready))
     }
 
     /// Source: NetworkClient.leastLoadedNode.
     fn least_loaded(&self, settings: &ClientSettings) -> LeastLoaded {
         let ready = self
-            .known()
+            .known_brokers()
             .filter(|(broker, _)| self.can_send(*broker, settings).is_ok())
             .min_by_key(|(broker, connection)| (connection.map_or(0, |c| c.in_flight.len()), *broker));
         if let Some((broker, _)) = ready {
@@ -335,7 +336,7 @@ impl<A> NetworkClient<A> {
         if self.any_connecting() {
             return LeastLoaded::Connecting;
         }
-        self.known()
+        self.known_brokers()
             .filter(|(_, connection)| connection.is_none_or(|c| c.state == ConnectionState::Disconnected))
             .min_by_key(|(broker, connection)| (connection.map(|c| c.last_attempt), *broker))
             .map_or(LeastLoaded::None, |(broker, _)| LeastLoaded::Connectable(broker))
@@ -354,8 +355,8 @@ impl<A> NetworkClient<A> {
             return None;
         };
         let connection = self.connections.get_mut(&broker)?;
-        let place = connection.in_flight.iter().position(|request| request.correlation == envelope.correlation)?;
-        let request = connection.in_flight.remove(place)?;
+        let index = connection.in_flight.iter().position(|request| request.correlation == envelope.correlation)?;
+        let request = connection.in_flight.remove(index)?;
         out.cancel_timer(Timer::RequestTimeout(request.correlation));
         match request.kind {
             RequestKind::ApiVersions => {
@@ -429,7 +430,7 @@ impl<A> NetworkClient<A> {
         let waits = |c: &BrokerConnection<A>| c.in_flight.iter().any(|request| request.correlation == correlation);
         let broker = *self.connections.iter().find(|(_, connection)| waits(connection))?.0;
         self.disconnect(broker, out);
-        self.lose(broker, true, at, settings, out)
+        self.process_disconnection(broker, true, at, settings, out)
     }
 
     fn disconnect(&self, broker: BrokerId, out: &mut Outbox) {
@@ -445,7 +446,7 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
         self.disconnect(broker, out);
-        self.lose(broker, false, at, settings, out)
+        self.process_disconnection(broker, false, at, settings, out)
     }
 
     /// The other side closed the connection, or died. Source: NetworkClient.handleDisconnections.
@@ -456,11 +457,12 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
-        self.lose(node_of(connection)?, false, at, settings, out)
+        self.process_disconnection(node_of(connection)?, false, at, settings, out)
     }
 
+    /// Starts the reconnect back-off and returns the requests that were in flight. `None` if there was no connection.
     /// Source: NetworkClient.processDisconnection, cancelInFlightRequests; ClusterConnectionStates.disconnected.
-    fn lose(
+    fn process_disconnection(
         &mut self,
         broker: BrokerId,
         timed_out: bool,

@@ -21,8 +21,8 @@ pub fn murmur2(bytes: &[u8]) -> i32 {
     }
     let rest = groups.remainder();
     if !rest.is_empty() {
-        for (place, byte) in rest.iter().enumerate() {
-            h ^= u32::from(*byte) << (8 * place);
+        for (index, byte) in rest.iter().enumerate() {
+            h ^= u32::from(*byte) << (8 * index);
         }
         h = h.wrapping_mul(M);
     }
@@ -102,8 +102,8 @@ fn load_statistics(candidates: &Candidates) -> Option<Vec<u32>> {
     let available = &candidates.available;
     let longest = available.iter().map(|(_, queued)| *queued).max()?;
     let all_equal = available.iter().all(|(_, queued)| *queued == longest);
-    let excluded = available.len() < candidates.count.max(0) as usize;
-    if !candidates.all_known || candidates.count < 2 || (all_equal && !excluded) {
+    let has_leaderless = available.len() < candidates.count.max(0) as usize;
+    if !candidates.all_known || candidates.count < 2 || (all_equal && !has_leaderless) {
         return None;
     }
     Some(available.iter().map(|(_, queued)| longest + 1 - queued).collect())
@@ -208,24 +208,24 @@ mod tests {
         }
     }
 
-    fn evenly(count: i32, available: &[i32]) -> Candidates {
+    fn without_load_statistics(count: i32, available: &[i32]) -> Candidates {
         Candidates { count, available: available.iter().map(|p| (*p, 0)).collect(), all_known: false }
     }
 
     /// Sticky size 3, three partitions.
     #[test]
     fn records_without_a_key_stay_until_enough_bytes_went_there() {
-        let candidates = evenly(3, &[0, 1, 2]);
+        let candidates = without_load_statistics(3, &[0, 1, 2]);
         let mut sticky = StickyPartition::first(&candidates);
-        let mut went_to = Vec::new();
+        let mut chosen = Vec::new();
         for _ in 0..4 {
-            went_to.push(sticky.partition);
+            chosen.push(sticky.partition);
             sticky.produced_bytes += 1;
             if sticky.wants_switch(3, true) {
                 sticky.switch(&candidates);
             }
         }
-        assert_eq!(went_to, [0, 0, 0, 1]);
+        assert_eq!(chosen, [0, 0, 0, 1]);
     }
 
     #[test]
@@ -240,10 +240,10 @@ mod tests {
     #[test]
     fn leaderless_partitions_are_passed_over_while_any_has_a_leader() {
         let picks = |candidates: &Candidates| (0..100).map(|n| next_partition(n, candidates)).collect::<Vec<_>>();
-        let a = picks(&evenly(3, &[0, 2]));
+        let a = picks(&without_load_statistics(3, &[0, 2]));
         assert!(!a.contains(&1) && a.contains(&0) && a.contains(&2));
-        assert!(picks(&evenly(3, &[1])).iter().all(|p| *p == 1));
-        assert!(picks(&evenly(1, &[])).iter().all(|p| *p == 0));
+        assert!(picks(&without_load_statistics(3, &[1])).iter().all(|p| *p == 1));
+        assert!(picks(&without_load_statistics(1, &[])).iter().all(|p| *p == 0));
     }
 
     /// Queue lengths 5, 0, 3, 0, 1; the whole weight range twice.

@@ -34,7 +34,7 @@ impl Controller {
         let partitions = request
             .partitions
             .iter()
-            .map(|proposal| apply(&self.image, context.rules, request.broker, proposal, &mut batch))
+            .map(|proposal| apply_proposal(&self.image, context.rules, request.broker, proposal, &mut batch))
             .collect();
         self.write(batch, context);
         AlterPartitionResponse { error: ErrorCode::None, partitions }
@@ -42,7 +42,7 @@ impl Controller {
 }
 
 /// Handles one proposal: adds its records to the batch and returns its response.
-fn apply(
+fn apply_proposal(
     image: &MetadataImage,
     rules: &Rules,
     sender: BrokerId,
@@ -65,14 +65,14 @@ fn apply(
     builder.target_leader_recovery_state = proposal.leader_recovery_state;
     let built = builder.build();
     let answer = match &built.change {
-        None => altered(proposal, current),
+        None => success_response(proposal, current),
         Some(change) => {
             let merged = current.merge(change);
             match change.leader {
                 Some(leader) if leader != Some(sender) => {
                     refuse(ErrorCode::NewLeaderElected, ProposalFault::NewLeader(leader))
                 }
-                _ => altered(proposal, &merged),
+                _ => success_response(proposal, &merged),
             }
         }
     };
@@ -95,7 +95,7 @@ fn validate<'a>(
     };
     validate_epochs(current, sender, proposal)?;
     validate_isr(current, sender, proposal)?;
-    match ineligible(image, rules, &proposal.new_isr) {
+    match find_ineligible_member(image, rules, &proposal.new_isr) {
         Some(fault) => Err((ErrorCode::IneligibleReplica, fault)),
         None => Ok(current),
     }
@@ -159,7 +159,11 @@ fn validate_isr(
 
 /// The first proposed member that may not be in any ISR. The leader may not know yet; the controller does.
 /// Source: ReplicationControlManager.ineligibleReplicasForIsr; KIP-841, KIP-903.
-fn ineligible(image: &MetadataImage, rules: &Rules, new_isr: &[(BrokerId, BrokerEpoch)]) -> Option<ProposalFault> {
+fn find_ineligible_member(
+    image: &MetadataImage,
+    rules: &Rules,
+    new_isr: &[(BrokerId, BrokerEpoch)],
+) -> Option<ProposalFault> {
     let must_be_active = rules.on(Rule::IsrMembersAreActive);
     let must_be_current = rules.on(Rule::IsrMembersAreCurrent);
     new_isr.iter().find_map(|(member, epoch)| {
@@ -178,15 +182,15 @@ fn ineligible(image: &MetadataImage, rules: &Rules, new_isr: &[(BrokerId, Broker
     })
 }
 
-fn altered(proposal: &ProposedIsr, now: &PartitionRegistration) -> AlteredPartition {
+fn success_response(proposal: &ProposedIsr, registration: &PartitionRegistration) -> AlteredPartition {
     AlteredPartition {
         partition: proposal.partition,
         error: ErrorCode::None,
-        leader: now.leader,
-        leader_epoch: now.leader_epoch,
-        partition_epoch: now.partition_epoch,
-        isr: now.isr.clone(),
-        leader_recovery_state: now.leader_recovery_state,
+        leader: registration.leader,
+        leader_epoch: registration.leader_epoch,
+        partition_epoch: registration.partition_epoch,
+        isr: registration.isr.clone(),
+        leader_recovery_state: registration.leader_recovery_state,
     }
 }
 
@@ -221,34 +225,40 @@ mod tests {
     #[test]
     fn a_proposal_is_checked_in_kafkas_order() {
         let mut harness = led_by_0();
-        let good = |harness: &ControllerHarness, isr: &[i32]| harness.proposal("foo-0", isr);
+        let valid_proposal = |harness: &ControllerHarness, isr: &[i32]| harness.proposal("foo-0", isr);
         let ahead = LeaderEpoch(500);
         let recovering =
             |proposal: ProposedIsr| ProposedIsr { leader_recovery_state: LeaderRecoveryState::Recovering, ..proposal };
         let unknown_topic = TopicPartition::new(TopicId(99), 0);
         let unknown_partition = TopicPartition::new(harness.partition_id("foo-0").topic, 9);
-        let at = |partition, harness: &ControllerHarness| ProposedIsr { partition, ..good(harness, &[0, 1]) };
+        let proposal_for =
+            |partition, harness: &ControllerHarness| ProposedIsr { partition, ..valid_proposal(harness, &[0, 1]) };
         let cases = [
-            ("not from the leader", 1, good(&harness, &[0, 1]), ErrorCode::InvalidRequest),
+            ("not from the leader", 1, valid_proposal(&harness, &[0, 1]), ErrorCode::InvalidRequest),
             (
                 "an epoch ahead of the controller",
                 0,
-                ProposedIsr { leader_epoch: ahead, ..good(&harness, &[0, 1]) },
+                ProposedIsr { leader_epoch: ahead, ..valid_proposal(&harness, &[0, 1]) },
                 ErrorCode::NotController,
             ),
             (
                 "an epoch ahead of the controller",
                 0,
-                ProposedIsr { partition_epoch: PartitionEpoch(500), ..good(&harness, &[0, 1]) },
+                ProposedIsr { partition_epoch: PartitionEpoch(500), ..valid_proposal(&harness, &[0, 1]) },
                 ErrorCode::NotController,
             ),
-            ("an impossible ISR", 0, good(&harness, &[0, 1, 3]), ErrorCode::InvalidRequest),
-            ("an impossible ISR", 0, good(&harness, &[1, 2]), ErrorCode::InvalidRequest),
-            ("twice the same", 0, good(&harness, &[0, 1, 1]), ErrorCode::InvalidRequest),
-            ("an impossible recovery state", 0, recovering(good(&harness, &[0, 1])), ErrorCode::InvalidRequest),
-            ("an impossible recovery state", 0, recovering(good(&harness, &[0])), ErrorCode::InvalidRequest),
-            ("unknown topic", 0, at(unknown_topic, &harness), ErrorCode::UnknownTopicId),
-            ("3.1", 0, at(unknown_partition, &harness), ErrorCode::UnknownTopicOrPartition),
+            ("an impossible ISR", 0, valid_proposal(&harness, &[0, 1, 3]), ErrorCode::InvalidRequest),
+            ("an impossible ISR", 0, valid_proposal(&harness, &[1, 2]), ErrorCode::InvalidRequest),
+            ("twice the same", 0, valid_proposal(&harness, &[0, 1, 1]), ErrorCode::InvalidRequest),
+            (
+                "an impossible recovery state",
+                0,
+                recovering(valid_proposal(&harness, &[0, 1])),
+                ErrorCode::InvalidRequest,
+            ),
+            ("an impossible recovery state", 0, recovering(valid_proposal(&harness, &[0])), ErrorCode::InvalidRequest),
+            ("unknown topic", 0, proposal_for(unknown_topic, &harness), ErrorCode::UnknownTopicId),
+            ("3.1", 0, proposal_for(unknown_partition, &harness), ErrorCode::UnknownTopicOrPartition),
         ];
         for (id, sender, proposal, expected) in cases {
             let end = harness.end();

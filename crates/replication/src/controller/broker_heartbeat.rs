@@ -73,25 +73,25 @@ struct HeartbeatInputs {
 }
 
 /// Source: BrokerHeartbeatManager.calculateNextBrokerState.
-fn next_state(situation: &HeartbeatInputs, request: &BrokerHeartbeatRequest) -> BrokerControlState {
+fn next_state(inputs: &HeartbeatInputs, request: &BrokerHeartbeatRequest) -> BrokerControlState {
     use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
-    let state = &situation.state;
-    match state.current(situation.fenced) {
+    let state = &inputs.state;
+    match state.current(inputs.fenced) {
         Fenced if request.want_shut_down => ShutdownNow,
         Fenced if !request.want_fence && request.current_metadata_offset >= state.registration_offset => Unfenced,
         Fenced => Fenced,
         Unfenced if request.want_fence && request.want_shut_down => ShutdownNow,
         Unfenced if request.want_fence => Fenced,
-        Unfenced if request.want_shut_down && situation.leads => ControlledShutdown,
+        Unfenced if request.want_shut_down && inputs.leads => ControlledShutdown,
         Unfenced if request.want_shut_down => ShutdownNow,
         Unfenced => Unfenced,
         ControlledShutdown | ShutdownNow => {
-            let everybody_knows = match (state.controlled_shutdown_offset, situation.lowest_active_offset) {
-                (Some(moved), Some(lowest)) => moved <= lowest,
+            let all_have_applied = match (state.controlled_shutdown_offset, inputs.lowest_active_offset) {
+                (Some(shutdown_offset), Some(lowest)) => shutdown_offset <= lowest,
                 (_, None) => true,
                 (None, Some(_)) => false,
             };
-            if !situation.leads && everybody_knows { ShutdownNow } else { ControlledShutdown }
+            if !inputs.leads && all_have_applied { ShutdownNow } else { ControlledShutdown }
         }
     }
 }
@@ -105,7 +105,7 @@ impl Controller {
     ) -> BrokerHeartbeatResponse {
         let broker = request.broker;
         self.sessions.touch(broker, request.broker_epoch, context.at);
-        let Some(situation) = self.situation(request) else {
+        let Some(inputs) = self.heartbeat_inputs(request) else {
             return BrokerHeartbeatResponse {
                 error: ErrorCode::StaleBrokerEpoch,
                 is_caught_up: false,
@@ -113,9 +113,9 @@ impl Controller {
                 should_shut_down: false,
             };
         };
-        let current = situation.state.current(situation.fenced);
-        let next = next_state(&situation, request);
-        if let Some(why) = self.why_kept_waiting(&situation, request, next) {
+        let current = inputs.state.current(inputs.fenced);
+        let next = next_state(&inputs, request);
+        if let Some(why) = self.why_kept_waiting(&inputs, request, next) {
             context.out.explain(why);
         }
         if next != current {
@@ -125,7 +125,7 @@ impl Controller {
         self.note_heartbeat(request, next);
         BrokerHeartbeatResponse {
             error: ErrorCode::None,
-            is_caught_up: request.current_metadata_offset >= situation.state.registration_offset,
+            is_caught_up: request.current_metadata_offset >= inputs.state.registration_offset,
             is_fenced: next.is_fenced(),
             should_shut_down: next == BrokerControlState::ShutdownNow,
         }
@@ -134,13 +134,13 @@ impl Controller {
     /// Why this heartbeat would not unfence or shut down the broker now. `None` if it would, or if the sender is not
     /// the registered incarnation.
     pub fn why_heartbeat_waits(&self, request: &BrokerHeartbeatRequest) -> Option<Why> {
-        let situation = self.situation(request)?;
-        let next = next_state(&situation, request);
-        self.why_kept_waiting(&situation, request, next)
+        let inputs = self.heartbeat_inputs(request)?;
+        let next = next_state(&inputs, request);
+        self.why_kept_waiting(&inputs, request, next)
     }
 
     /// `None` when the sender is not the registered incarnation.
-    fn situation(&self, request: &BrokerHeartbeatRequest) -> Option<HeartbeatInputs> {
+    fn heartbeat_inputs(&self, request: &BrokerHeartbeatRequest) -> Option<HeartbeatInputs> {
         let broker = request.broker;
         let registration = self.image.brokers.get(&broker)?;
         let state = *self.heartbeats.get(&broker)?;
@@ -191,11 +191,11 @@ impl Controller {
     /// Why a broker is not yet unfenced, or not yet allowed to shut down.
     fn why_kept_waiting(
         &self,
-        situation: &HeartbeatInputs,
+        inputs: &HeartbeatInputs,
         request: &BrokerHeartbeatRequest,
         next: BrokerControlState,
     ) -> Option<Why> {
-        let state = &situation.state;
+        let state = &inputs.state;
         match next {
             BrokerControlState::Fenced => Some(Why::StaysFenced {
                 broker: request.broker,
@@ -204,12 +204,12 @@ impl Controller {
                 registration_offset: state.registration_offset,
             }),
             BrokerControlState::ControlledShutdown => {
-                let moved = state.controlled_shutdown_offset?;
+                let shutdown_offset = state.controlled_shutdown_offset?;
                 Some(Why::ShutdownWaits {
                     broker: request.broker,
-                    leads: situation.leads,
-                    controlled_shutdown_offset: moved,
-                    behind: self.active_offsets().filter(|(_, offset)| *offset < moved).collect(),
+                    leads: inputs.leads,
+                    controlled_shutdown_offset: shutdown_offset,
+                    behind: self.active_offsets().filter(|(_, offset)| *offset < shutdown_offset).collect(),
                 })
             }
             BrokerControlState::Unfenced | BrokerControlState::ShutdownNow => None,
@@ -224,8 +224,8 @@ mod tests {
     use crate::controller::harness::{ControllerHarness, ids};
     use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
 
-    /// A broker registered at offset 100, and how far the slowest active one is.
-    fn situation(fenced: bool, shutting_down: Option<i64>, leads: bool, lowest: i64) -> HeartbeatInputs {
+    /// A broker registered at offset 100. `lowest` is the metadata offset of the slowest active broker.
+    fn inputs(fenced: bool, shutting_down: Option<i64>, leads: bool, lowest: i64) -> HeartbeatInputs {
         HeartbeatInputs {
             state: BrokerHeartbeatState {
                 registration_offset: 100,
@@ -250,10 +250,10 @@ mod tests {
 
     #[test]
     fn a_broker_moves_between_its_states_as_its_heartbeats_ask() {
-        let fenced = situation(true, None, false, 98);
-        let unfenced = situation(false, None, false, 98);
-        let leading = situation(false, None, true, 98);
-        let stopping = |leads, lowest| situation(false, Some(99), leads, lowest);
+        let fenced = inputs(true, None, false, 98);
+        let unfenced = inputs(false, None, false, 98);
+        let leading = inputs(false, None, true, 98);
+        let stopping = |leads, lowest| inputs(false, Some(99), leads, lowest);
         let alone = HeartbeatInputs { lowest_active_offset: None, ..stopping(false, 0) };
         let cases = [
             ("fenced, wants to stop", fenced, request(100, false, true), ShutdownNow),
@@ -270,8 +270,8 @@ mod tests {
             ("1.4", leading, request(98, false, false), Unfenced),
             ("nobody else is active", alone, request(99, false, true), ShutdownNow),
         ];
-        for (id, situation, request, expected) in cases {
-            assert_eq!(next_state(&situation, &request), expected, "{id} {request:?}");
+        for (id, inputs, request, expected) in cases {
+            assert_eq!(next_state(&inputs, &request), expected, "{id} {request:?}");
         }
     }
 
@@ -285,24 +285,24 @@ mod tests {
         assert_eq!((answer.is_fenced, answer.should_shut_down), (false, false));
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
         assert_eq!(harness.records_from(end), records);
-        let moved = last + 2;
+        let shutdown_offset = last + 2;
         let offset = |harness: &ControllerHarness| {
             harness.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset)
         };
-        assert_eq!(offset(&harness), Some(moved));
+        assert_eq!(offset(&harness), Some(shutdown_offset));
         // One of the others has not applied the change yet.
-        harness.heartbeat_at(1, moved, false, false);
-        harness.heartbeat_at(2, moved - 1, false, false);
+        harness.heartbeat_at(1, shutdown_offset, false, false);
+        harness.heartbeat_at(2, shutdown_offset - 1, false, false);
         assert!(!harness.heartbeat(0, false, true).should_shut_down);
         let waits = Why::ShutdownWaits {
             broker: BrokerId(0),
             leads: false,
-            controlled_shutdown_offset: moved,
-            behind: vec![(BrokerId(2), moved - 1)],
+            controlled_shutdown_offset: shutdown_offset,
+            behind: vec![(BrokerId(2), shutdown_offset - 1)],
         };
         assert_eq!(harness.reasons(), [waits]);
-        assert_eq!(offset(&harness), Some(moved), "it is set only once");
-        harness.heartbeat_at(2, moved, false, false);
+        assert_eq!(offset(&harness), Some(shutdown_offset), "it is set only once");
+        harness.heartbeat_at(2, shutdown_offset, false, false);
         let end = harness.end();
         let answer = harness.heartbeat(0, false, true);
         assert_eq!((answer.is_fenced, answer.should_shut_down), (true, true));

@@ -36,29 +36,30 @@ impl Controller {
             let text = "This server does not host this topic-partition.";
             return Err((ErrorCode::UnknownTopicOrPartition, text.into()));
         };
-        let of_topic = self.image.partitions.iter().filter(|(known, _)| known.topic == id);
-        let current = of_topic.clone().count() as i32;
-        let replication_factor = of_topic.clone().next().map_or(0, |(_, first)| first.replicas.len());
+        let existing = self.image.partitions.iter().filter(|(known, _)| known.topic == id);
+        let current = existing.clone().count() as i32;
+        let replication_factor = existing.clone().next().map_or(0, |(_, first)| first.replicas.len());
         let more = count - current;
-        let refused = match more {
+        let error_text = match more {
             0 => Some(format!("Topic already has {current} partition(s).")),
             ..0 => Some(format!(
                 "The topic {topic} currently has {current} partition(s); {count} would not be an increase."
             )),
             _ => None,
         };
-        if let Some(text) = refused {
+        if let Some(text) = error_text {
             return Err((ErrorCode::InvalidPartitions, text));
         }
         let partitions = match &request.assignments {
-            Some(assignments) => self.assigned(assignments, more, current, replication_factor)?,
+            Some(assignments) => self.assigned_partitions(assignments, more, current, replication_factor)?,
             // Unlike in CreateTopics, the placer's message is returned as it is.
             None => self.placed(more, replication_factor as i32, |text| text)?,
         };
         Ok(records(id, current, partitions))
     }
 
-    fn assigned(
+    /// Validates a manual assignment of `more` new partitions, which are numbered from `first`.
+    fn assigned_partitions(
         &self,
         assignments: &[Vec<BrokerId>],
         more: i32,
@@ -160,18 +161,18 @@ mod tests {
 
     #[test]
     fn a_new_partition_needs_an_active_replica() {
-        let mut bench = cluster();
-        bench.fence_all(&[0, 1, 2]);
+        let mut harness = cluster();
+        harness.fence_all(&[0, 1, 2]);
         assert_eq!(
-            bench.create_partitions("foo", 3, Some(&[&[0, 1]])),
+            harness.create_partitions("foo", 3, Some(&[&[0, 1]])),
             "INVALID_REPLICA_ASSIGNMENT All brokers specified in the manual partition assignment for partition 2 are \
              fenced or in controlled shutdown."
         );
         assert_eq!(
-            bench.create_partitions("foo", 3, None),
+            harness.create_partitions("foo", 3, None),
             "INVALID_REPLICATION_FACTOR All brokers are currently fenced, or have all their log directories cordoned."
         );
         let unknown = "UNKNOWN_TOPIC_OR_PARTITION This server does not host this topic-partition.";
-        assert_eq!(bench.create_partitions("bar", 3, None), unknown);
+        assert_eq!(harness.create_partitions("bar", 3, None), unknown);
     }
 }

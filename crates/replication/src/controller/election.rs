@@ -88,7 +88,7 @@ impl Controller {
 
     /// Source: ReplicationControlManager.maybeBalancePartitionLeaders.
     pub(super) fn maybe_balance_partition_leaders(&mut self, context: &mut ControllerContext<'_>) {
-        let elections = pass(&self.image, context.rules, |_, partition| {
+        let elections = run_election_pass(&self.image, context.rules, |_, partition| {
             (partition.leader != partition.preferred_leader()).then_some(Election::Preferred)
         });
         let period = context.imbalance_check_interval();
@@ -99,9 +99,10 @@ impl Controller {
     /// Source: ReplicationControlManager.maybeElectUncleanLeaders.
     pub(super) fn maybe_elect_unclean_leaders(&mut self, context: &mut ControllerContext<'_>) {
         let (image, rules) = (&self.image, context.rules);
-        let elections = pass(image, rules, |id, partition| {
-            let tries = partition.leader.is_none() && election_allowed(image, rules, id.topic) == Election::Unclean;
-            tries.then_some(Election::Unclean)
+        let elections = run_election_pass(image, rules, |id, partition| {
+            let needs_election =
+                partition.leader.is_none() && election_allowed(image, rules, id.topic) == Election::Unclean;
+            needs_election.then_some(Election::Unclean)
         });
         let period = context.config.unclean_election_interval;
         context.out.set_timer(Timer::UncleanElectionCheck, elections.next_pass(period));
@@ -110,7 +111,7 @@ impl Controller {
 }
 
 /// Runs an election in each selected partition, up to the limit of one pass.
-fn pass(
+fn run_election_pass(
     image: &MetadataImage,
     rules: &Rules,
     election: impl Fn(TopicPartition, &PartitionRegistration) -> Option<Election>,
@@ -163,7 +164,7 @@ fn elect_leader(
 ) -> Result<(TopicPartition, BuildResult), (ErrorCode, String)> {
     let found = find_partition(image, named);
     let (id, registration) = found.map_err(|text| (ErrorCode::UnknownTopicOrPartition, text))?;
-    let (needed, mode, none) = match election {
+    let (needed, mode, no_leader_error) = match election {
         ElectionType::Preferred => (
             registration.leader != registration.preferred_leader(),
             Election::Preferred,
@@ -181,7 +182,7 @@ fn elect_leader(
     }
     let built = builder(image, rules, id, registration, mode).build();
     if built.change.is_none() {
-        return Err((none.0, none.1.into()));
+        return Err((no_leader_error.0, no_leader_error.1.into()));
     }
     Ok((id, built))
 }
@@ -195,7 +196,7 @@ mod tests {
     use ElectionType::{Preferred, Unclean};
 
     /// Kafka's fixture: foo R[1,2,3], R[2,3,4], R[0,2,1] on five brokers, no ELR.
-    fn foo() -> ControllerHarness {
+    fn cluster_with_foo() -> ControllerHarness {
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[0, 1, 2, 3, 4]);
         harness.create("foo", &[&[1, 2, 3], &[2, 3, 4], &[0, 2, 1]], &[]);
@@ -204,7 +205,7 @@ mod tests {
 
     #[test]
     fn an_unclean_election_by_command_needs_a_leaderless_partition_and_a_live_replica() {
-        let mut harness = foo();
+        let mut harness = cluster_with_foo();
         harness.fence_all(&[2, 3]);
         harness.fence(1);
         let end = harness.end();
@@ -269,7 +270,7 @@ mod tests {
 
     #[test]
     fn error_messages_match_kafkas() {
-        let harness = foo();
+        let harness = cluster_with_foo();
         let ask = |topic: &str, partition, election| {
             let named = NamedPartition { topic: topic.into(), partition };
             elect_leader(harness.controller.image(), &Rules::default(), &named, election).map_err(|(_, text)| text)
@@ -282,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn the_periodic_pass_moves_what_can_be_moved() {
+    fn the_periodic_pass_elects_only_preferred_replicas_that_are_in_sync() {
         // As Kafka's testBalancePartitionLeaders.
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[2, 3, 4]);
@@ -309,11 +310,11 @@ mod tests {
         for broker in [0, 1, 2, 3, 4] {
             harness.fence(broker);
         }
-        assert_eq!(three(&harness), ["I[4] L-"; 3]);
+        assert_eq!(partition_states(&harness), ["I[4] L-"; 3]);
         harness
     }
 
-    fn three(harness: &ControllerHarness) -> [String; 3] {
+    fn partition_states(harness: &ControllerHarness) -> [String; 3] {
         ["foo-0", "foo-1", "foo-2"].map(|name| harness.state(name))
     }
 
@@ -324,17 +325,17 @@ mod tests {
         let end = harness.end();
         harness.fire(Timer::UncleanElectionCheck);
         assert_eq!(harness.records_from(end), [""; 0]);
-        assert_eq!(three(&harness), ["I[4] L-"; 3]);
+        assert_eq!(partition_states(&harness), ["I[4] L-"; 3]);
         let mut harness = all_led_by_4_last(true);
         harness.unfence(2);
-        assert_eq!(three(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
+        assert_eq!(partition_states(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
         for level in ["", "foo"] {
             let mut harness = all_led_by_4_last(false);
             harness.unfence(2);
             harness.set(level, "unclean.leader.election.enable", Some("true"));
-            assert_eq!(three(&harness), ["I[4] L-"; 3]);
+            assert_eq!(partition_states(&harness), ["I[4] L-"; 3]);
             harness.fire(Timer::UncleanElectionCheck);
-            assert_eq!(three(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
+            assert_eq!(partition_states(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
             assert_eq!(harness.timer_set(Timer::UncleanElectionCheck), Some(300_000));
         }
     }

@@ -74,9 +74,9 @@ pub(super) fn unfence(image: &MetadataImage, rules: &Rules, broker: BrokerId) ->
 
 /// Source: ReplicationControlManager.handleBrokerInControlledShutdown.
 pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let entered = image.brokers.get(&broker).is_some_and(|r| r.in_controlled_shutdown);
+    let is_already_stopping = image.brokers.get(&broker).is_some_and(|r| r.in_controlled_shutdown);
     let mut batch = Batch::default();
-    if !entered {
+    if !is_already_stopping {
         batch.records.extend(registration_change(image, broker, None, Some(true)));
     }
     batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, |p| p.isr.contains(&broker)));
@@ -116,7 +116,7 @@ fn leader_and_isr_updates(
     rules: &Rules,
     broker: BrokerId,
     transition: BrokerTransition,
-    concerns: impl Fn(&PartitionRegistration) -> bool,
+    is_affected: impl Fn(&PartitionRegistration) -> bool,
 ) -> Batch {
     let mut batch = Batch::default();
     let acceptable = AcceptableLeaders {
@@ -129,7 +129,7 @@ fn leader_and_isr_updates(
         },
     };
     for (id, partition) in &image.partitions {
-        if !concerns(partition) {
+        if !is_affected(partition) {
             continue;
         }
         let election = election_allowed(image, rules, id.topic);
@@ -149,8 +149,8 @@ fn leader_and_isr_updates(
 /// The election type that the controller uses by itself for this topic.
 /// Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic.
 pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: TopicId) -> Election {
-    let consent = image.topic_config(topic).unclean_leader_election;
-    if consent || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }
+    let allows_unclean = image.topic_config(topic).unclean_leader_election;
+    if allows_unclean || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }
 }
 
 /// Source: ReplicationControlManager.getTopicEffectiveMinIsr: the replica count is that of partition 0.
@@ -335,20 +335,20 @@ mod tests {
         // Record by record as in recording a_crashed_leader_returns_and_is_preferred.
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         let mut end = harness.end();
-        let mut news = |harness: &ControllerHarness| {
+        let mut new_records = |harness: &ControllerHarness| {
             let records = harness.records_from(end);
             end = harness.end();
             records
         };
         harness.fence(1);
-        assert_eq!(news(&harness), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
+        assert_eq!(new_records(&harness), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
         harness.register(1, None);
         harness.unfence(1);
-        assert_eq!(news(&harness), ["b1 registers", "b1 fenced:false"]);
+        assert_eq!(new_records(&harness), ["b1 registers", "b1 fenced:false"]);
         harness.alter("t-0", &[1, 2, 3]);
-        assert_eq!(news(&harness), ["t-0 {isr [1,2,3]}"]);
+        assert_eq!(new_records(&harness), ["t-0 {isr [1,2,3]}"]);
         harness.fire(Timer::PreferredLeaderCheck);
-        assert_eq!(news(&harness), ["t-0 {leader [1]}"]);
+        assert_eq!(new_records(&harness), ["t-0 {leader [1]}"]);
         assert_eq!(harness.partition("t-0"), "R[1,2,3] I[1,2,3] L1 le2 pe3");
     }
 
@@ -379,23 +379,24 @@ mod tests {
             harness.join(&[1, 2, 3]);
             harness.create("t", &[&[1, 2, 3]], MIN_2);
             let mut seen = Vec::new();
-            let mut look = |harness: &ControllerHarness| seen.push(harness.partition("t-0").replace("R[1,2,3] ", ""));
+            let mut record_state =
+                |harness: &ControllerHarness| seen.push(harness.partition("t-0").replace("R[1,2,3] ", ""));
             for broker in [2, 3, 1] {
                 harness.fence(broker);
-                look(&harness);
+                record_state(&harness);
             }
             for broker in [2, 3, 1] {
                 harness.unfence(broker);
-                look(&harness);
+                record_state(&harness);
             }
             harness.alter("t-0", isr);
-            look(&harness);
+            record_state(&harness);
             assert_eq!(seen, expected);
         }
     }
 
     #[test]
-    fn the_last_of_two_returns_cleanly_or_not() {
+    fn the_last_leader_is_elected_again_and_recovers_only_after_an_unclean_stop() {
         for (clean, expected) in [(true, "R[1,2] I[1] L1 le2 pe3"), (false, "R[1,2] I[1] L1 rec le2 pe4")] {
             let mut harness = cluster(&[1, 2], &[1, 2], &[]);
             harness.fence(2);
@@ -431,7 +432,8 @@ mod tests {
         harness.start(2, true);
         harness.alter("t-0", &[2, 3]);
         // The sessions of those that stopped end one after the other; each is fenced once more.
-        let news: Vec<String> = harness.records_from(end).into_iter().filter(|r| !r.ends_with("fenced:true")).collect();
+        let new_records: Vec<String> =
+            harness.records_from(end).into_iter().filter(|r| !r.ends_with("fenced:true")).collect();
         let expected = [
             "b3 registers",
             "b3 fenced:false",
@@ -440,13 +442,13 @@ mod tests {
             "t-0 {isr [2] leader [2] elr [1] lastKnownElr []}",
             "t-0 {isr [2,3] elr []}",
         ];
-        assert_eq!(news, expected);
+        assert_eq!(new_records, expected);
         assert_eq!(harness.partition("t-0"), "R[1,2,3] I[2,3] L2 le2 pe5");
     }
 
     #[test]
     fn all_crash_record_by_record() {
-        // Recording all_killed_and_the_last_known_leader_leads: as before, but nobody leaves a marker.
+        // Recording all_killed_and_the_last_known_leader_leads: as above, but no broker shuts down cleanly.
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         for broker in [3, 2, 1] {
             harness.fence(broker);

@@ -354,7 +354,7 @@ impl ControllerHarness {
         match self.ask(Request::AlterPartitionReassignments(request)) {
             Response::AlterPartitionReassignments(mut response) => {
                 let (_, error, text) = response.partitions.remove(0);
-                answered(error, text)
+                print_error(error, text)
             }
             other => panic!("{other:?}"),
         }
@@ -381,7 +381,7 @@ impl ControllerHarness {
             assignments: assignments.map(|all| all.iter().map(|replicas| ids(replicas)).collect()),
         };
         match self.ask(Request::CreatePartitions(request)) {
-            Response::CreatePartitions(response) => answered(response.error, response.message),
+            Response::CreatePartitions(response) => print_error(response.error, response.message),
             other => panic!("{other:?}"),
         }
     }
@@ -389,7 +389,7 @@ impl ControllerHarness {
     pub fn unregister(&mut self, broker: i32) -> String {
         let broker = BrokerId(broker);
         match self.ask(Request::UnregisterBroker(UnregisterBrokerRequest { broker })) {
-            Response::UnregisterBroker(response) => answered(response.error, response.message),
+            Response::UnregisterBroker(response) => print_error(response.error, response.message),
             other => panic!("{other:?}"),
         }
     }
@@ -433,6 +433,7 @@ impl ControllerHarness {
         printed[from..to].into()
     }
 
+    /// The end offset of the metadata log.
     pub fn end(&self) -> usize {
         self.disk.metadata_log.len()
     }
@@ -483,7 +484,7 @@ impl ControllerHarness {
     }
 }
 
-fn answered(error: ErrorCode, text: Option<String>) -> String {
+fn print_error(error: ErrorCode, text: Option<String>) -> String {
     match text {
         Some(text) => format!("{} {text}", error.name()),
         None => error.name().into(),

@@ -42,12 +42,12 @@ impl Controller {
     pub(super) fn complete_metadata_fetches(&mut self, context: &mut ControllerContext<'_>) {
         let end_offset = self.image.end_offset;
         self.parked_fetches.retain(|broker, fetch| {
-            let waits = fetch.fetch_offset >= end_offset;
-            if !waits {
+            let keeps_waiting = fetch.fetch_offset >= end_offset;
+            if !keeps_waiting {
                 context.out.cancel_timer(Timer::DelayedMetadataFetch(*broker));
                 answer(fetch, context);
             }
-            waits
+            keeps_waiting
         });
     }
 
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fetch_at_the_end_waits_for_a_record_or_its_time() {
+    fn a_fetch_at_the_log_end_waits_for_a_record_or_its_timeout() {
         let mut harness = ControllerHarness::new(&[]);
         fetch(&mut harness, 1, 3);
         fetch(&mut harness, 2, 3);

@@ -70,6 +70,7 @@ pub struct Controller {
     parked_fetches: Map<BrokerId, ParkedMetadataFetch>,
     /// Topics created so far, deleted ones included; the next topic gets this id.
     next_topic: TopicId,
+    /// The random numbers for automatic replica placement.
     placement_draws: Random,
     meters: metrics::Meters,
     /// `None` for the single controller that a story has by default.

@@ -169,8 +169,8 @@ impl<'a> PartitionChangeBuilder<'a> {
             return;
         }
         if self.target.isr.len() as i64 >= i64::from(self.rules.min_insync_replicas) {
-            let emptied = self.rules.rules.on(Rule::FullIsrEmptiesElr);
-            self.target_elr.retain(|id| !emptied && !self.target.isr.contains(id));
+            let empties_elr = self.rules.rules.on(Rule::FullIsrEmptiesElr);
+            self.target_elr.retain(|id| !empties_elr && !self.target.isr.contains(id));
             return;
         }
         let candidates: Set<BrokerId> = self.target_elr.iter().chain(&self.partition.isr).copied().collect();
@@ -242,10 +242,10 @@ impl<'a> PartitionChangeBuilder<'a> {
         let [last] = self.partition.last_known_elr[..] else {
             return None;
         };
-        let nobody_else = self.rules.elr_enabled && self.target_elr.is_empty() && self.target.isr.is_empty();
+        let has_no_other_candidate = self.rules.elr_enabled && self.target_elr.is_empty() && self.target.isr.is_empty();
         let active = !self.rules.rules.on(Rule::LastKnownLeaderIsActive) || self.accepts(last);
         // Differs: over a last leader that is no replica any more Kafka fails the whole operation; here it is passed over.
-        (nobody_else && active && self.partition.replicas.contains(&last)).then_some(last)
+        (has_no_other_candidate && active && self.partition.replicas.contains(&last)).then_some(last)
     }
 
     /// Why this replica does not lead.
@@ -362,7 +362,7 @@ mod tests {
     struct Given {
         partition: &'static str,
         /// Brokers that may lead.
-        ok: &'static [i32],
+        active_brokers: &'static [i32],
         min_isr: i32,
         elr: bool,
         metadata_version: i16,
@@ -376,7 +376,7 @@ mod tests {
 
     const FOO: Given = Given {
         partition: "R[2,1,3] I[2,1,3] L1 le100 pe200",
-        ok: &[1, 2, 4],
+        active_brokers: &[1, 2, 4],
         min_isr: 2,
         elr: false,
         metadata_version: 30,
@@ -388,23 +388,23 @@ mod tests {
         unclean_shutdown: &[],
     };
     const BAR: Given = Given { partition: "R[1,2,3,4] I[1,2,3] L1 rm[1] ad[4] le100 pe200", ..FOO };
-    const BAZ: Given = Given { partition: "R[2,1,3] I[1,3] L3 le100 pe200", ok: &[1, 2, 3], ..FOO };
-    const ELR: Given = Given { partition: "", ok: &[1, 2, 3, 4], min_isr: 3, elr: true, ..FOO };
+    const BAZ: Given = Given { partition: "R[2,1,3] I[1,3] L3 le100 pe200", active_brokers: &[1, 2, 3], ..FOO };
+    const ELR: Given = Given { partition: "", active_brokers: &[1, 2, 3, 4], min_isr: 3, elr: true, ..FOO };
 
-    fn brokers(ok: &[i32]) -> Map<BrokerId, BrokerRegistration> {
-        let active = |id: i32| BrokerRegistration {
+    fn brokers(active_brokers: &[i32]) -> Map<BrokerId, BrokerRegistration> {
+        let registration = |id: i32| BrokerRegistration {
             incarnation: IncarnationId(0),
             broker_epoch: BrokerEpoch(0),
             rack: None,
-            fenced: !ok.contains(&id),
+            fenced: !active_brokers.contains(&id),
             in_controlled_shutdown: false,
         };
-        (0..9).map(|id| (BrokerId(id), active(id))).collect()
+        (0..9).map(|id| (BrokerId(id), registration(id))).collect()
     }
 
     fn build(given: &Given) -> (PartitionRegistration, BuildResult) {
         let registration = partition(given.partition);
-        let (brokers, rules) = (brokers(given.ok), Rules::default());
+        let (brokers, rules) = (brokers(given.active_brokers), Rules::default());
         let acceptable = AcceptableLeaders { brokers: &brokers, arriving: None, leaving: None };
         let change_rules = ChangeRules {
             metadata_version: given.metadata_version,
@@ -496,8 +496,12 @@ mod tests {
         let given = Given { replicas: Some(&[1, 2, 3, 4]), adding: Some(&[4]), ..FOO };
         let after = "R[1,2,3,4] I[2,1,3] L1 ad[4] le100 pe201";
         check("testAddingReplicaReassignment", given, "replicas [1,2,3,4] adding [4]", after);
-        let given =
-            Given { partition: "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3]", ok: &[], isr: Some(&[0, 1, 2, 3]), ..FOO };
+        let given = Given {
+            partition: "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3]",
+            active_brokers: &[],
+            isr: Some(&[0, 1, 2, 3]),
+            ..FOO
+        };
         let record = "isr [2,3] leader [-1] replicas [2,3] removing [] adding []";
         check(
             "testStoppedLeaderIsDemotedAfterReassignmentCompletesEvenIfNoNewEligibleLeaders",
@@ -509,7 +513,8 @@ mod tests {
 
     #[test]
     fn an_unclean_leader_is_the_whole_isr_and_recovering() {
-        let given = Given { partition: "R[2,1,3] I[] L- E[3] K[2]", ok: &[1], elr: true, election: Unclean, ..FOO };
+        let given =
+            Given { partition: "R[2,1,3] I[] L- E[3] K[2]", active_brokers: &[1], elr: true, election: Unclean, ..FOO };
         let record = "isr [1] leader [1] elr [] lastKnownElr [] Recovering";
         check("testUncleanLeaderElection", given, record, "R[2,1,3] I[1] L1 rec le1 pe1");
         let given = Given { partition: "R[2,1,3] I[3] L-", elr: false, ..given };
@@ -525,9 +530,9 @@ mod tests {
 
     #[test]
     fn a_clean_change_of_leader_leaves_the_recovery_state_alone() {
-        let given = Given { partition: "R[1,2,3] I[1] L1 rec", ok: &[], isr: Some(&[]), ..FOO };
+        let given = Given { partition: "R[1,2,3] I[1] L1 rec", active_brokers: &[], isr: Some(&[]), ..FOO };
         check("testChangeInLeadershipDoesNotChangeRecoveryState", given, "leader [-1]", "R[1,2,3] I[1] L- rec le1 pe1");
-        let given = Given { partition: "R[1,2,3] I[1] L- rec le1 pe1", ok: &[1], isr: None, ..given };
+        let given = Given { partition: "R[1,2,3] I[1] L- rec le1 pe1", active_brokers: &[1], isr: None, ..given };
         check("testChangeInLeadershipDoesNotChangeRecoveryState", given, "leader [1]", "R[1,2,3] I[1] L1 rec le2 pe2");
     }
 
@@ -565,10 +570,10 @@ mod tests {
 
     #[test]
     fn with_an_empty_isr_the_elr_elects_and_then_the_last_known_leader() {
-        let given = Given { partition: "R[1,2,3,4] I[1] L1 E[3]", ok: &[2, 3, 4], isr: Some(&[]), ..ELR };
+        let given = Given { partition: "R[1,2,3,4] I[1] L1 E[3]", active_brokers: &[2, 3, 4], isr: Some(&[]), ..ELR };
         let after = "R[1,2,3,4] I[3] L3 E[1] le1 pe1";
         check("testEligibleLeaderReplicas_ElrCanBeElected", given, "isr [3] leader [3] elr [1]", after);
-        let all_die = Given { partition: "R[1,2,3,4] I[1,2,3,4] L1", ok: &[], isr: Some(&[]), ..ELR };
+        let all_die = Given { partition: "R[1,2,3,4] I[1,2,3,4] L1", active_brokers: &[], isr: Some(&[]), ..ELR };
         let record = "isr [] leader [-1] elr [1,2,3,4] lastKnownElr [1]";
         let after = "R[1,2,3,4] I[] L- E[1,2,3,4] K[1] le1 pe1";
         check("testEligibleLeaderReplicas_IsrCanShrinkToZero", all_die, record, after);
@@ -585,7 +590,7 @@ mod tests {
         let blocked = "R[1,2,3,4] I[] L- E[3] K[1] le0 pe0";
         check(
             "testEligibleLeaderReplicas_ElectLastKnownLeaderShouldFail",
-            Given { partition: blocked, ok: &[1, 2, 4], ..ELR },
+            Given { partition: blocked, active_brokers: &[1, 2, 4], ..ELR },
             "none",
             blocked,
         );
@@ -593,12 +598,12 @@ mod tests {
             let dead = "R[1,2,3,4] I[] L- K[1] le0 pe0";
             check(
                 "testEligibleLeaderReplicas_NotEligibleLastKnownLeader",
-                Given { partition: dead, ok: &[], election, ..ELR },
+                Given { partition: dead, active_brokers: &[], election, ..ELR },
                 "none",
                 dead,
             );
         }
-        let given = Given { partition: "R[1,2,3] I[1] L1 E[2]", ok: &[], ..ELR };
+        let given = Given { partition: "R[1,2,3] I[1] L1 E[2]", active_brokers: &[], ..ELR };
         let after = "R[1,2,3] I[1] L- E[2] K[1] le1 pe1";
         check(
             "testEligibleLeaderReplicas_lastKnownElrShouldBePopulatedWhenNoLeader",
@@ -623,14 +628,20 @@ mod tests {
             let (_, built) = build(&given);
             (built.elected.leader, built.elected.ground, built.elected.others)
         };
-        let given = Given { partition: "R[1,2,3,4] I[1,3] L1 E[]", ok: &[2, 3, 4], isr: Some(&[3]), min_isr: 1, ..ELR };
+        let given = Given {
+            partition: "R[1,2,3,4] I[1,3] L1 E[]",
+            active_brokers: &[2, 3, 4],
+            isr: Some(&[3]),
+            min_isr: 1,
+            ..ELR
+        };
         let others = vec![
             (BrokerId(1), NotElected::Fenced),
             (BrokerId(2), NotElected::NotInIsr),
             (BrokerId(4), NotElected::NotInIsr),
         ];
         assert_eq!(current_election(given), (Some(BrokerId(3)), ElectionGround::FirstInIsr, others));
-        let given = Given { partition: "R[1,2,3] I[] L- E[3] K[1]", ok: &[1, 2], ..ELR };
+        let given = Given { partition: "R[1,2,3] I[] L- E[3] K[1]", active_brokers: &[1, 2], ..ELR };
         let others = vec![
             (BrokerId(1), NotElected::LastKnownButElrNotEmpty),
             (BrokerId(2), NotElected::NotInIsr),

@@ -48,7 +48,7 @@ impl Random {
             return ((u64::from(bound) * u64::from(bits)) >> 31) as u32;
         }
         let mut bits = bits;
-        // The last, incomplete stretch of the range would favour small numbers.
+        // Draw again if `bits` is in the last, incomplete multiple of `bound`, which would favour small numbers.
         while bits - bits % bound + (bound - 1) > i32::MAX as u32 {
             bits = self.next_31_bits();
         }
@@ -73,6 +73,7 @@ impl BrokerList {
         }
     }
 
+    /// The next broker, or `None` once all were returned in this epoch. An epoch is the placement of one partition.
     fn next(&mut self, epoch: u32) -> Option<BrokerId> {
         if self.brokers.is_empty() {
             return None;
@@ -139,12 +140,12 @@ impl RackList {
             leader_rack = (leader_rack + 1) % racks;
         };
         let mut replicas = vec![leader];
-        let mut skip = Some(leader_rack);
+        let mut rack_to_skip = Some(leader_rack);
         let mut rack = self.offset;
         while replicas.len() < replication_factor {
-            if skip == Some(rack) {
+            if rack_to_skip == Some(rack) {
                 // The leader's rack has had its turn.
-                skip = None;
+                rack_to_skip = None;
             } else {
                 let lists = &mut self.racks[rack];
                 replicas.extend(lists.unfenced.next(self.epoch).or_else(|| lists.fenced.next(self.epoch)));

@@ -49,8 +49,8 @@ impl Replicas {
         (reverted, unclean)
     }
 
-    /// The lists with which a reassignment to `target` begins. Lists that stay empty leave those of a reassignment already
-    /// under way in force.
+    /// The lists with which a reassignment to `target` begins. If it adds or removes nothing, that list is
+    /// kept from a reassignment that is already under way.
     /// Source: PartitionReassignmentReplicas (constructor), ReplicationControlManager.changePartitionReassignment.
     pub fn started(&self, target: &[BrokerId]) -> Replicas {
         let sorted = |mut list: Vec<BrokerId>| {
@@ -59,11 +59,11 @@ impl Replicas {
         };
         let removing = sorted(without(&self.assigned, target));
         let adding = sorted(without(target, &self.assigned));
-        let in_force = |new: Vec<BrokerId>, old: &Vec<BrokerId>| if new.is_empty() { old.clone() } else { new };
+        let new_or_ongoing = |new: Vec<BrokerId>, old: &Vec<BrokerId>| if new.is_empty() { old.clone() } else { new };
         Replicas {
             assigned: target.iter().chain(&removing).copied().collect(),
-            removing: in_force(removing, &self.removing),
-            adding: in_force(adding, &self.adding),
+            removing: new_or_ongoing(removing, &self.removing),
+            adding: new_or_ongoing(adding, &self.adding),
             isr: self.isr.clone(),
         }
     }
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
     use crate::controller::harness::ids;
 
-    fn at_rest(assigned: &[i32], isr: &[i32]) -> Replicas {
+    fn not_reassigning(assigned: &[i32], isr: &[i32]) -> Replicas {
         Replicas { assigned: ids(assigned), removing: Vec::new(), adding: Vec::new(), isr: ids(isr) }
     }
 
@@ -108,16 +108,16 @@ mod tests {
             ("fewer replicas", &[0, 1, 2, 3, 4], &[2, 3, 4, 5], &[0, 1, 2, 3, 5], None),
         ];
         for (id, current, target, isr, completed) in cases {
-            let mut replicas = at_rest(current, current).started(&ids(target));
+            let mut replicas = not_reassigning(current, current).started(&ids(target));
             replicas.isr = ids(isr);
-            let expected = completed.map(|(assigned, isr)| at_rest(assigned, isr));
+            let expected = completed.map(|(assigned, isr)| not_reassigning(assigned, isr));
             assert_eq!(replicas.completed(), expected, "{id}");
         }
     }
 
     #[test]
     fn nothing_completes_when_nothing_is_under_way() {
-        assert_eq!(at_rest(&[1, 2], &[1]).completed(), None);
+        assert_eq!(not_reassigning(&[1, 2], &[1]).completed(), None);
     }
 
     #[test]
@@ -130,15 +130,15 @@ mod tests {
         };
         for removing in [&[2][..], &[]] {
             let reverted = running(&[4, 5, 2], removing).reverted();
-            assert_eq!(reverted, (at_rest(&[3, 2, 1], &[2]), false));
+            assert_eq!(reverted, (not_reassigning(&[3, 2, 1], &[2]), false));
         }
         let reverted = running(&[4, 5], &[2]).reverted();
-        assert_eq!(reverted, (at_rest(&[3, 2, 1], &[3]), true));
+        assert_eq!(reverted, (not_reassigning(&[3, 2, 1], &[3]), true));
     }
 
     #[test]
     fn a_start_keeps_the_removed_ones_behind_the_target() {
-        let started = at_rest(&[3, 2, 1], &[3, 2, 1]).started(&ids(&[0, 2, 1]));
+        let started = not_reassigning(&[3, 2, 1], &[3, 2, 1]).started(&ids(&[0, 2, 1]));
         assert_eq!(started.assigned, ids(&[0, 2, 1, 3]));
         assert_eq!((started.removing, started.adding), (ids(&[3]), ids(&[0])));
         // What is under way counts as current.

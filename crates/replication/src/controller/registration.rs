@@ -21,7 +21,7 @@ impl Controller {
         request: &BrokerRegistrationRequest,
         context: &mut ControllerContext<'_>,
     ) -> BrokerRegistrationResponse {
-        if let Some(ends_after) = self.old_session(request, context) {
+        if let Some(ends_after) = self.blocking_session_end(request, context) {
             context.out.explain(Why::OldSessionMayBeAlive { broker: request.broker, ends_after });
             return BrokerRegistrationResponse {
                 error: ErrorCode::DuplicateBrokerRegistration,
@@ -29,18 +29,18 @@ impl Controller {
             };
         }
         let existing = self.image.brokers.get(&request.broker);
-        let same = existing.filter(|known| known.incarnation == request.incarnation);
-        let broker_epoch = same.map_or(BrokerEpoch(self.image.end_offset), |known| known.broker_epoch);
+        let same_incarnation = existing.filter(|known| known.incarnation == request.incarnation);
+        let broker_epoch = same_incarnation.map_or(BrokerEpoch(self.image.end_offset), |known| known.broker_epoch);
         let registration = MetadataRecord::RegisterBroker {
             broker: request.broker,
             incarnation: request.incarnation,
             broker_epoch,
             rack: request.rack.clone(),
             directory: request.directory,
-            fenced: same.is_none_or(|known| known.fenced),
-            in_controlled_shutdown: same.is_some_and(|known| known.in_controlled_shutdown),
+            fenced: same_incarnation.is_none_or(|known| known.fenced),
+            in_controlled_shutdown: same_incarnation.is_some_and(|known| known.in_controlled_shutdown),
         };
-        let mut batch = match same {
+        let mut batch = match same_incarnation {
             Some(_) => Batch::default(),
             None => {
                 let clean = existing.is_some_and(|known| known.broker_epoch == request.previous_broker_epoch);
@@ -54,13 +54,18 @@ impl Controller {
 
     /// The end of another incarnation's session, if it still blocks this registration. That holds even if the old one
     /// is fenced or shutting down. A broker that has sent this controller no heartbeat has no session.
-    fn old_session(&self, request: &BrokerRegistrationRequest, context: &ControllerContext<'_>) -> Option<SimTime> {
+    fn blocking_session_end(
+        &self,
+        request: &BrokerRegistrationRequest,
+        context: &ControllerContext<'_>,
+    ) -> Option<SimTime> {
         let known = self.image.brokers.get(&request.broker)?;
         let session = context.config.session_timeout;
-        let alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session);
-        let refused = alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);
+        let is_alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session);
+        let is_refused =
+            is_alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);
         let last_contact = self.sessions.last_contact(request.broker, known.broker_epoch)?;
-        refused.then_some(last_contact + session)
+        is_refused.then_some(last_contact + session)
     }
 }
 

@@ -34,16 +34,16 @@ impl Controller {
         request: &CreateTopicsRequest,
         context: &mut ControllerContext<'_>,
     ) -> CreateTopicsResponse {
-        let excessive = total_partitions(request, context.config) > MAX_PARTITIONS_PER_BATCH;
+        let has_too_many_partitions = total_partitions(request, context.config) > MAX_PARTITIONS_PER_BATCH;
         let mut records = Vec::new();
         let mut next_topic = self.next_topic;
         let mut created = Vec::new();
         for topic in &request.topics {
-            let twice = request.topics.iter().filter(|other| other.name == topic.name).count() > 1;
-            let result = if excessive {
+            let is_duplicate = request.topics.iter().filter(|other| other.name == topic.name).count() > 1;
+            let result = if has_too_many_partitions {
                 let text = "Excessively large number of partitions per request.";
                 Err((ErrorCode::PolicyViolation, text.into()))
-            } else if twice {
+            } else if is_duplicate {
                 Err((ErrorCode::InvalidRequest, "Duplicate topic name.".into()))
             } else {
                 self.create_topic(next_topic, topic, context.config)
@@ -74,7 +74,7 @@ impl Controller {
             Placement::Assignment(assignment) if !assignment.is_empty() => {
                 assigned_partitions(&self.image, assignment)?
             }
-            // An empty assignment is none, as on the wire.
+            // As on the wire, an empty assignment means automatic placement; -1 selects the defaults.
             Placement::Assignment(_) => self.placed_partitions(-1, -1, config)?,
             Placement::Automatic { partitions, replication_factor } => {
                 self.placed_partitions(*partitions, *replication_factor, config)?
@@ -116,20 +116,20 @@ impl Controller {
         self.placed(partitions, replication_factor, unable)
     }
 
-    /// Places new partitions automatically. `say` formats the placer's errors.
+    /// Places new partitions automatically. `format_error` formats the placer's errors.
     pub(super) fn placed(
         &mut self,
         partitions: i32,
         replication_factor: i32,
-        say: impl Fn(String) -> String,
+        format_error: impl Fn(String) -> String,
     ) -> Result<Vec<PartitionRegistration>, ApiError> {
-        let refused = |text: String| (ErrorCode::InvalidReplicationFactor, say(text));
+        let to_api_error = |text: String| (ErrorCode::InvalidReplicationFactor, format_error(text));
         let usable = self.usable_brokers();
         let mut draw = |bound| self.placement_draws.next_int(bound);
-        let placed = place(partitions, replication_factor, &usable, &mut draw).map_err(refused)?;
+        let placed = place(partitions, replication_factor, &usable, &mut draw).map_err(to_api_error)?;
         let first_state = |replicas| {
             initial_registration(&self.image, replicas).ok_or_else(|| {
-                // Kafka says it in this form wherever the partitions belong.
+                // Kafka uses this wording for both CreateTopics and CreatePartitions.
                 let text = "All brokers are currently fenced or in controlled shutdown.";
                 (ErrorCode::InvalidReplicationFactor, unable_to_replicate(replication_factor, text))
             })
@@ -235,18 +235,18 @@ pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], 
     if replicas.is_empty() {
         return Err("The manual partition assignment includes an empty replica list.".into());
     }
-    let mut times: Map<BrokerId, u32> = Map::new();
+    let mut occurrences: Map<BrokerId, u32> = Map::new();
     for id in replicas {
-        *times.entry(*id).or_default() += 1;
+        *occurrences.entry(*id).or_default() += 1;
     }
-    for (id, times) in times {
+    for (id, occurrences) in occurrences {
         let number = id.0;
         if !image.brokers.contains_key(&id) {
             return Err(format!(
                 "The manual partition assignment includes broker {number}, but no such broker is registered."
             ));
         }
-        if times > 1 {
+        if occurrences > 1 {
             return Err(format!("The manual partition assignment includes the broker {number} more than once."));
         }
     }
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[track_caller]
-    fn refused(harness: &mut ControllerHarness, name: &str, placement: Placement, error: ErrorCode, text: &str) {
+    fn assert_refused(harness: &mut ControllerHarness, name: &str, placement: Placement, error: ErrorCode, text: &str) {
         let end = harness.end();
         assert_eq!(harness.create_as(name, placement, &[]), (error, Some(text.into())));
         assert_eq!(harness.end(), end);
@@ -302,13 +302,13 @@ mod tests {
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced, or have all their log \
                     directories cordoned.";
         // As Kafka's testCreateTopics.
-        refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        assert_refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
         // A shutting-down broker is hidden from the placer.
         harness.join(&[0]);
         harness.register(1, None);
         harness.create("other", &[&[0]], &[]);
         harness.heartbeat(0, false, true);
-        refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
+        assert_refused(&mut harness, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
@@ -323,7 +323,7 @@ mod tests {
         harness.restart_controller();
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced or in controlled \
                     shutdown.";
-        refused(&mut harness, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
+        assert_refused(&mut harness, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
@@ -363,7 +363,7 @@ mod tests {
         ];
         for (assignment, text) in cases {
             let placement = Placement::Assignment(assignment.iter().map(|replicas| ids(replicas)).collect());
-            refused(&mut harness, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
+            assert_refused(&mut harness, "foo", placement, ErrorCode::InvalidReplicaAssignment, text);
         }
     }
 
@@ -396,7 +396,7 @@ mod tests {
             ),
         ];
         for (name, placement, error, text) in cases {
-            refused(&mut harness, name, placement, error, text);
+            assert_refused(&mut harness, name, placement, error, text);
         }
     }
 

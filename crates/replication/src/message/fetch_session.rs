@@ -66,6 +66,7 @@ impl FetchSessionHandler {
             self.partitions.clear();
         }
         unwanted.retain(|id| self.partitions.remove(id).is_some());
+        // Record each wanted partition in the session, and send only those that are new or have changed.
         wanted.retain(|asked| self.partitions.insert(asked.partition, *asked) != Some(*asked));
         FetchRequestData { session: self.next, partitions: wanted, forgotten: unwanted }
     }

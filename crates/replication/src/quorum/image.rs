@@ -111,10 +111,10 @@ impl MetadataImage {
             }
             MetadataRecord::ProducerIds { next_producer_id, .. } => self.next_producer_id = *next_producer_id,
             MetadataRecord::ClearElr { topic } => {
-                let of_topic = topic.as_ref().and_then(|name| self.topic_ids.get(name)).copied();
+                let topic_id = topic.as_ref().and_then(|name| self.topic_ids.get(name)).copied();
                 for (partition, registration) in &mut self.partitions {
-                    let meant = topic.is_none() || of_topic == Some(partition.topic);
-                    if meant && (!registration.elr.is_empty() || !registration.last_known_elr.is_empty()) {
+                    let is_affected = topic.is_none() || topic_id == Some(partition.topic);
+                    if is_affected && (!registration.elr.is_empty() || !registration.last_known_elr.is_empty()) {
                         let cleared = Arc::make_mut(registration);
                         cleared.elr.clear();
                         cleared.last_known_elr.clear();

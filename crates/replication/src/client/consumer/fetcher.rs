@@ -186,8 +186,8 @@ impl Consumer {
     /// Switches to the leader that an error response names, without waiting for metadata. Source:
     /// AbstractFetch.handleFetchSuccess; KIP-951.
     fn apply_leader_hint(&mut self, sent: &[RequestedPartition<Offset>], fetched: &FetchedPartition) {
-        let refused = matches!(fetched.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
-        let (true, Some(hint)) = (refused, fetched.current_leader) else {
+        let is_wrong_leader = matches!(fetched.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+        let (true, Some(hint)) = (is_wrong_leader, fetched.current_leader) else {
             return;
         };
         if !self.client.metadata.apply_leader_hint(fetched.partition, hint) {
@@ -254,15 +254,15 @@ pub(super) fn fetch_partition(id: TopicPartition, position: FetchPosition, confi
     }
 }
 
-pub(super) fn fetch_request(built: FetchRequestData, config: &ConsumerConfig) -> Request {
+pub(super) fn fetch_request(data: FetchRequestData, config: &ConsumerConfig) -> Request {
     Request::Fetch(FetchRequest {
         reader: reader(config),
         max_wait: config.fetch_max_wait,
         min_bytes: config.fetch_min_bytes,
         max_bytes: config.fetch_max_bytes,
-        session: built.session,
-        partitions: built.partitions,
-        forgotten: built.forgotten,
+        session: data.session,
+        partitions: data.partitions,
+        forgotten: data.forgotten,
     })
 }
 
@@ -311,20 +311,22 @@ fn left_out(fetched: &FetchedPartition) -> Vec<Offset> {
     let mut transactions: Vec<_> = fetched.aborted_transactions.clone();
     sort_by_key(&mut transactions, |transaction| transaction.first_offset);
     let mut transactions = transactions.into_iter().peekable();
-    let (mut left_out, mut aborted) = (Vec::new(), Set::new());
+    let (mut left_out, mut aborted_producers) = (Vec::new(), Set::new());
     for batch in &fetched.records {
         let Some(producer) = batch.producer else { continue };
         while let Some(begun) = transactions.next_if(|next| next.first_offset <= batch.last_offset()) {
-            aborted.insert(begun.producer_id);
+            aborted_producers.insert(begun.producer_id);
         }
         match batch.control {
             Some(marker) => {
                 if marker.result == TransactionResult::Abort {
-                    aborted.remove(&producer.id);
+                    aborted_producers.remove(&producer.id);
                 }
                 left_out.push(batch.base_offset);
             }
-            None if batch.is_transactional && aborted.contains(&producer.id) => left_out.push(batch.base_offset),
+            None if batch.is_transactional && aborted_producers.contains(&producer.id) => {
+                left_out.push(batch.base_offset)
+            }
             None => {}
         }
     }

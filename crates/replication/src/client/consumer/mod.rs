@@ -151,6 +151,7 @@ impl Consumer {
     fn assign(&mut self, name: NamedPartition, from: StartPosition, at: SimTime) {
         self.client.metadata.add_topic(&name.topic, at);
         let saved = self.saved.get(&name).copied();
+        // `Ok`: a known offset and its leader epoch. `Err`: the state in which the partition waits for its offset.
         let start = match (from, saved) {
             (StartPosition::Offset(offset), _) => Ok((offset, None)),
             (StartPosition::Saved, _) if self.group.is_some() => Err(FetchState::Initializing),
@@ -255,10 +256,10 @@ impl Consumer {
 
                 SentRequest::Fetch(sent) => self.handle_lost_fetch(lost.broker, &sent),
                 SentRequest::ListOffsets(sent) => {
-                    sent.iter().for_each(|one| self.retry_later(&one.name, one.id, at, config, out));
+                    sent.iter().for_each(|entry| self.retry_later(&entry.name, entry.id, at, config, out));
                 }
                 SentRequest::Validation(sent) => {
-                    sent.iter().for_each(|one| self.retry_later(&one.name, one.id, at, config, out));
+                    sent.iter().for_each(|entry| self.retry_later(&entry.name, entry.id, at, config, out));
                 }
             }
         }

@@ -207,13 +207,13 @@ impl Consumer {
                     partition.state =
                         FetchState::Fetching(FetchPosition { offset: to, offset_epoch: Some(epoch), ..position });
                 }
-                Validation::Failed(error) => fail(partition, position, entry.id, error, out),
+                Validation::Failed(error) => fail_partition(partition, position, entry.id, error, out),
             }
         }
     }
 }
 
-fn fail(
+fn fail_partition(
     partition: &mut super::AssignedPartition,
     position: FetchPosition,
     id: TopicPartition,

@@ -73,11 +73,11 @@ impl Consumer {
             // Sorted by index in the request, which is the order of the assignment.
             let mut moved = Map::new();
             for fetched in &response.partitions {
-                if let Some(place) = sent.iter().position(|entry| entry.id == fetched.partition)
-                    && let Some(position) = self.assigned[&sent[place].name].position()
+                if let Some(index) = sent.iter().position(|entry| entry.id == fetched.partition)
+                    && let Some(position) = self.assigned[&sent[index].name].position()
                 {
-                    sent[place].requested = position.offset;
-                    moved.insert(place, fetch_partition(fetched.partition, position, config));
+                    sent[index].requested = position.offset;
+                    moved.insert(index, fetch_partition(fetched.partition, position, config));
                 }
             }
             let built = self.fetch_sessions.entry(node).or_default().build(moved.into_values().collect(), Vec::new());

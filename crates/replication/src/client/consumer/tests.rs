@@ -24,8 +24,8 @@ fn name(index: i32) -> NamedPartition {
     named(&"t".into(), index)
 }
 
-/// A consumer that was assigned partition 0 of topic `t`.
-fn reading(settings: &[(&str, &str)], from: StartPosition, partitions: &[(i32, i32)]) -> ConsumerHarness {
+/// A consumer that was assigned partition 0 of topic `t`. `partitions` has each one's leader and leader epoch.
+fn consumer_reading(settings: &[(&str, &str)], from: StartPosition, partitions: &[(i32, i32)]) -> ConsumerHarness {
     let mut harness = ClientHarness::consumer(settings);
     harness.cluster = Some(cluster(partitions));
     assign(&mut harness, 0, from);
@@ -41,10 +41,10 @@ fn at(offset: i64) -> StartPosition {
 }
 
 /// A Fetch: the broker, and per partition the offset and the known leader epoch.
-type Fetched = (i32, Vec<(i32, i64, Option<i32>)>);
+type FetchSummary = (i32, Vec<(i32, i64, Option<i32>)>);
 
 /// The Fetch requests that wait for an answer, oldest first.
-fn fetches(harness: &ConsumerHarness) -> Vec<Fetched> {
+fn fetches(harness: &ConsumerHarness) -> Vec<FetchSummary> {
     let fetch = |request: &Envelope| match &request.body {
         Body::Request(Request::Fetch(fetch)) => (
             request.connection.to.broker().unwrap().0,
@@ -131,10 +131,10 @@ fn is_fetching(harness: &ConsumerHarness) -> bool {
     matches!(harness.client.assigned()[&name(0)].state, FetchState::Fetching(_))
 }
 
-/// The known leader epoch goes along; the position takes the epoch of the batch.
+/// Each Fetch carries the current leader epoch, while the position takes the epoch of the batch that was read.
 #[test]
 fn reading_moves_the_position_and_its_epoch() {
-    let mut harness = reading(&[], at(0), &[(1, 99)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 99)]);
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(99))])]);
     answer_fetch(
         &mut harness,
@@ -157,7 +157,7 @@ fn reading_moves_the_position_and_its_epoch() {
 /// A batch that begins below the position is handed over from the position on.
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
-    let mut harness = reading(&[], at(1), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], at(1), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(0, 3, 0)], ..empty(0) }]);
     let Some(Completion::Received { from, next, .. }) = harness.completed.pop() else {
         panic!();
@@ -167,7 +167,7 @@ fn a_position_inside_a_batch_reads_from_there() {
 
 #[test]
 fn one_fetch_per_broker_carries_all_its_partitions() {
-    let mut harness = reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
     assign(&mut harness, 1, at(0));
     assign(&mut harness, 2, at(7));
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]);
@@ -183,7 +183,7 @@ fn one_fetch_per_broker_carries_all_its_partitions() {
 /// The metrics records-lag and records-lead.
 #[test]
 fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
-    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
     let lag = |harness: &ConsumerHarness, isolation| harness.client.records_lag(&name(0), isolation);
     assert_eq!(lag(&harness, Isolation::ReadUncommitted), None);
     answer_fetch(
@@ -209,8 +209,8 @@ fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
 
 /// After an error the reset is retried, with a constant `retry.backoff.ms`.
 #[test]
-fn a_reset_asks_until_the_leader_answers() {
-    let mut harness = reading(&[], StartPosition::Latest, &[(1, 0)]);
+fn a_reset_repeats_list_offsets_until_it_succeeds() {
+    let mut harness = consumer_reading(&[], StartPosition::Latest, &[(1, 0)]);
     let mut asked_at = Vec::new();
     for error in [ErrorCode::OffsetNotAvailable, ErrorCode::LeaderNotAvailable] {
         asked_at.push(harness.at.as_millis());
@@ -233,7 +233,7 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
         (StartPosition::Saved, OffsetSpec::Earliest),
         (StartPosition::Latest, OffsetSpec::Latest),
     ] {
-        let harness = reading(&[], from, &[(2, 4)]);
+        let harness = consumer_reading(&[], from, &[(2, 4)]);
         let Body::Request(Request::ListOffsets(request)) = &harness.requests[0].body else {
             panic!();
         };
@@ -243,10 +243,10 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
     }
 }
 
-/// An epoch newer than the metadata leaves no leader until an answer is as new.
+/// After a response with a newer leader epoch, the consumer knows no leader until its metadata has that epoch.
 #[test]
 fn a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
-    let mut harness = reading(&[], StartPosition::Earliest, &[(1, 3)]);
+    let mut harness = consumer_reading(&[], StartPosition::Earliest, &[(1, 3)]);
     answer_list_offsets(&mut harness, ErrorCode::None, 0, 4);
     harness.advance(1_000);
     assert_eq!(fetches(&harness), []);
@@ -270,7 +270,7 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
         ErrorCode::UnknownTopicId,
         ErrorCode::InconsistentTopicId,
     ] {
-        let mut harness = reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
         assert_eq!(fetches(&harness)[0].0, 3);
         let asked = harness.metadata_requests;
@@ -284,7 +284,7 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
 /// The replica does not have the position; no reset.
 #[test]
 fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
-    let mut harness = reading(&[], at(9), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], at(9), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     assert_eq!(position(&harness, 0), Some((9, None)));
@@ -295,7 +295,7 @@ fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
 #[test]
 fn out_of_range_at_the_leader_resets_as_configured() {
     for (policy, spec) in [("latest", ResetStrategy::Latest), ("earliest", ResetStrategy::Earliest)] {
-        let mut harness = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
+        let mut harness = consumer_reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
         answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
         assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
         assert_eq!(harness.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
@@ -305,7 +305,7 @@ fn out_of_range_at_the_leader_resets_as_configured() {
 /// The application is told once.
 #[test]
 fn without_a_reset_policy_poll_throws() {
-    let mut harness = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
+    let mut harness = consumer_reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
     assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
@@ -319,13 +319,13 @@ fn without_a_reset_policy_poll_throws() {
 #[test]
 fn transient_errors_are_retried_and_others_fail_the_partition() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
-        let mut harness = reading(&[], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[], at(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![refused(0, error)]);
         assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(3))])], "{error:?}");
         assert!(!harness.client.client().metadata.update_requested());
     }
     for error in [ErrorCode::CorruptMessage, ErrorCode::InvalidRequest] {
-        let mut harness = reading(&[], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[], at(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![refused(0, error)]);
         let error = ReadError::Broker(error);
         assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
@@ -335,7 +335,7 @@ fn transient_errors_are_retried_and_others_fail_the_partition() {
 /// A replica that metadata does not have is not used.
 #[test]
 fn a_preferred_replica_must_be_known() {
-    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     assert_eq!(fetches(&harness)[0].0, 2);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
@@ -345,8 +345,8 @@ fn a_preferred_replica_must_be_known() {
 
 /// As Kafka's FetchRequestManagerTest.testFetchDisconnectedShouldClearPreferredReadReplica.
 #[test]
-fn a_lost_fetch_ends_the_preference() {
-    let mut harness = reading(&[], at(0), &[(1, 0)]);
+fn a_lost_fetch_clears_the_preferred_replica() {
+    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     harness.disconnect(2);
     assert_eq!(harness.client.assigned()[&name(0)].preferred_read_replica, None);
@@ -356,7 +356,7 @@ fn a_lost_fetch_ends_the_preference() {
 
 /// A consumer at 10, having read up to there in epoch 5, whose leader becomes broker 2 in epoch 6.
 fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
-    let mut harness = reading(settings, at(9), &[(1, 5)]);
+    let mut harness = consumer_reading(settings, at(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
     answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(9, 1, 5)], ..empty(0) }]);
     harness.completed.clear();
@@ -400,7 +400,7 @@ fn a_truncated_position_goes_back_silently() {
     );
 }
 
-/// What the application is told without a policy; with one, an unknown epoch resets.
+/// With `auto.offset.reset=none`, `poll()` throws. With another policy, an unknown epoch resets the position.
 #[test]
 fn truncation_without_a_policy_throws_and_an_unknown_epoch_resets() {
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
@@ -415,7 +415,7 @@ fn truncation_without_a_policy_throws_and_an_unknown_epoch_resets() {
     assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(ResetStrategy::Earliest));
 }
 
-/// The position moved while it was asked about.
+/// The application seeks while the validation is in flight.
 #[test]
 fn an_answer_about_another_position_is_ignored() {
     let mut harness = after_leader_change(&[]);
@@ -448,8 +448,8 @@ fn an_answer_in_an_older_leader_epoch_is_ignored() {
 
 /// A position without an epoch is never checked.
 #[test]
-fn a_position_set_by_hand_follows_the_leader_unchecked() {
-    let mut harness = reading(&[], at(9), &[(1, 5)]);
+fn a_position_from_seek_is_not_validated_with_a_new_leader() {
+    let mut harness = consumer_reading(&[], at(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
     harness.requests.clear();
@@ -460,7 +460,7 @@ fn a_position_set_by_hand_follows_the_leader_unchecked() {
 /// The hint is used at once, metadata is asked for all the same, and the other partition is left alone.
 #[test]
 fn a_leader_hint_redirects_the_partition_it_names() {
-    let mut harness = reading(&[], at(0), &[(1, 5), (1, 5)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 5), (1, 5)]);
     answer_fetch(&mut harness, vec![empty(0)]);
     assign(&mut harness, 1, at(0));
     answer_fetch(&mut harness, vec![empty(0)]);
@@ -478,7 +478,7 @@ fn a_leader_hint_redirects_the_partition_it_names() {
 
 #[test]
 fn an_unanswered_fetch_closes_the_connection_and_the_next_follows() {
-    let mut harness = reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
     harness.advance(30_000);
     assert_eq!(harness.closed, [crate::client::harness::to(1)]);
     harness.requests.clear();
@@ -498,7 +498,7 @@ fn a_consumer_without_an_assignment_contacts_nobody() {
 /// aborted one.
 #[test]
 fn markers_and_aborted_records_are_skipped() {
-    let of = |base: i64, producer: i64, control: Option<TransactionResult>| {
+    let txn_batch = |base: i64, producer: i64, control: Option<TransactionResult>| {
         let marker = |result| EndTransactionMarker { result, coordinator_epoch: 0 };
         Arc::new(RecordBatch {
             producer: Some(ProducerIdAndEpoch { id: producer, epoch: 0 }),
@@ -510,15 +510,15 @@ fn markers_and_aborted_records_are_skipped() {
     let (commit, abort) = (Some(TransactionResult::Commit), Some(TransactionResult::Abort));
     // Producer 1 aborts 0 and 2 by 5, and commits 6 by 8; producer 2 commits 1 and 4 by 7; 3 is outside.
     let log = [
-        of(0, 1, None),
-        of(1, 2, None),
-        of(2, 1, None),
+        txn_batch(0, 1, None),
+        txn_batch(1, 2, None),
+        txn_batch(2, 1, None),
         batch(3, 1, 1),
-        of(4, 2, None),
-        of(5, 1, abort),
-        of(6, 1, None),
-        of(7, 2, commit),
-        of(8, 1, commit),
+        txn_batch(4, 2, None),
+        txn_batch(5, 1, abort),
+        txn_batch(6, 1, None),
+        txn_batch(7, 2, commit),
+        txn_batch(8, 1, commit),
     ];
     let aborted = AbortedTransaction { producer_id: 1, first_offset: Offset(0) };
     for (isolation, from, expected) in [
@@ -526,7 +526,7 @@ fn markers_and_aborted_records_are_skipped() {
         ("read_committed", 2, vec![2, 5, 7, 8]),
         ("read_uncommitted", 0, vec![5, 7, 8]),
     ] {
-        let mut harness = reading(&[("isolation.level", isolation)], at(from), &[(1, 1)]);
+        let mut harness = consumer_reading(&[("isolation.level", isolation)], at(from), &[(1, 1)]);
         let is_read_committed = isolation == "read_committed";
         answer_fetch(
             &mut harness,

@@ -232,20 +232,21 @@ impl RecordAccumulator {
         config: &ProducerConfig,
         mut transactions: Option<&mut TransactionManager>,
     ) -> Vec<ProducerBatch> {
-        let Some(led) = snapshot.led_by.get(&node) else {
+        let Some(led_partitions) = snapshot.led_by.get(&node) else {
             return Vec::new();
         };
-        let begin = self.drain_index.get(&node).map_or(0, |last| led.partition_point(|p| p < last));
-        let begin = if begin < led.len() { begin } else { 0 };
+        let begin = self.drain_index.get(&node).map_or(0, |last| led_partitions.partition_point(|p| p < last));
+        let begin = if begin < led_partitions.len() { begin } else { 0 };
         // Kafka visits every partition that the node leads. Only those with a queue can matter.
-        let mut queued = Vec::from_iter(self.queues.keys().filter_map(|partition| led.binary_search(partition).ok()));
+        let mut queued =
+            Vec::from_iter(self.queues.keys().filter_map(|partition| led_partitions.binary_search(partition).ok()));
         let skipped = queued.partition_point(|index| *index < begin);
         queued.rotate_left(skipped);
         let mut drained = Vec::new();
         let mut size = 0;
         // A whole round ends on the partition before the first.
-        let mut stopped_at = led[..begin].last().or(led.last());
-        for partition in queued.into_iter().map(|index| &led[index]) {
+        let mut stopped_at = led_partitions[..begin].last().or(led_partitions.last());
+        for partition in queued.into_iter().map(|index| &led_partitions[index]) {
             let Some(batch) = self.drainable(*partition) else {
                 continue;
             };
@@ -279,6 +280,7 @@ impl RecordAccumulator {
         (!self.muted.contains(&partition) && !first.should_backoff()).then_some(first)
     }
 
+    /// Removes the first batch of a partition and marks it as sent.
     fn take_first(&mut self, partition: TopicPartition, at: SimTime, config: &ProducerConfig) -> Option<ProducerBatch> {
         let mut batch = self.queues.get_mut(&partition)?.batches.pop_front()?;
         batch.close();
@@ -309,17 +311,17 @@ impl RecordAccumulator {
     fn put_back(&mut self, batch: ProducerBatch) {
         let sequence = |batch: &ProducerBatch| batch.producer_state().map(|state| state.base_sequence);
         let batches = &mut self.queues.entry(batch.partition).or_default().batches;
-        let place = match sequence(&batch) {
+        let index = match sequence(&batch) {
             None => 0,
             Some(own) => {
                 let lower = batches.iter().take_while(|other| sequence(other).is_some_and(|other| other < own));
                 lower.count()
             }
         };
-        batches.insert(place, batch);
+        batches.insert(index, batch);
     }
 
-    /// Gives these batches new producer epochs and sequences.
+    /// Gives the batch with this number a new producer epoch and sequence, if it is queued.
     pub fn renumber(&mut self, number: u64, state: ProducerState) {
         let queued = self.queues.values_mut().flat_map(|queue| &mut queue.batches);
         if let Some(batch) = queued.into_iter().find(|batch| batch.number == number) {
@@ -398,17 +400,18 @@ impl RecordAccumulator {
     /// Sets a timer for the first batch of each queue that is lingering or backing off, and removes empty queues.
     /// Returns whether a wait was already over.
     pub fn set_timers(&mut self, at: SimTime, config: &ProducerConfig, closing: bool, out: &mut Outbox) -> bool {
-        let mut over = false;
+        let mut backoff_ended = false;
         self.queues.retain(|partition, queue| {
-            over |= queue.set_backoff_timer(*partition, at, config, out);
+            backoff_ended |= queue.set_backoff_timer(*partition, at, config, out);
             queue.set_linger_timer(*partition, at, config, closing, out);
             !queue.batches.is_empty()
         });
-        over
+        backoff_ended
     }
 }
 
 impl Queue {
+    /// Keeps `Timer::RetryBackoff` in step with the first batch. Returns whether its back-off was already over.
     fn set_backoff_timer(
         &mut self,
         partition: TopicPartition,

@@ -189,9 +189,9 @@ impl ProducerBatch {
     /// time. Their attempts start at 0. A batch that came from a split is halved, so that splitting terminates.
     /// `number` is the first new batch's number. Source: ProducerBatch.split; RecordAccumulator.splitAndReenqueue.
     pub fn split(&self, batch_size: i64, mut number: u64) -> Vec<ProducerBatch> {
-        let largest = self.records().iter().map(|record| BATCH_OVERHEAD + record.size_in_bytes()).max();
-        let target = match self.is_split {
-            true => (self.size_in_bytes / 2).max(largest.unwrap_or(0)),
+        let largest_record = self.records().iter().map(|record| BATCH_OVERHEAD + record.size_in_bytes()).max();
+        let target_size = match self.is_split {
+            true => (self.size_in_bytes / 2).max(largest_record.unwrap_or(0)),
             false => batch_size,
         };
         let mut parts: Vec<ProducerBatch> = Vec::new();
@@ -203,7 +203,7 @@ impl ProducerBatch {
                 },
                 None => record.clone(),
             };
-            let capacity = target.max(BATCH_OVERHEAD + record.size_in_bytes());
+            let capacity = target_size.max(BATCH_OVERHEAD + record.size_in_bytes());
             let mut part = ProducerBatch::new(number, self.partition, capacity, self.created);
             part.is_split = true;
             part.drained = self.drained;
@@ -244,36 +244,36 @@ mod tests {
     #[test]
     fn only_an_epoch_that_rose_during_this_retry_counts_as_a_new_leader() {
         let mut batch = batch_of(&["a"]);
-        let sees = |batch: &mut ProducerBatch, retry: bool, epoch: Option<i32>| {
+        let observe_epoch = |batch: &mut ProducerBatch, retry: bool, epoch: Option<i32>| {
             if retry {
                 batch.reenqueued(SimTime::ZERO);
             }
             batch.maybe_update_leader_epoch(epoch.map(LeaderEpoch));
             batch.has_leader_changed_for_the_ongoing_retry()
         };
-        assert!(!sees(&mut batch, false, Some(100)));
-        assert!(sees(&mut batch, true, Some(101)));
-        assert!(sees(&mut batch, false, Some(101)));
+        assert!(!observe_epoch(&mut batch, false, Some(100)));
+        assert!(observe_epoch(&mut batch, true, Some(101)));
+        assert!(observe_epoch(&mut batch, false, Some(101)));
         assert_eq!(batch.attempts_when_leader_last_changed, 1);
-        assert!(!sees(&mut batch, true, Some(101)));
+        assert!(!observe_epoch(&mut batch, true, Some(101)));
         assert_eq!(batch.attempts_when_leader_last_changed, 1);
-        assert!(sees(&mut batch, true, Some(102)));
+        assert!(observe_epoch(&mut batch, true, Some(102)));
         assert_eq!(batch.attempts_when_leader_last_changed, 3);
-        assert!(!sees(&mut batch, true, Some(100)));
-        assert!(!sees(&mut batch, false, None));
+        assert!(!observe_epoch(&mut batch, true, Some(100)));
+        assert!(!observe_epoch(&mut batch, false, None));
     }
 
     /// 61 bytes of header, 22 of each record.
     #[test]
     fn a_split_ends_even_if_the_parts_are_still_too_large() {
-        let values = |parts: &[ProducerBatch]| parts.iter().map(|part| part.records().len()).collect::<Vec<_>>();
+        let record_counts = |parts: &[ProducerBatch]| parts.iter().map(|part| part.records().len()).collect::<Vec<_>>();
         let batch = batch_of(&["a", "b", "c", "d"]);
         let parts = batch.split(105, 10);
-        assert_eq!(values(&parts), [2, 2]);
+        assert_eq!(record_counts(&parts), [2, 2]);
         assert_eq!(parts.iter().map(|part| part.number).collect::<Vec<_>>(), [10, 11]);
         // With a batch size that would not split it, a batch from an earlier split is halved.
-        let whole = batch.split(16_384, 10);
-        assert_eq!(values(&whole), [4]);
-        assert_eq!(values(&whole[0].split(16_384, 20)), [1, 1, 1, 1]);
+        let unsplit = batch.split(16_384, 10);
+        assert_eq!(record_counts(&unsplit), [4]);
+        assert_eq!(record_counts(&unsplit[0].split(16_384, 20)), [1, 1, 1, 1]);
     }
 }

@@ -66,12 +66,12 @@ pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) ->
         None if is_written("transactional.id") => return Err(ConfigException::EmptyTransactionalId),
         _ => {}
     }
-    let least = Millis(config.linger.0.saturating_add(config.request_timeout.0));
-    if config.delivery_timeout < least {
+    let min_delivery_timeout = Millis(config.linger.0.saturating_add(config.request_timeout.0));
+    if config.delivery_timeout < min_delivery_timeout {
         if is_written("delivery.timeout.ms") {
             return Err(ConfigException::DeliveryTimeoutTooShort);
         }
-        config.delivery_timeout = least;
+        config.delivery_timeout = min_delivery_timeout;
     }
     Ok(())
 }
@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn conflicting_settings_disable_idempotence_or_are_refused() {
-        let few = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 };
+        let too_many_in_flight = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 };
         let on = ("enable.idempotence", "true");
         let off = ("enable.idempotence", "false");
         let in_flight = ("max.in.flight.requests.per.connection", "6");
@@ -125,9 +125,9 @@ mod tests {
             (&[("acks", "1"), on], Err(ConfigException::IdempotenceNeedsAcksAll)),
             (&[("retries", "0")], Ok(false)),
             (&[("retries", "0"), on], Err(ConfigException::IdempotenceNeedsRetries)),
-            (&[in_flight], Err(few)),
-            (&[in_flight, ("acks", "1")], Err(few)),
-            (&[in_flight, on], Err(few)),
+            (&[in_flight], Err(too_many_in_flight)),
+            (&[in_flight, ("acks", "1")], Err(too_many_in_flight)),
+            (&[in_flight, on], Err(too_many_in_flight)),
             (&[in_flight, off], Ok(false)),
             (&[on], Ok(true)),
         ];
@@ -146,14 +146,14 @@ mod tests {
     }
 
     #[test]
-    fn a_written_delivery_timeout_must_cover_linger_and_request_a_default_is_raised() {
+    fn a_short_delivery_timeout_is_refused_if_explicit_and_raised_if_default() {
         assert_eq!(settled(&[("request.timeout.ms", "200000")]).unwrap().delivery_timeout, Millis(200_005));
         assert_eq!(settled(&[("delivery.timeout.ms", "30004")]), Err(ConfigException::DeliveryTimeoutTooShort));
         assert_eq!(settled(&[("delivery.timeout.ms", "30005")]).unwrap().delivery_timeout, Millis(30_005));
     }
 
     #[test]
-    fn a_reconnect_backoff_written_alone_does_not_grow() {
+    fn an_explicit_reconnect_backoff_without_a_max_stays_constant() {
         assert_eq!(settled(&[("reconnect.backoff.ms", "20")]).unwrap().reconnect_backoff_max, Millis(20));
         assert_eq!(settled(&[]).unwrap().reconnect_backoff_max, Millis(1_000));
     }

@@ -16,7 +16,7 @@ type ProducerHarness = ClientHarness<Producer>;
 const ID: i64 = 343_434;
 
 /// A producer that knows topic `t` and has asked for its id. Everything is sent at once.
-fn starting(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
+fn producer_awaiting_id(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
     let mut all = vec![("enable.idempotence", "true"), ("linger.ms", "0")];
     all.extend(settings);
     let mut harness = ClientHarness::producer(&all);
@@ -25,8 +25,8 @@ fn starting(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHar
 }
 
 /// A producer that has its id, in this epoch.
-fn ready(epoch: i16, settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
-    let mut harness = starting(settings, partitions);
+fn producer_with_id(epoch: i16, settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
+    let mut harness = producer_awaiting_id(settings, partitions);
     give_id(&mut harness, ID, epoch);
     harness
 }
@@ -123,7 +123,7 @@ fn epoch(harness: &ProducerHarness) -> i16 {
     manager(harness).producer().expect("an id").epoch
 }
 
-fn waits(harness: &ProducerHarness, index: i32) -> Option<BatchWaits> {
+fn wait_reason(harness: &ProducerHarness, index: i32) -> Option<BatchWaits> {
     let ProcessConfig::Producer(config) = &harness.config.process else {
         panic!("a producer's config");
     };
@@ -135,9 +135,9 @@ fn waits(harness: &ProducerHarness, index: i32) -> Option<BatchWaits> {
 
 #[test]
 fn an_id_is_asked_for_at_the_start_and_nothing_is_sent_before() {
-    let mut harness = starting(&[], &[(1, 0)]);
+    let mut harness = producer_awaiting_id(&[], &[(1, 0)]);
     send(&mut harness, 0, "a");
-    assert_eq!(waits(&harness, 0), Some(BatchWaits::NoProducerId));
+    assert_eq!(wait_reason(&harness, 0), Some(BatchWaits::NoProducerId));
     assert_eq!(harness.requests.len(), 1);
     let request = harness.next_request().expect("an InitProducerId");
     let loading = InitProducerIdResponse { error: ErrorCode::CoordinatorLoadInProgress, producer: None };
@@ -152,7 +152,7 @@ fn an_id_is_asked_for_at_the_start_and_nothing_is_sent_before() {
 
 #[test]
 fn a_lost_request_for_an_id_is_sent_again() {
-    let mut harness = starting(&[], &[(1, 0)]);
+    let mut harness = producer_awaiting_id(&[], &[(1, 0)]);
     harness.disconnect(1);
     harness.advance(100);
     give_id(&mut harness, ID, 0);
@@ -163,7 +163,7 @@ fn a_lost_request_for_an_id_is_sent_again() {
 #[test]
 fn nothing_expires_while_an_id_is_asked_for() {
     let settings = [("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
-    let mut harness = starting(&settings, &[(1, 0)]);
+    let mut harness = producer_awaiting_id(&settings, &[(1, 0)]);
     send(&mut harness, 0, "a");
     harness.advance(1_499);
     assert_eq!(harness.requests.len(), 1);
@@ -176,7 +176,7 @@ fn nothing_expires_while_an_id_is_asked_for() {
 
 #[test]
 fn several_batches_may_be_in_flight() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     assert_eq!(sequences(&harness, 0), (2, None));
@@ -192,7 +192,7 @@ fn several_batches_may_be_in_flight() {
 /// real loop does, so 3, which has no sequence yet, follows 2, the last batch that has one.
 #[test]
 fn failed_batches_are_retried_one_at_a_time_in_order() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         send(&mut harness, 0, value);
     }
@@ -214,7 +214,7 @@ fn failed_batches_are_retried_one_at_a_time_in_order() {
 
 #[test]
 fn answers_out_of_order_put_the_batches_back_in_order() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     answer_nth(&mut harness, 1, ErrorCode::OutOfOrderSequenceNumber, -1, -1);
@@ -232,7 +232,7 @@ fn answers_out_of_order_put_the_batches_back_in_order() {
 
 #[test]
 fn a_duplicate_sequence_is_a_success_without_an_offset() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     answer_nth(&mut harness, 1, ErrorCode::None, 1000, 0);
@@ -245,7 +245,7 @@ fn a_duplicate_sequence_is_a_success_without_an_offset() {
 
 #[test]
 fn a_gap_before_the_next_batch_begins_a_new_epoch() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     accept(&mut harness, 500);
     send(&mut harness, 0, "c");
@@ -264,7 +264,7 @@ fn a_gap_before_the_next_batch_begins_a_new_epoch() {
 
 #[test]
 fn an_idle_partition_keeps_its_epoch_until_its_next_batch() {
-    let mut harness = ready(0, &[], &[(1, 0), (2, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0), (2, 0)]);
     send(&mut harness, 1, "x");
     accept(&mut harness, 0);
     harness.send(0, &["a", "b"]);
@@ -280,7 +280,7 @@ fn an_idle_partition_keeps_its_epoch_until_its_next_batch() {
 
 #[test]
 fn after_a_failed_batch_the_rest_get_new_sequences() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     refuse(&mut harness, ErrorCode::MessageTooLarge);
@@ -296,9 +296,9 @@ fn after_a_failed_batch_the_rest_get_new_sequences() {
 }
 
 #[test]
-fn a_batch_that_never_left_leaves_nothing_unresolved() {
+fn an_expired_batch_that_was_never_sent_leaves_no_unresolved_sequence() {
     let settings = [("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
-    let mut harness = ready(0, &settings, &[(0, 3)]);
+    let mut harness = producer_with_id(0, &settings, &[(0, 3)]);
     send(&mut harness, 0, "a");
     harness.advance(1_500);
     let timeout = failed(SendError::Timeout { ever_sent: false }, 1_500);
@@ -307,7 +307,7 @@ fn a_batch_that_never_left_leaves_nothing_unresolved() {
     assert_eq!(epoch(&harness), 0);
 }
 
-/// A batch that failed once waits longer than it has time left.
+/// The retry back-off exceeds the delivery time-out, so a batch that fails once expires in the queue.
 const EXPIRES_IN_THE_QUEUE: [(&str, &str); 4] = [
     ("delivery.timeout.ms", "1500"),
     ("request.timeout.ms", "1500"),
@@ -317,7 +317,7 @@ const EXPIRES_IN_THE_QUEUE: [(&str, &str); 4] = [
 
 /// The first of two batches has expired after a retry, the second is in flight, a third waits.
 fn with_an_unresolved_sequence() -> ProducerHarness {
-    let mut harness = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
+    let mut harness = producer_with_id(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut harness, 0, "a");
     harness.advance(1_000);
     send(&mut harness, 0, "b");
@@ -328,7 +328,7 @@ fn with_an_unresolved_sequence() -> ProducerHarness {
     assert_eq!(numbering(&harness, 0).unresolved, Some(1));
     send(&mut harness, 0, "c");
     assert_eq!(in_flight(&harness), [numbered(0, "b", 0, 1)]);
-    assert_eq!(waits(&harness, 0), Some(BatchWaits::UnresolvedSequence));
+    assert_eq!(wait_reason(&harness, 0), Some(BatchWaits::UnresolvedSequence));
     harness
 }
 
@@ -354,7 +354,7 @@ fn a_gap_after_an_expired_batch_bumps_the_epoch() {
 
 #[test]
 fn an_unresolved_sequence_with_nothing_in_flight_bumps_the_epoch() {
-    let mut harness = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
+    let mut harness = producer_with_id(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut harness, 0, "a");
     refuse(&mut harness, ErrorCode::RequestTimedOut);
     harness.advance(1_500);
@@ -365,7 +365,7 @@ fn an_unresolved_sequence_with_nothing_in_flight_bumps_the_epoch() {
 
 #[test]
 fn a_producer_the_broker_does_not_know_begins_a_new_epoch() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     accept(&mut harness, 1000);
     harness.send(0, &["b", "c"]);
@@ -379,7 +379,7 @@ fn a_producer_the_broker_does_not_know_begins_a_new_epoch() {
 
 #[test]
 fn an_unknown_producer_without_a_log_start_is_tried_again_as_it_is() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     refuse(&mut harness, ErrorCode::UnknownProducerId);
     harness.advance(120);
@@ -388,13 +388,13 @@ fn an_unknown_producer_without_a_log_start_is_tried_again_as_it_is() {
 
 #[test]
 fn when_epochs_are_used_up_a_new_id_is_asked_for() {
-    let mut harness = ready(i16::MAX, &[], &[(1, 0), (1, 0)]);
+    let mut harness = producer_with_id(i16::MAX, &[], &[(1, 0), (1, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 1, "x");
     refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     let no_id = Why::EpochBumped { producer: None, partitions: vec![partition(0)] };
     assert!(harness.explained.contains(&no_id));
-    // The other partition's batch is answered as ever, and keeps its number.
+    // The other partition's batch is retried as usual, and keeps its epoch and sequence.
     refuse(&mut harness, ErrorCode::NotLeaderOrFollower);
     give_id(&mut harness, ID + 1, 0);
     harness.advance(120);
@@ -409,8 +409,8 @@ fn when_epochs_are_used_up_a_new_id_is_asked_for() {
 }
 
 #[test]
-fn a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
-    let mut harness = ready(1, &[], &[(1, 0), (2, 0)]);
+fn another_partition_keeps_the_old_epoch_while_it_has_batches_in_flight() {
+    let mut harness = producer_with_id(1, &[], &[(1, 0), (2, 0)]);
     for value in ["a", "b", "c"] {
         send(&mut harness, 0, value);
     }
@@ -426,7 +426,7 @@ fn a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
     assert_eq!(sequences(&harness, 0), (2, None));
     assert_eq!(sequences(&harness, 1), (2, Some(0)));
     send(&mut harness, 1, "z");
-    assert_eq!(waits(&harness, 1), Some(BatchWaits::EarlierEpochInFlight));
+    assert_eq!(wait_reason(&harness, 1), Some(BatchWaits::EarlierEpochInFlight));
     refuse(&mut harness, ErrorCode::OutOfOrderSequenceNumber);
     refuse(&mut harness, ErrorCode::NotLeaderOrFollower);
     harness.advance(120);
@@ -439,7 +439,7 @@ fn a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
 #[test]
 fn a_batch_that_expires_while_its_retry_is_on_the_wire_begins_a_new_epoch() {
     let settings = [("request.timeout.ms", "10000"), ("delivery.timeout.ms", "15000")];
-    let mut harness = ready(0, &settings, &[(1, 0)]);
+    let mut harness = producer_with_id(0, &settings, &[(1, 0)]);
     send(&mut harness, 0, "a");
     harness.advance(10_000);
     harness.requests.clear();
@@ -454,9 +454,9 @@ fn a_batch_that_expires_while_its_retry_is_on_the_wire_begins_a_new_epoch() {
     assert_eq!(in_flight(&harness).last(), Some(&numbered(0, "b", 1, 0)));
 }
 
-/// Three batches; those named are answered REQUEST_TIMED_OUT and expire in the queue, the others succeed after that.
+/// Sends three batches. Those marked `true` get REQUEST_TIMED_OUT and will expire in the queue; the others stay in flight.
 fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
-    let mut harness = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
+    let mut harness = producer_with_id(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     for (value, expires) in ["a", "b", "c"].into_iter().zip(expiring) {
         if !expires {
             harness.advance(200);
@@ -476,7 +476,7 @@ fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
 }
 
 #[test]
-fn the_last_one_in_flight_succeeds_and_the_epoch_stays() {
+fn the_epoch_stays_if_a_batch_after_expired_ones_succeeds() {
     let mut harness = three_of_which_expire([true, true, false]);
     harness.advance(1_400);
     assert_eq!(outcomes(&mut harness).len(), 2);
@@ -488,7 +488,7 @@ fn the_last_one_in_flight_succeeds_and_the_epoch_stays() {
 }
 
 #[test]
-fn the_last_one_in_flight_fails_and_a_new_epoch_begins() {
+fn the_epoch_is_bumped_if_the_last_batch_expires() {
     let mut harness = three_of_which_expire([true, false, true]);
     harness.advance(1_350);
     accept(&mut harness, 1);
@@ -501,7 +501,7 @@ fn the_last_one_in_flight_fails_and_a_new_epoch_begins() {
 /// As Kafka's SenderTest.testIdempotentSplitBatchAndSend.
 #[test]
 fn the_parts_of_a_batch_keep_its_sequences() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     let ProcessConfig::Producer(config) = &mut harness.config.process else {
         panic!("a producer's config");
@@ -519,7 +519,7 @@ fn the_parts_of_a_batch_keep_its_sequences() {
 /// A batch that must wait stops the drain for its broker, which delays that broker's other partitions.
 #[test]
 fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
-    let mut harness = ready(0, &[], &[(1, 0), (1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0), (1, 0)]);
     for value in ["a", "b"] {
         send(&mut harness, 0, value);
     }
@@ -528,7 +528,7 @@ fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
     harness.advance(120);
     assert_eq!(in_flight(&harness), [numbered(0, "a", 0, 0)]);
     send(&mut harness, 1, "x");
-    assert_eq!(waits(&harness, 0), Some(BatchWaits::EarlierSequenceInFlight { first: 0 }));
+    assert_eq!(wait_reason(&harness, 0), Some(BatchWaits::EarlierSequenceInFlight { first: 0 }));
     assert_eq!(in_flight(&harness), [numbered(0, "a", 0, 0)]);
     accept(&mut harness, 0);
     assert_eq!(in_flight(&harness), [numbered(0, "b", 0, 1), numbered(1, "x", 0, 0)]);
@@ -537,7 +537,7 @@ fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
 /// A batch with an old epoch fails permanently; the rest continue under a new epoch.
 #[test]
 fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
-    let mut harness = ready(0, &[], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0)]);
     send(&mut harness, 0, "a");
     refuse(&mut harness, ErrorCode::InvalidProducerEpoch);
     let refused = failed(SendError::Broker(ErrorCode::InvalidProducerEpoch), 0);
@@ -549,7 +549,7 @@ fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
 /// With its retries used up a batch may have been stored, so its number is not given again.
 #[test]
 fn a_batch_that_ran_out_of_retries_changes_no_epoch() {
-    let mut harness = ready(0, &[("retries", "1")], &[(1, 0)]);
+    let mut harness = producer_with_id(0, &[("retries", "1")], &[(1, 0)]);
     send(&mut harness, 0, "a");
     refuse(&mut harness, ErrorCode::NotEnoughReplicas);
     harness.advance(120);
@@ -561,7 +561,7 @@ fn a_batch_that_ran_out_of_retries_changes_no_epoch() {
 
 #[test]
 fn after_a_fatal_error_everything_fails() {
-    let mut harness = ready(0, &[], &[(1, 0), (0, 0)]);
+    let mut harness = producer_with_id(0, &[], &[(1, 0), (0, 0)]);
     send(&mut harness, 0, "a");
     send(&mut harness, 0, "b");
     send(&mut harness, 1, "x");

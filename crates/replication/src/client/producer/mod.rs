@@ -255,12 +255,12 @@ impl Producer {
         }
         let snapshot = self.client.metadata.snapshot();
         let topic = snapshot.topics.get(&call.topic).copied();
-        let known = topic.map_or(0, |topic| snapshot.partition_count(topic));
-        let wanted = call.record.partition.map_or(1, |partition| partition.saturating_add(1));
+        let partition_count = topic.map_or(0, |topic| snapshot.partition_count(topic));
+        let required_count = call.record.partition.map_or(1, |partition| partition.saturating_add(1));
         match topic {
-            Some(topic) if known >= wanted => {
+            Some(topic) if partition_count >= required_count => {
                 self.end_metadata_wait(out);
-                self.append_first(topic, known, at, config, out);
+                self.append_first(topic, partition_count, at, config, out);
                 true
             }
             _ => {
@@ -388,7 +388,7 @@ impl Producer {
 
     /// Batches sent and not answered: the leader asked, since when, and the batches of the request.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &Vec<ProducerBatch>)> {
-        self.client.in_flight().filter_map(|(broker, since, asked)| match asked {
+        self.client.in_flight().filter_map(|(broker, since, sent)| match sent {
             SentRequest::Produce(batches) => Some((broker, since, batches)),
             SentRequest::InitProducerId | SentRequest::Txn => None,
         })
@@ -410,15 +410,15 @@ impl Producer {
 
     /// Where a record is; `None` when its outcome is known, or it was never sent here.
     pub fn record_state(&self, id: RecordId) -> Option<RecordState> {
-        let has = |batch: &&ProducerBatch| batch.records().iter().any(|record| record.id == id);
-        if let Some(place) = self.calls.iter().position(|call| call.record.id == id) {
+        let has_record = |batch: &&ProducerBatch| batch.records().iter().any(|record| record.id == id);
+        if let Some(index) = self.calls.iter().position(|call| call.record.id == id) {
             return Some(match self.metadata_wait {
-                Some(wait) if place == 0 => RecordState::WaitsForMetadata { since: wait.since },
+                Some(wait) if index == 0 => RecordState::WaitsForMetadata { since: wait.since },
                 _ => RecordState::NotCalledYet,
             });
         }
         let queued = self.accumulator.queues().values().flat_map(|queue| &queue.batches);
-        if let Some(batch) = queued.into_iter().find(has) {
+        if let Some(batch) = queued.into_iter().find(has_record) {
             return Some(RecordState::Queued {
                 partition: batch.partition,
                 created: batch.created,
@@ -426,7 +426,7 @@ impl Producer {
             });
         }
         self.in_flight().find_map(|(to, since, batches)| {
-            let batch = batches.iter().find(has)?;
+            let batch = batches.iter().find(has_record)?;
             Some(RecordState::InFlight {
                 partition: batch.partition,
                 to,

@@ -15,11 +15,13 @@ impl Producer {
         for (id, name) in &self.client.metadata.snapshot().names {
             self.topic_names.insert(*id, name.clone());
         }
-        for (&old, name) in &self.topic_names {
-            let Some(&new) = self.client.metadata.snapshot().topics.get(name).filter(|new| **new != old) else {
+        for (&old_id, name) in &self.topic_names {
+            let Some(&new_id) = self.client.metadata.snapshot().topics.get(name).filter(|new_id| **new_id != old_id)
+            else {
                 continue;
             };
-            let moved = |id: TopicPartition| if id.topic == old { TopicPartition::new(new, id.partition) } else { id };
+            let moved =
+                |id: TopicPartition| if id.topic == old_id { TopicPartition::new(new_id, id.partition) } else { id };
             self.accumulator.move_partitions(&moved);
             if let Some(transactions) = &mut self.transactions {
                 transactions.move_partitions(&moved);
@@ -30,7 +32,8 @@ impl Producer {
         }
     }
 
-    /// An answer carries the topic id of its request, which a batch in flight may have lost since.
+    /// Compares by topic name, because a response has the topic id of its request, and the batch may have moved to a
+    /// new id since.
     pub(super) fn have_same_name(&self, a: TopicPartition, b: TopicPartition) -> bool {
         a.partition == b.partition && self.topic_names.get(&a.topic) == self.topic_names.get(&b.topic)
     }

@@ -109,15 +109,16 @@ impl Producer {
                 None => self.ensure_producer_id(at, &settings, out),
             };
             let sent = may_send && self.send_producer_data(at, config, &settings, out);
-            let over = self.accumulator.set_timers(at, config, self.is_flushing(), out);
-            let concludes = self.transactions.as_ref().is_some_and(TransactionManager::has_pending_work);
-            if !sent && !over && !concludes {
+            let backoff_ended = self.accumulator.set_timers(at, config, self.is_flushing(), out);
+            let has_pending_work = self.transactions.as_ref().is_some_and(TransactionManager::has_pending_work);
+            if !sent && !backoff_ended && !has_pending_work {
                 break;
             }
         }
         self.set_delivery_timer(at, config, out);
     }
 
+    /// One pass over the ready batches. Returns whether a request was sent.
     /// Source: Sender.sendProducerData.
     fn send_producer_data(
         &mut self,
@@ -211,9 +212,9 @@ impl Producer {
         // With acks=0 a batch is complete once it is sent.
         self.client.send_unanswered(node, request, out);
         for batch in batches {
-            let nobody_asks = RequestInfo { correlation: CorrelationId(0), disconnected_from: None };
+            let unused_request_info = RequestInfo { correlation: CorrelationId(0), disconnected_from: None };
             let done = Answer::without_offsets(ErrorCode::None);
-            self.complete_batch(batch, done, nobody_asks, at, config, out);
+            self.complete_batch(batch, done, unused_request_info, at, config, out);
         }
     }
 
@@ -233,7 +234,7 @@ impl Producer {
         for batch in batches {
             let partition = batch.partition;
             let answer = answers.iter().find(|answer| self.have_same_name(answer.partition, partition));
-            // An answer that leaves a partition out says nothing about it.
+            // A partition that is missing from the response counts as a server error.
             let answer = match answer {
                 None => Answer::without_offsets(ErrorCode::UnknownServerError),
                 Some(answer) => Answer {
@@ -246,8 +247,8 @@ impl Producer {
             self.complete_batch(batch, answer, request_info, at, config, out);
         }
         for answer in answers {
-            let refused = matches!(answer.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
-            if let (true, Some(hint)) = (refused, answer.current_leader) {
+            let is_wrong_leader = matches!(answer.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+            if let (true, Some(hint)) = (is_wrong_leader, answer.current_leader) {
                 self.client.metadata.apply_leader_hint(answer.partition, hint);
             }
         }
@@ -265,9 +266,9 @@ impl Producer {
             true => ErrorCode::RequestTimedOut,
             false => ErrorCode::NetworkException,
         };
-        for (correlation, asked) in lost.requests {
+        for (correlation, sent) in lost.requests {
             let request_info = RequestInfo { correlation, disconnected_from: Some(lost.broker) };
-            match asked {
+            match sent {
                 SentRequest::InitProducerId => self.producer_id_failed(config, out),
                 SentRequest::Txn => self.handle_txn_answer(None, config, out),
                 SentRequest::Produce(batches) => {

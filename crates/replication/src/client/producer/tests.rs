@@ -13,8 +13,8 @@ use crate::message::{Body, Envelope, Request, Response};
 
 type ProducerHarness = ClientHarness<Producer>;
 
-/// A producer that knows topic `t`.
-fn ready(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
+/// A producer whose cluster has topic `t`. `partitions` has each one's leader (0 for none) and leader epoch.
+fn producer_with_topic(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
     let mut harness = ClientHarness::producer(settings);
     harness.cluster = Some(cluster(partitions));
     harness
@@ -28,9 +28,9 @@ fn config(harness: &ProducerHarness) -> &ProducerConfig {
 }
 
 /// A Produce request: the broker, and per partition the values and how often the batch was sent before.
-type Produced = (i32, Vec<(i32, String, u32)>);
+type ProduceSummary = (i32, Vec<(i32, String, u32)>);
 
-fn produced(request: &Envelope) -> Produced {
+fn produced(request: &Envelope) -> ProduceSummary {
     let Body::Request(Request::Produce(produce)) = &request.body else {
         panic!("{request:?}");
     };
@@ -42,7 +42,7 @@ fn produced(request: &Envelope) -> Produced {
     (request.connection.to.broker().unwrap().0, batches.collect())
 }
 
-fn waiting(harness: &ProducerHarness) -> Vec<Produced> {
+fn in_flight(harness: &ProducerHarness) -> Vec<ProduceSummary> {
     harness.requests.iter().map(produced).collect()
 }
 
@@ -87,12 +87,12 @@ fn failed(error: SendError, at_ms: u64) -> SendOutcome {
 
 #[test]
 fn records_of_one_call_travel_in_one_batch_after_linger_and_are_acknowledged_together() {
-    let mut harness = ready(&[], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[], &[(1, 0)]);
     harness.send(0, &["a", "b", "c"]);
     harness.advance(4);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     harness.advance(1);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a b c", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a b c", 0)])]);
     answer(&mut harness, ErrorCode::None, 7, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(7)]);
     assert!(!harness.client.has_undone_batches());
@@ -104,7 +104,7 @@ fn records_of_one_call_travel_in_one_batch_after_linger_and_are_acknowledged_tog
 #[test]
 fn send_gives_up_after_max_block() {
     for (partitions, wanted) in [(&[][..], 0), (&[(1, 0)][..], 2)] {
-        let mut harness = ready(&[], partitions);
+        let mut harness = producer_with_topic(&[], partitions);
         harness.send(wanted, &["a"]);
         harness.advance(59_999);
         assert_eq!(outcomes(&mut harness), []);
@@ -117,7 +117,7 @@ fn send_gives_up_after_max_block() {
 
 #[test]
 fn a_topic_that_appears_ends_the_wait() {
-    let mut harness = ready(&[], &[]);
+    let mut harness = producer_with_topic(&[], &[]);
     harness.send(0, &["a"]);
     harness.advance(1_000);
     let id = RecordId { producer: ClientId(0), n: 0 };
@@ -126,47 +126,47 @@ fn a_topic_that_appears_ends_the_wait() {
     harness.advance(120);
     assert!(!harness.timers.contains_key(&Timer::MaxBlock));
     harness.advance(5);
-    assert_eq!(waiting(&harness), [(2, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 0)])]);
 }
 
 /// As Kafka's RecordAccumulatorTest.testLinger.
 #[test]
 fn a_batch_lingers() {
-    let mut harness = ready(&[("linger.ms", "10")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "10")], &[(1, 0)]);
     harness.send(0, &["a"]);
     harness.advance(9);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     assert_eq!(
         harness.client.why_batch_waits(partition(0), harness.at, config(&harness)),
         Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::Lingers { until: SimTime(10_000) } })
     );
     harness.advance(1);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
 }
 
 /// One batch of 61 + 2 × (21 + 1) bytes is full with two records.
 #[test]
 fn a_full_batch_does_not_linger() {
-    let mut harness = ready(&[("linger.ms", "10"), ("batch.size", "106")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "10"), ("batch.size", "106")], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     harness.send(0, &["c"]);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a b", 0)])]);
     harness.advance(10);
-    assert_eq!(waiting(&harness).last(), Some(&(1, vec![batch(0, "c", 0)])));
+    assert_eq!(in_flight(&harness).last(), Some(&(1, vec![batch(0, "c", 0)])));
 }
 
 #[test]
 fn a_batch_size_of_zero_sends_every_record_alone() {
-    let mut harness = ready(&[("batch.size", "0"), ("linger.ms", "10")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("batch.size", "0"), ("linger.ms", "10")], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
 }
 
 /// As Kafka's RecordAccumulatorTest.testNextReadyCheckDelay.
 #[test]
 fn each_partition_lingers_by_itself() {
-    let mut harness = ready(&[("linger.ms", "10")], &[(1, 0), (2, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "10")], &[(1, 0), (2, 0)]);
     harness.send(0, &["a"]);
     harness.advance(5);
     harness.send(1, &["b"]);
@@ -176,31 +176,32 @@ fn each_partition_lingers_by_itself() {
 
 #[test]
 fn a_ready_partition_drains_the_others_of_its_broker() {
-    let mut harness = ready(&[("linger.ms", "10")], &[(1, 0), (1, 0), (2, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "10")], &[(1, 0), (1, 0), (2, 0)]);
     harness.send(0, &["a"]);
     harness.advance(5);
     harness.send(1, &["b"]);
     harness.send(2, &["c"]);
     harness.advance(5);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0), batch(1, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0), batch(1, "b", 0)])]);
     assert!(!harness.timers.contains_key(&Timer::Linger(partition(1))));
 }
 
 /// A request ends at `max.request.size`; the next begins where it ended. 83 bytes a batch.
 #[test]
 fn a_request_stops_at_its_size_and_the_next_begins_there() {
-    let mut harness = ready(&[("linger.ms", "10"), ("max.request.size", "170")], &[(1, 0), (1, 0), (1, 0)]);
+    let mut harness =
+        producer_with_topic(&[("linger.ms", "10"), ("max.request.size", "170")], &[(1, 0), (1, 0), (1, 0)]);
     for index in 0..3 {
         harness.send(index, &["a"]);
     }
     harness.advance(10);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0), batch(1, "a", 0)]), (1, vec![batch(2, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0), batch(1, "a", 0)]), (1, vec![batch(2, "a", 0)])]);
 }
 
 /// The leader moves while the first batch is in flight, and the second waits for it all the same.
 #[test]
 fn with_one_in_flight_a_partition_is_muted_until_its_batch_completes() {
-    let mut harness = ready(&[("max.in.flight.requests.per.connection", "1")], &[(1, 0), (3, 0)]);
+    let mut harness = producer_with_topic(&[("max.in.flight.requests.per.connection", "1")], &[(1, 0), (3, 0)]);
     harness.send(0, &["a"]);
     harness.advance(5);
     harness.send(0, &["b"]);
@@ -208,26 +209,26 @@ fn with_one_in_flight_a_partition_is_muted_until_its_batch_completes() {
     harness.input(Input::Timer(Timer::MetadataMaxAge));
     harness.advance(1_000);
     assert_eq!(harness.client.client().metadata.snapshot().leader(partition(0)), Some(BrokerId(2)));
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
     assert_eq!(
         harness.client.why_batch_waits(partition(0), harness.at, config(&harness)),
         Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::Muted })
     );
     answer(&mut harness, ErrorCode::None, 0, None);
-    assert_eq!(waiting(&harness), [(2, vec![batch(0, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(2, vec![batch(0, "b", 0)])]);
 }
 
 /// Base 100, max 1000; the harness picks the longest wait.
 #[test]
 fn retries_wait_longer_each_time() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     for (attempts, wait) in [(1, 120), (2, 240), (3, 480), (4, 960), (5, 1_000), (6, 1_000)] {
         answer(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
         harness.advance(wait - 1);
-        assert_eq!(waiting(&harness), [], "attempt {attempts}");
+        assert_eq!(in_flight(&harness), [], "attempt {attempts}");
         harness.advance(1);
-        assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", attempts)])]);
+        assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", attempts)])]);
     }
     assert_eq!(outcomes(&mut harness), []);
 }
@@ -235,23 +236,23 @@ fn retries_wait_longer_each_time() {
 /// As Kafka's RecordAccumulatorTest.testRetryBackoff.
 #[test]
 fn a_partition_that_backs_off_does_not_hold_others_back() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0), (1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0), (1, 0)]);
     harness.send(0, &["a"]);
     answer(&mut harness, ErrorCode::NotEnoughReplicas, -1, None);
     harness.send(1, &["b"]);
-    assert_eq!(waiting(&harness), [(1, vec![batch(1, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(1, "b", 0)])]);
     harness.advance(120);
-    assert_eq!(waiting(&harness).last(), Some(&(1, vec![batch(0, "a", 1)])));
+    assert_eq!(in_flight(&harness).last(), Some(&(1, vec![batch(0, "a", 1)])));
 }
 
 /// Retries=1 sends a batch at most twice.
 #[test]
 fn a_lost_request_is_sent_again_as_often_as_retries_says() {
-    let mut harness = ready(&[("linger.ms", "0"), ("retries", "1")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0"), ("retries", "1")], &[(1, 0)]);
     harness.send(0, &["a"]);
     harness.disconnect(1);
     harness.advance(1_000);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 1)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 1)])]);
     answer(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(0)]);
 
@@ -261,13 +262,13 @@ fn a_lost_request_is_sent_again_as_often_as_retries_says() {
     harness.disconnect(1);
     let error = SendError::Broker(ErrorCode::NetworkException);
     assert_eq!(outcomes(&mut harness), [failed(error, 2_000)]);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
 }
 
 /// As Kafka's SenderTest.testCanRetryWithoutIdempotence.
 #[test]
 fn an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     let Body::Request(Request::Produce(produce)) = &harness.requests[0].body else {
         panic!();
@@ -280,36 +281,37 @@ fn an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent() {
 const SHORT_DELIVERY: &[(&str, &str)] =
     &[("linger.ms", "0"), ("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
 
-/// Whatever answer waits at exactly 1500 ms, the record has timed out, and nothing more is sent.
+/// A response that arrives at exactly 1500 ms is too late: the record has timed out, and is not retried.
 #[test]
 fn expiry_comes_before_an_answer_of_the_same_moment() {
     for error in [ErrorCode::None, ErrorCode::NotLeaderOrFollower] {
-        let mut harness = ready(SHORT_DELIVERY, &[(1, 0)]);
+        let mut harness = producer_with_topic(SHORT_DELIVERY, &[(1, 0)]);
         harness.send(0, &["a"]);
         // The answer is handled before the timers of that moment.
         harness.at = SimTime(1_500_000);
         answer(&mut harness, error, 0, None);
         assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
         harness.advance(10_000);
-        assert_eq!(waiting(&harness), []);
+        assert_eq!(in_flight(&harness), []);
     }
 }
 
 /// As Kafka's SenderTest.testExpiredBatchDoesNotSplitOnMessageTooLargeError.
 #[test]
 fn an_expired_batch_is_not_split() {
-    let mut harness = ready(SHORT_DELIVERY, &[(1, 0)]);
+    let mut harness = producer_with_topic(SHORT_DELIVERY, &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     harness.at = SimTime(1_500_000);
     answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
 }
 
-/// Also the time-out of a batch that never left the queue.
+/// `delivery.timeout.ms` also applies to a batch that was never sent.
 #[test]
 fn a_queued_batch_expires_too() {
-    let mut harness = ready(&[("delivery.timeout.ms", "3200"), ("request.timeout.ms", "3000")], &[(0, 3)]);
+    let mut harness =
+        producer_with_topic(&[("delivery.timeout.ms", "3200"), ("request.timeout.ms", "3000")], &[(0, 3)]);
     harness.send(0, &["a"]);
     harness.advance(3_199);
     assert_eq!(
@@ -321,10 +323,10 @@ fn a_queued_batch_expires_too() {
     assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: false }, 3_200)]);
 }
 
-/// Batch 2 goes out only after the pass in which batch 1's request came to its end.
+/// The second batch is sent only after the response to the first has arrived.
 #[test]
 fn an_expired_batch_mutes_its_partition_until_its_answer_comes() {
-    let mut harness = ready(&[], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[], &[(1, 0)]);
     for (name, value) in SHORT_DELIVERY.iter().chain(&[("max.in.flight.requests.per.connection", "1")]) {
         let ProcessConfig::Producer(config) = &mut harness.config.process else { panic!() };
         config.set(name, value).unwrap();
@@ -336,21 +338,21 @@ fn an_expired_batch_mutes_its_partition_until_its_answer_comes() {
     harness.send(0, &["b"]);
     harness.advance(750);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
     answer(&mut harness, ErrorCode::None, 0, None);
     assert_eq!(outcomes(&mut harness), []);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "b", 0)])]);
 }
 
 /// Without idempotence, an oversized batch becomes two, with its creation time and no attempts.
 #[test]
 fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     let ProcessConfig::Producer(config) = &mut harness.config.process else { panic!() };
     config.batch_size = 83;
     answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
     answer(&mut harness, ErrorCode::None, 0, None);
     answer(&mut harness, ErrorCode::None, 1, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(0), acknowledged(1)]);
@@ -358,7 +360,7 @@ fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
 
 #[test]
 fn a_single_record_too_large_for_the_broker_fails() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(outcomes(&mut harness), [failed(SendError::Broker(ErrorCode::MessageTooLarge), 0)]);
@@ -366,7 +368,7 @@ fn a_single_record_too_large_for_the_broker_fails() {
 
 #[test]
 fn a_record_larger_than_a_request_fails_before_it_is_sent() {
-    let mut harness = ready(&[("max.request.size", "90")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("max.request.size", "90")], &[(1, 0)]);
     harness.send(0, &["123456789"]);
     let Some(Completion::Sent { partition: None, outcome, .. }) = harness.completed.pop() else {
         panic!();
@@ -378,20 +380,20 @@ fn a_record_larger_than_a_request_fails_before_it_is_sent() {
 /// second refusal names no newer leader, so the batch backs off.
 #[test]
 fn a_new_leader_skips_the_back_off() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 100)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     harness.cluster = Some(cluster(&[(2, 101)]));
     let asked = harness.metadata_requests;
     harness.advance(1);
     answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
-    assert_eq!(waiting(&harness), [(2, vec![batch(0, "a", 1)])]);
+    assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 1)])]);
     answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, Some((2, 101)));
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     harness.advance(239);
     assert_eq!(harness.metadata_requests, asked + 1);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     harness.advance(1);
-    assert_eq!(waiting(&harness), [(2, vec![batch(0, "a", 2)])]);
+    assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 2)])]);
     answer(&mut harness, ErrorCode::None, 999, None);
     assert_eq!(outcomes(&mut harness), [acknowledged(999)]);
 }
@@ -399,7 +401,7 @@ fn a_new_leader_skips_the_back_off() {
 /// Without a leader hint, the epoch that rose ends the back-off when the answer comes.
 #[test]
 fn metadata_with_a_new_epoch_ends_the_back_off() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 100)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
     harness.advance(120);
@@ -407,16 +409,16 @@ fn metadata_with_a_new_epoch_ends_the_back_off() {
     answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
     // The back-off would last until 360 ms, metadata may be asked for at 240 ms.
     harness.advance(119);
-    assert_eq!(waiting(&harness), []);
+    assert_eq!(in_flight(&harness), []);
     harness.advance(1);
-    assert_eq!(waiting(&harness), [(2, vec![batch(0, "a", 2)])]);
+    assert_eq!(in_flight(&harness), [(2, vec![batch(0, "a", 2)])]);
     assert!(!harness.timers.contains_key(&Timer::RetryBackoff(partition(0))));
 }
 
 /// Without a higher leader epoch the back-off applies, and a metadata update is requested.
 #[test]
 fn a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 100)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
     harness.send(0, &["a"]);
     harness.cluster = None;
     answer(&mut harness, ErrorCode::NotLeaderOrFollower, -1, None);
@@ -436,7 +438,7 @@ fn a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
 /// without idempotence they come back in reverse order.
 #[test]
 fn a_timeout_closes_the_connection_and_reverses_the_queue() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         harness.send(0, &[value]);
         harness.advance(1);
@@ -466,16 +468,16 @@ fn a_timeout_closes_the_connection_and_reverses_the_queue() {
 /// With acks=0 there is no response: a batch is complete once it is sent, with an unknown offset.
 #[test]
 fn acks_0_completes_when_the_request_is_sent() {
-    let mut harness = ready(&[("acks", "0"), ("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("acks", "0"), ("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
     assert_eq!(outcomes(&mut harness), [SendOutcome::Acknowledged { base_offset: None }]);
     assert!(!harness.timers.keys().any(|timer| matches!(timer, Timer::RequestTimeout(_))));
 }
 
 #[test]
 fn acks_0_does_not_send_into_a_connection_that_cannot_be_opened() {
-    let mut harness = ready(&[("acks", "0"), ("linger.ms", "0")], &[(2, 0)]);
+    let mut harness = producer_with_topic(&[("acks", "0"), ("linger.ms", "0")], &[(2, 0)]);
     harness.reachable = vec![1];
     harness.send(0, &["a"]);
     harness.advance(60_000);
@@ -487,7 +489,8 @@ fn acks_0_does_not_send_into_a_connection_that_cannot_be_opened() {
 
 #[test]
 fn no_more_requests_are_in_flight_than_allowed() {
-    let mut harness = ready(&[("linger.ms", "0"), ("max.in.flight.requests.per.connection", "2")], &[(1, 0)]);
+    let mut harness =
+        producer_with_topic(&[("linger.ms", "0"), ("max.in.flight.requests.per.connection", "2")], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         harness.send(0, &[value]);
     }
@@ -506,7 +509,7 @@ fn no_more_requests_are_in_flight_than_allowed() {
 /// While there is no leader, metadata is asked for at growing intervals.
 #[test]
 fn metadata_requests_for_a_leaderless_partition_back_off() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(0, 3)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(0, 3)]);
     harness.send(0, &["a"]);
     let mut asked_at = Vec::new();
     for ms in 0..5_000 {
@@ -519,15 +522,15 @@ fn metadata_requests_for_a_leaderless_partition_back_off() {
     assert_eq!(asked_at, [120, 240, 480, 960, 1_920, 2_920, 3_920, 4_920]);
     harness.cluster = Some(cluster(&[(3, 4)]));
     harness.advance(1_000);
-    assert_eq!(waiting(&harness), [(3, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(3, vec![batch(0, "a", 0)])]);
 }
 
 #[test]
-fn closing_sends_what_lingers_and_ends_when_it_is_answered() {
-    let mut harness = ready(&[("linger.ms", "1000")], &[(1, 0)]);
+fn close_flushes_lingering_batches_and_exits_after_the_response() {
+    let mut harness = producer_with_topic(&[("linger.ms", "1000")], &[(1, 0)]);
     harness.send(0, &["a"]);
     harness.input(Input::Stop);
-    assert_eq!(waiting(&harness), [(1, vec![batch(0, "a", 0)])]);
+    assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
     assert!(!harness.exited);
     answer(&mut harness, ErrorCode::None, 0, None);
     assert!(harness.exited);
@@ -562,7 +565,7 @@ fn each_produce_error_is_retried_or_fails_as_in_kafka() {
         (ErrorCode::InconsistentTopicId, retried, refresh),
     ];
     for (error, retries, refreshes) in table {
-        let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+        let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
         harness.send(0, &["a"]);
         harness.cluster = None;
         answer(&mut harness, error, -1, None);
@@ -579,7 +582,7 @@ fn each_produce_error_is_retried_or_fails_as_in_kafka() {
 /// 4.3 brokers do not send it; it counts as success all the same.
 #[test]
 fn a_duplicate_sequence_is_a_success_without_an_offset() {
-    let mut harness = ready(&[("linger.ms", "0")], &[(1, 0)]);
+    let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a"]);
     answer(&mut harness, ErrorCode::DuplicateSequenceNumber, -1, None);
     assert_eq!(outcomes(&mut harness), [SendOutcome::Acknowledged { base_offset: None }]);

@@ -169,9 +169,9 @@ impl TransactionManager {
             return Some(BatchWaits::NoProducerId);
         };
         let first = self.first_in_flight(partition);
-        let Some(numbered) = batch.producer_state() else {
-            let on = self.partitions.get(&partition).and_then(|entry| entry.producer);
-            return if first.is_some() && on != Some(producer) {
+        let Some(state) = batch.producer_state() else {
+            let partition_producer = self.partitions.get(&partition).and_then(|entry| entry.producer);
+            return if first.is_some() && partition_producer != Some(producer) {
                 Some(BatchWaits::EarlierEpochInFlight)
             } else if self.unresolved.contains_key(&partition) {
                 Some(BatchWaits::UnresolvedSequence)
@@ -181,7 +181,7 @@ impl TransactionManager {
         };
         first
             .map(|first| first.base_sequence)
-            .filter(|first| *first != numbered.base_sequence)
+            .filter(|first| *first != state.base_sequence)
             .map(|first| BatchWaits::EarlierSequenceInFlight { first })
     }
 
@@ -202,16 +202,16 @@ impl TransactionManager {
 
     /// Source: TransactionManager.addInFlightBatch.
     pub(super) fn add_in_flight(&mut self, batch: &ProducerBatch) {
-        let Some(numbered) = batch.producer_state() else { return };
+        let Some(state) = batch.producer_state() else { return };
         let in_flight = InFlight {
-            producer: numbered.producer,
-            base_sequence: numbered.base_sequence,
+            producer: state.producer,
+            base_sequence: state.base_sequence,
             number: batch.number,
             records: batch.records().len() as i32,
         };
         let list = &mut self.entry(batch.partition).in_flight;
-        let place = list.partition_point(|other| *other < in_flight);
-        list.insert(place, in_flight);
+        let index = list.partition_point(|other| *other < in_flight);
+        list.insert(index, in_flight);
     }
 
     /// Source: TransactionManager.removeInFlightBatch.
@@ -222,7 +222,7 @@ impl TransactionManager {
     }
 
     /// `sequence` directly follows what was acknowledged last. Source: TransactionManager.isNextSequence.
-    fn is_next(&self, partition: TopicPartition, sequence: i32) -> bool {
+    fn is_next_sequence(&self, partition: TopicPartition, sequence: i32) -> bool {
         let last = self.partitions.get(&partition).and_then(|entry| entry.last_acked_sequence);
         sequence.wrapping_sub(last.unwrap_or(-1)) == 1
     }
@@ -233,24 +233,26 @@ impl TransactionManager {
     /// Source: TransactionManager.canRetry.
     pub fn can_retry(&self, batch: &ProducerBatch, error: ErrorCode, log_start_offset: Offset) -> Retry {
         let partition = batch.partition;
-        let sequence = batch.producer_state().map_or(-1, |numbered| numbered.base_sequence);
+        let sequence = batch.producer_state().map_or(-1, |state| state.base_sequence);
         if self.is_transactional && error == ErrorCode::OutOfOrderSequenceNumber {
-            let follows_a_retry = batch.sequence_has_been_reset || !self.is_next(partition, sequence);
+            let follows_a_retry = batch.sequence_has_been_reset || !self.is_next_sequence(partition, sequence);
             return if follows_a_retry && !self.unresolved.contains_key(&partition) { Retry::Yes } else { Retry::No };
         }
         match (error, self.unresolved.get(&partition)) {
             (ErrorCode::OutOfOrderSequenceNumber, None) => {
                 // Not the next one: an earlier batch has to be sent again first.
-                match batch.sequence_has_been_reset || !self.is_next(partition, sequence) {
+                match batch.sequence_has_been_reset || !self.is_next_sequence(partition, sequence) {
                     true => Retry::Yes,
                     false => Retry::YesAndBumpEpoch,
                 }
             }
             // If it directly follows an expired batch, there is a gap. Otherwise a later response may still reveal one.
-            (ErrorCode::OutOfOrderSequenceNumber, Some(after)) => match sequence == *after {
-                true => Retry::YesAndBumpEpoch,
-                false => Retry::Yes,
-            },
+            (ErrorCode::OutOfOrderSequenceNumber, Some(sequence_after_expired)) => {
+                match sequence == *sequence_after_expired {
+                    true => Retry::YesAndBumpEpoch,
+                    false => Retry::Yes,
+                }
+            }
             // The broker has lost this producer's state, so the sequences restart in a new epoch. That is unnecessary
             // if they just did, and premature while the broker cannot tell its log start.
             (ErrorCode::UnknownProducerId, _) => {
@@ -268,8 +270,8 @@ impl TransactionManager {
     pub(super) fn completed(&mut self, batch: &ProducerBatch, base_offset: Offset) {
         let records = batch.records().len() as i64;
         let entry = self.entry(batch.partition);
-        if let Some(numbered) = batch.producer_state() {
-            let last = increment_sequence(numbered.base_sequence, records as i32 - 1);
+        if let Some(state) = batch.producer_state() {
+            let last = increment_sequence(state.base_sequence, records as i32 - 1);
             entry.last_acked_sequence = entry.last_acked_sequence.max(Some(last));
         }
         if base_offset != Offset::UNKNOWN {
@@ -278,9 +280,9 @@ impl TransactionManager {
         self.remove_in_flight(batch);
     }
 
-    /// Records a failed batch. `adjust` means that the broker rejected it, so later sequences must be shifted; a batch
+    /// Records a failed batch. `was_refused` means that the broker rejected it, so later sequences must be shifted; a batch
     /// that ran out of retries or time may have been stored. Source: TransactionManager.handleFailedBatch.
-    pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, adjust: bool) {
+    pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, was_refused: bool) {
         self.remove_in_flight(batch);
         if self.is_transactional {
             self.failure = Some(error.unwrap_or(ErrorCode::RequestTimedOut));
@@ -292,7 +294,7 @@ impl TransactionManager {
             // The broker knows nothing of the producer: it will take a batch that begins at 0.
             self.partitions.remove(&batch.partition);
             self.unresolved.remove(&batch.partition);
-        } else if adjust || error == Some(ErrorCode::OutOfOrderSequenceNumber) {
+        } else if was_refused || error == Some(ErrorCode::OutOfOrderSequenceNumber) {
             self.request_epoch_bump(batch.partition);
         }
     }
@@ -306,23 +308,23 @@ impl TransactionManager {
 
     /// A batch that was sent more than once has run out of time. Source: TransactionManager.markSequenceUnresolved.
     pub(super) fn mark_unresolved(&mut self, batch: &ProducerBatch) {
-        let Some(numbered) = batch.producer_state() else { return };
-        let after = increment_sequence(numbered.base_sequence, batch.records().len() as i32);
+        let Some(state) = batch.producer_state() else { return };
+        let after = increment_sequence(state.base_sequence, batch.records().len() as i32);
         let known = self.unresolved.get(&batch.partition).copied();
         self.unresolved.insert(batch.partition, known.map_or(after, |known| known.max(after)));
     }
 
     /// Once nothing of the partition is in flight: if a later batch was acknowledged, the expired one was stored;
-    /// otherwise its result stays unknown. Returns whether one does.
+    /// otherwise its result stays unknown. Returns whether any result stays unknown.
     /// Source: TransactionManager.maybeResolveSequences.
     pub(super) fn maybe_resolve_sequences(&mut self) -> bool {
-        let drained = |partition: &&TopicPartition| !self.has_in_flight(**partition);
-        let resolved: Vec<TopicPartition> = self.unresolved.keys().filter(drained).copied().collect();
+        let has_none_in_flight = |partition: &&TopicPartition| !self.has_in_flight(**partition);
+        let resolved: Vec<TopicPartition> = self.unresolved.keys().filter(has_none_in_flight).copied().collect();
         let mut is_unknown = false;
         for partition in resolved {
             self.unresolved.remove(&partition);
             let next = self.entry(partition).next_sequence;
-            if !self.is_next(partition, next) {
+            if !self.is_next_sequence(partition, next) {
                 self.request_epoch_bump(partition);
                 is_unknown = true;
             }

@@ -32,7 +32,7 @@ pub struct Member {
     pub is_active: bool,
     /// Oldest first.
     pub deferred: Vec<Arc<DeferredAnswer>>,
-    /// The request being served asks for an unclean election.
+    /// Whether the request being served asks for an unclean election.
     serves_unclean_election: bool,
     /// On a combined node: the broker's waiting fetch with its offset, and the leader that it was last told of.
     local_fetch: Option<(Connection, CorrelationId, i64)>,
@@ -135,6 +135,7 @@ impl Controller {
         member.deferred.push(Arc::new(DeferredAnswer { offset, request: request.clone(), response }));
     }
 
+    /// Applies the records at once, and hands them to the raft client to be replicated.
     #[inline(never)]
     pub(super) fn propose(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         for record in &batch.records {
@@ -195,8 +196,8 @@ impl Member {
     /// The broker of a combined node shares this raft client. Its fetch stands for Kafka's listener, and never times out.
     fn feed_local_broker(&mut self, context: &mut RaftContext<'_>) {
         let (high_watermark, leader) = (self.client.applicable_end(context), context.stored().election.leader);
-        let has_news = |(_, _, offset): &mut (_, _, i64)| *offset < high_watermark || self.told_leader != leader;
-        let Some((connection, correlation, base_offset)) = self.local_fetch.take_if(has_news) else { return };
+        let has_update = |(_, _, offset): &mut (_, _, i64)| *offset < high_watermark || self.told_leader != leader;
+        let Some((connection, correlation, base_offset)) = self.local_fetch.take_if(has_update) else { return };
         self.told_leader = leader;
         let records = context.stored().log.records(base_offset, high_watermark);
         let response = MetadataFetchResponse { base_offset, records, high_watermark, leader };

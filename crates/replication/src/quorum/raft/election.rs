@@ -108,6 +108,7 @@ impl RaftClient {
         self.has_requested_pre_votes = matches!(self.role, Role::Prospective(_));
     }
 
+    /// Starts a round of votes or pre-votes, depending on `role`, and counts its own vote.
     fn become_candidate(&mut self, role: Role, context: &mut RaftContext<'_>) {
         self.enter(role, context);
         context.restart_election_timeout();
@@ -134,7 +135,7 @@ impl RaftClient {
             // Check-quorum: no majority has fetched in time, so another leader may exist by now.
             Role::Leader(_) => self.resign(context),
             Role::Prospective(_) if leader.is_some() => self.become_follower(context),
-            // Others still name it as the leader of this epoch. It frees them by moving to the next.
+            // Others still name it as the leader of this epoch. Moving to the next epoch makes them stop.
             Role::Resigned { .. } => {
                 self.learn(epoch.next(), None, context);
                 self.become_prospective(context);
@@ -150,7 +151,7 @@ impl RaftClient {
         if !is_newer && (epoch < known.epoch || leader.is_none() || leader == known.leader) {
             return;
         }
-        // A second leader of one epoch, or a leadership of its own that it has forgotten with its disk.
+        // Halt if the epoch has two leaders, or if this node is named as a leader but has lost that state with its disk.
         if (!is_newer && known.leader.is_some()) || leader.map(NodeId::Controller) == Some(context.node) {
             return self.halt(context);
         }
@@ -182,6 +183,7 @@ impl RaftClient {
         }
     }
 
+    /// Records a vote or pre-vote, and changes role if that decides the round.
     pub(super) fn count_vote(&mut self, voter: ControllerId, granted: bool, context: &mut RaftContext<'_>) {
         let (Role::Prospective(votes) | Role::Candidate(votes)) = &mut self.role else { return };
         if granted { &mut votes.granted } else { &mut votes.refused }.insert(voter);
@@ -285,11 +287,11 @@ impl RaftClient {
     ) -> RaftStatus {
         let status = self.accept_epoch(request.epoch, Some(request.leader), None, context);
         if !status.error.is_error() && matches!(self.role, Role::Follower { .. }) {
-            let (successors, most) = (&request.successors, context.config.quorum_election_backoff_max);
+            let (successors, max_backoff) = (&request.successors, context.config.quorum_election_backoff_max);
             let wait = match successors.iter().position(|voter| context.is_me(voter)).unwrap_or(successors.len()) {
                 0 => Millis(0),
-                place if place == successors.len() => most,
-                place => Millis((most.0 >> (successors.len() - 1)) << (place - 1)),
+                rank if rank == successors.len() => max_backoff,
+                rank => Millis((max_backoff.0 >> (successors.len() - 1)) << (rank - 1)),
             };
             context.set_timer(RaftTimer::Role, wait);
         }

@@ -57,6 +57,7 @@ impl RaftClient {
         let source = if leader.is_none() || std::mem::take(&mut self.search.doubts_leader) {
             let may_ask = |id: &ControllerId| NodeId::Controller(*id) != context.node && self.peers.is_ready(*id);
             let ready = stored.bootstrap.iter().copied().filter(may_ask);
+            // Ask the controller with the next higher id, wrapping around to the lowest.
             self.search.last_asked = ready.min_by_key(|id| (Some(*id) <= self.search.last_asked, *id));
             self.search.last_asked
         } else {
@@ -90,11 +91,11 @@ impl RaftClient {
         }
         match response.diverging {
             Some(diverging) => self.truncate(diverging, context),
-            None => self.copy(response, context),
+            None => self.append_fetched(response, context),
         }
     }
 
-    fn copy(&mut self, response: &RaftFetchResponse, context: &mut RaftContext<'_>) {
+    fn append_fetched(&mut self, response: &RaftFetchResponse, context: &mut RaftContext<'_>) {
         let from = context.stored().log.end_offset();
         // Only two different logs of one epoch can disagree on where a batch begins.
         if response.batches.first().is_some_and(|first| first.base_offset != from) {
@@ -103,6 +104,7 @@ impl RaftClient {
         response.batches.iter().for_each(|batch| context.store().log.append(batch.clone()));
         let to = context.stored().log.end_offset();
         self.high_watermark = self.high_watermark.max(response.high_watermark.unwrap_or(0).min(to));
+        // Appends of nothing but NoOp records are not reported.
         if context.stored().log.idle_from > from && context.node.controller().is_some() {
             context.report(RaftEvent::Appended { controller: context.node, from, to, as_leader: false });
         }

@@ -74,6 +74,7 @@ impl RaftHarness {
         harness
     }
 
+    /// Runs `act` on the client, which is started on first use, and applies its effects.
     pub fn act(&mut self, act: impl FnOnce(&mut RaftClient, &mut RaftContext<'_>)) {
         let config =
             NodeConfig { process: ProcessConfig::Controller(ControllerConfig::default()), rules: Default::default() };
@@ -149,6 +150,7 @@ impl RaftHarness {
         Some(response.clone())
     }
 
+    /// Sends c1 a request from this peer. Returns the response, or `None` if c1 holds it back.
     pub fn ask(&mut self, from: i32, request: Request) -> Option<Response> {
         let connection = Connection { from: node(from), to: node(1), purpose: Purpose::Metadata };
         self.sent.retain(|sent| sent.connection != connection);

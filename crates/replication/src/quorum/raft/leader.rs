@@ -77,10 +77,11 @@ impl Leader {
     fn note_fetch(&mut self, node: NodeId, request: &RaftFetchRequest, context: &mut RaftContext<'_>) {
         let (stored, directory, end_offset) = (context.stored(), request.directory, request.log_end.offset);
         let voter = stored.voters().iter().find(|voter| voter.is(node, directory));
-        let has_any_disk = voter.is_some_and(|voter| voter.directory.is_none());
+        let ignores_directory = voter.is_some_and(|voter| voter.directory.is_none());
         let known =
-            self.replicas.iter_mut().find(|old| old.node == node && (has_any_disk || old.directory == directory));
+            self.replicas.iter_mut().find(|old| old.node == node && (ignores_directory || old.directory == directory));
         let leader_end = stored.log.end_offset();
+        // A replica that has reached the log end of its previous Fetch was caught up at the time of that Fetch.
         let last_caught_up = match &known {
             _ if end_offset >= leader_end => Some(context.at),
             Some(old) if end_offset >= old.leader_end_at_last_fetch => Some(old.last_fetch),
@@ -101,6 +102,7 @@ impl Leader {
         if voter.is_some() {
             self.heard.insert(node);
         }
+        // Check-quorum succeeds once a majority, the leader included, has fetched.
         if self.heard.len() + usize::from(context.is_voter()) >= majority(stored.voters().len()) {
             self.heard = Set::new();
             context.restart_check_quorum();
@@ -114,8 +116,8 @@ impl Leader {
         let end_of = |voter| if context.is_me(voter) { stored.log.end_offset() } else { self.end_offset_of(voter) };
         let ends = || stored.voters().iter().map(end_of);
         let needed = if context.rules.on(Rule::CommitNeedsMajority) { majority(stored.voters().len()) } else { 1 };
-        let beyond = ends().filter(|end| *end > self.high_watermark.unwrap_or(self.epoch_start_offset));
-        beyond.filter(|end| ends().filter(|other| other >= end).count() >= needed).max()
+        let candidates = ends().filter(|end| *end > self.high_watermark.unwrap_or(self.epoch_start_offset));
+        candidates.filter(|end| ends().filter(|other| other >= end).count() >= needed).max()
     }
 
     fn read(&self, request: &RaftFetchRequest, context: &RaftContext<'_>) -> RaftFetchResponse {
@@ -200,6 +202,7 @@ impl RaftClient {
         leader.lingering.push(Arc::new(RaftBatch { base_offset, epoch, records, origin }));
     }
 
+    /// Writes the lingering batches to the log, answers parked fetches, and advances the high watermark if possible.
     pub(super) fn flush(&mut self, context: &mut RaftContext<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
         context.cancel_timer(RaftTimer::Linger);
@@ -207,6 +210,7 @@ impl RaftClient {
         let from = log.end_offset();
         leader.lingering.drain(..).for_each(|batch| log.append(batch));
         let to = log.end_offset();
+        // Appends of nothing but NoOp records are not reported.
         if log.idle_from > from {
             context.report(RaftEvent::Appended { controller: context.node, from, to, as_leader: true });
         }
@@ -237,9 +241,9 @@ impl RaftClient {
             (Ordering::Less, _) => return answer(empty_response(ErrorCode::FencedLeaderEpoch, context)),
             (Ordering::Greater, _) => return answer(empty_response(ErrorCode::UnknownLeaderEpoch, context)),
         };
-        let own = context.stored().log.end_of_epoch(request.log_end.epoch);
-        if own.epoch != request.log_end.epoch || own.offset < request.log_end.offset {
-            let (diverging, high_watermark) = (Some(own), leader.high_watermark);
+        let epoch_end = context.stored().log.end_of_epoch(request.log_end.epoch);
+        if epoch_end.epoch != request.log_end.epoch || epoch_end.offset < request.log_end.offset {
+            let (diverging, high_watermark) = (Some(epoch_end), leader.high_watermark);
             return answer(RaftFetchResponse { diverging, high_watermark, ..empty_response(ErrorCode::None, context) });
         }
         let Envelope { connection, correlation, .. } = *envelope;

@@ -112,6 +112,7 @@ impl<'a> RaftContext<'a> {
         RaftContext { node, disk, at, config: timeouts, rules: &config.rules, out }
     }
 
+    /// The quorum's state on this node's disk. `store` is the mutable counterpart.
     pub fn stored(&self) -> &RaftDisk {
         self.disk.raft.as_ref().expect("the disk was formatted for a quorum")
     }

@@ -9,7 +9,7 @@ use crate::base::raft::RaftTimer;
 use crate::base::time::{Millis, SimTime};
 use crate::message::{Connection, Purpose, Request};
 
-/// The wait before connecting again doubles from the first to the second.
+/// The wait before reconnecting. It doubles with each failure, up to `RECONNECT_MAX`.
 const RECONNECT: Millis = Millis(50);
 const RECONNECT_MAX: Millis = Millis(500);
 
@@ -22,7 +22,7 @@ pub(super) struct Peers {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 struct Peer {
     state: State,
-    /// Since its last answer.
+    /// Failures since its last answer.
     failures: u32,
 }
 
@@ -108,7 +108,7 @@ impl Peers {
         context.set_timer(RaftTimer::Peer(id), wait);
     }
 
-    /// On a change of role. This is what keeps a late pre-vote from counting as a vote.
+    /// Called on a change of role: responses to earlier requests are dropped. That keeps a late pre-vote from counting as a vote.
     pub fn ignore_outstanding(&mut self) {
         for peer in self.peers.values_mut() {
             if let State::Awaiting { is_wanted, .. } = &mut peer.state {

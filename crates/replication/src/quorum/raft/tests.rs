@@ -208,7 +208,7 @@ fn a_leader_announces_itself_every_second_to_voters_that_do_not_fetch() {
 }
 
 #[test]
-fn successors_stand_in_the_order_in_which_they_are_listed() {
+fn successors_start_elections_in_the_listed_order() {
     for (successors, roles) in [([1, 3], ["prospective"; 3]), ([3, 1], ["follower", "follower", "prospective"])] {
         let mut harness = follower();
         let request = EndQuorumEpochRequest {
@@ -238,7 +238,7 @@ fn a_stopping_leader_lists_the_longest_log_first_and_still_votes() {
 }
 
 #[test]
-fn a_leader_names_where_logs_diverge_and_a_follower_cuts_there() {
+fn a_follower_truncates_where_the_leader_reports_divergence() {
     let mut leader = RaftHarness::leader(THREE, &[1, 1, 1, 3, 3, 3, 5, 5, 5]);
     assert_eq!(leader.fetch(2, end(2, 6), 0).unwrap().diverging, Some(end(1, 3)));
     let mut harness = follower();

@@ -20,7 +20,7 @@ pub(super) struct VoterChange {
     correlation: CorrelationId,
     voter: Voter,
     adds: bool,
-    /// Until then the leader waits for the new voter to answer ApiVersions.
+    /// Whether the Voters record is written. Before that, the leader waits for a new voter to answer ApiVersions.
     is_written: bool,
 }
 
@@ -29,7 +29,7 @@ fn response(adds: bool, error: ErrorCode, message: Option<String>) -> Response {
     if adds { Response::AddRaftVoter(response) } else { Response::RemoveRaftVoter(response) }
 }
 
-fn key(voter: &Voter) -> String {
+fn print_voter(voter: &Voter) -> String {
     format!("ReplicaKey(id={}, directoryId=…)", voter.id.0)
 }
 
@@ -58,6 +58,7 @@ impl RaftClient {
         None
     }
 
+    /// The error and Kafka's message, if the leader cannot make this change now.
     fn refusal_of_voter_change(
         &self,
         voter: &Voter,
@@ -78,7 +79,7 @@ impl RaftClient {
             let message = format!("Cluster doesn't support {verb} voter because the kraft.version feature is 0");
             return Some((ErrorCode::UnsupportedVersion, message));
         };
-        let (named, all) = (key(voter), Vec::from_iter(voters.iter().map(key)).join(", "));
+        let (named, all) = (print_voter(voter), Vec::from_iter(voters.iter().map(print_voter)).join(", "));
         if *end_offset > high_watermark {
             let offset = end_offset - 1;
             waiting_for(&format!(
@@ -98,6 +99,7 @@ impl RaftClient {
         }
     }
 
+    /// Continues adding a voter after its ApiVersions request: it must be reachable and have caught up.
     pub(super) fn new_voter_answered(&mut self, peer: ControllerId, is_reached: bool, context: &mut RaftContext<'_>) {
         let Some(leader) = self.as_leader() else { return };
         let Some(change) = leader.voter_change.filter(|change| change.voter.id == peer && !change.is_written) else {
@@ -106,7 +108,7 @@ impl RaftClient {
         let reason = if !is_reached {
             "since API_VERSIONS returned an error BROKER_NOT_AVAILABLE".into()
         } else if leader.progress_of(&change.voter).is_none_or(|progress| progress.last_caught_up.is_none()) {
-            format!("{} since it is lagging behind", key(&change.voter))
+            format!("{} since it is lagging behind", print_voter(&change.voter))
         } else {
             return self.write_voter_change(context);
         };

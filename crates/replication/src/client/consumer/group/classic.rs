@@ -26,7 +26,10 @@ impl Member<'_> {
     pub(super) fn must_rejoin(&self) -> bool {
         let classic = &self.group.classic;
         classic.needs_rejoin
-            || classic.sizes.iter().any(|(topic, size)| self.size_of(topic).is_some_and(|now| now != *size))
+            || classic
+                .sizes
+                .iter()
+                .any(|(topic, size)| self.partition_count(topic).is_some_and(|current| current != *size))
     }
 
     /// A client that reaches no broker starts over from its bootstrap list, without any topic. The group's leader
@@ -40,7 +43,7 @@ impl Member<'_> {
     }
 
     /// The topic's partition count, or `None` if it is not in the metadata yet.
-    fn size_of(&self, topic: &str) -> Option<i32> {
+    fn partition_count(&self, topic: &str) -> Option<i32> {
         let metadata = &self.client.metadata;
         match metadata.snapshot().topics.get(topic) {
             Some(id) => Some(metadata.snapshot().partition_count(*id)),
@@ -78,7 +81,7 @@ impl Member<'_> {
             Phase::Syncing if !self.awaits(Api::SyncGroup) => {
                 let topics = self.group.classic.members.values().flatten();
                 self.group.classic.sizes =
-                    topics.map(|topic| Some((topic.clone(), self.size_of(topic)?))).collect::<Option<_>>()?;
+                    topics.map(|topic| Some((topic.clone(), self.partition_count(topic)?))).collect::<Option<_>>()?;
                 let assignments = assign_ranges(&self.group.classic.members, &self.group.classic.sizes);
                 Some(Request::SyncGroup(Box::new(SyncGroupRequest { from: self.identity()?, assignments })))
             }

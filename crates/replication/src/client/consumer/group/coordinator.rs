@@ -22,10 +22,12 @@ use crate::message::{Api, Request, Response};
 const JOIN_TIMEOUT_LAPSE: i64 = 5_000;
 
 impl Member<'_> {
+    /// Whether a request of this API is in flight.
     pub(super) fn awaits(&self, api: Api) -> bool {
         self.client.in_flight().any(|(.., sent)| matches!(sent, SentRequest::Group(sent) if sent.api == api))
     }
 
+    /// Looks up the coordinator if it is unknown; otherwise sends it the requests that are due.
     pub(super) fn send_requests(&mut self) {
         let is_subscribed = !matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed);
         if !is_subscribed && self.assigned.is_empty() && !self.group.is_busy() {
@@ -94,7 +96,7 @@ impl Member<'_> {
         }
     }
 
-    fn found_coordinator(&mut self, coordinator: Option<BrokerId>) {
+    fn handle_lookup_result(&mut self, coordinator: Option<BrokerId>) {
         self.group.coordinator = coordinator;
         if coordinator.is_some() {
             self.group.failed_lookups = 0;
@@ -122,6 +124,7 @@ impl Member<'_> {
         }
     }
 
+    /// Handles a lost connection, and fails the group requests that were in flight on it.
     #[inline(never)]
     pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &LostRequests<SentRequest>) {
         let is_noticed = !lost.requests.is_empty() || self.needs_connection();
@@ -142,7 +145,7 @@ impl Member<'_> {
     pub(in crate::client::consumer) fn handle_response(&mut self, sent: SentGroupRequest, response: &Response) {
         let error = response.first_error();
         match response {
-            Response::FindCoordinator(found) => self.found_coordinator(found.coordinator),
+            Response::FindCoordinator(found) => self.handle_lookup_result(found.coordinator),
             Response::JoinGroup(joined) if error == ErrorCode::MemberIdRequired => self.group.member = joined.member,
             _ if error.is_error() => self.handle_error(sent, error),
             Response::OffsetCommit(_) if sent.commit_count == self.group.commit_count => self.commit_ended(error),
@@ -160,11 +163,11 @@ impl Member<'_> {
             Api::OffsetCommit if sent.commit_count == self.group.commit_count => {
                 self.commit_ended(error);
                 // A classic member learns from a commit what its next heartbeat would tell it.
-                let is_news = matches!(
+                let is_membership_error = matches!(
                     error,
                     ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration | ErrorCode::RebalanceInProgress
                 );
-                if self.is_classic() && is_current && is_news {
+                if self.is_classic() && is_current && is_membership_error {
                     self.handle_membership_error(error);
                 }
             }

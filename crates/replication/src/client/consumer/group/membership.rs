@@ -52,7 +52,7 @@ impl Member<'_> {
         {
             self.group.pending_leave = match self.is_classic() {
                 true => self.identity().map(Request::LeaveGroup),
-                false => self.heartbeat(LEAVE_EPOCH),
+                false => self.build_heartbeat(LEAVE_EPOCH),
             };
         }
         self.end_membership(phase);
@@ -73,9 +73,9 @@ impl Member<'_> {
     /// Source: AbstractCoordinator.HeartbeatThread.run, AbstractHeartbeatRequestManager.poll.
     pub(super) fn check_poll_interval(&mut self) {
         let last_poll = *self.group.last_poll.get_or_insert(self.at);
-        let joining = if self.is_classic() { Phase::Syncing } else { Phase::Joining };
+        let first_heartbeat_phase = if self.is_classic() { Phase::Syncing } else { Phase::Joining };
         let sends_heartbeats =
-            self.group.coordinator.is_some() && (self.group.is_member() || self.group.phase == joining);
+            self.group.coordinator.is_some() && (self.group.is_member() || self.group.phase == first_heartbeat_phase);
         if sends_heartbeats && last_poll + self.config.max_poll_interval <= self.at {
             self.report(GroupEvent::PollIntervalExceeded);
             self.leave(Phase::Fenced);
@@ -138,7 +138,7 @@ impl Member<'_> {
         Subscription { topics: self.group.topics.clone(), rebalance_timeout: self.config.max_poll_interval }
     }
 
-    fn heartbeat(&self, member_epoch: i32) -> Option<Request> {
+    fn build_heartbeat(&self, member_epoch: i32) -> Option<Request> {
         Some(Request::ConsumerGroupHeartbeat(Box::new(ConsumerGroupHeartbeatRequest {
             group: self.group.name.clone(),
             member: self.group.member?,
@@ -156,7 +156,7 @@ impl Member<'_> {
     }
 
     pub(super) fn heartbeat_request(&mut self) -> Option<Request> {
-        let request = self.is_heartbeat_due().then(|| self.heartbeat(self.group.generation))?;
+        let request = self.is_heartbeat_due().then(|| self.build_heartbeat(self.group.generation))?;
         self.group.owes_heartbeat = false;
         request
     }
@@ -172,6 +172,7 @@ impl Member<'_> {
         self.update_group_metadata();
     }
 
+    /// Reacts to an error from the coordinator: the member rejoins, fails for good, or repeats its heartbeat.
     pub(super) fn handle_membership_error(&mut self, error: ErrorCode) {
         match error {
             _ if matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) => {}
@@ -182,6 +183,7 @@ impl Member<'_> {
                 }
             }
             ErrorCode::IllegalGeneration => {
+                // Only the generation is stale, so the member rejoins with the same id.
                 let member = self.group.member;
                 self.end_membership(Phase::Fenced);
                 self.group.member = member;

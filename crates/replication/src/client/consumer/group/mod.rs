@@ -79,6 +79,7 @@ pub struct GroupClient {
     pub last_commit: Option<Result<(), CommitFailure>>,
     /// Oldest first; only the first is sent.
     commits: Vec<Commit>,
+    /// Rises whenever the first commit leaves the queue, so that a late response to it is ignored.
     commit_count: u32,
     /// An assignment that `poll()` has not applied yet.
     target: Option<Assignment>,
@@ -87,10 +88,12 @@ pub struct GroupClient {
     owes_heartbeat: bool,
     /// A request to leave that has not been sent yet.
     pending_leave: Option<Request>,
+    /// The deadline of `close()`, once it has been called.
     close_by: Option<SimTime>,
     /// Nothing is sent before this time.
     retry_at: SimTime,
     failed_lookups: u32,
+    /// When the running `Timer::GroupPoll` fires.
     wakes_at: Option<SimTime>,
     classic: classic::ClassicState,
 }
@@ -131,6 +134,7 @@ impl GroupClient {
         matches!(self.phase, Phase::Stable | Phase::Revoking)
     }
 
+    /// Whether the application is calling `poll()`: it is not stopped, closing, or blocked in `commitSync()`.
     fn polls(&self) -> bool {
         self.polling && self.close_by.is_none() && !self.has_commit(CommitKind::Sync)
     }
@@ -203,6 +207,7 @@ impl Member<'_> {
         self.out.explain(Why::Group(self.group.name.clone(), Box::new(event)));
     }
 
+    /// Makes `poll()` throw this exception. It is reported only if no other is already set.
     fn throw(&mut self, exception: &str) {
         if self.group.error.replace(exception.into()).is_none() {
             self.report(GroupEvent::PollFailed(exception.into()));

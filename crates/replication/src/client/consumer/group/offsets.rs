@@ -45,7 +45,9 @@ pub(super) struct Commit {
 /// A position that is being validated is left out. Source: SubscriptionState.allConsumed.
 fn positions(assigned: &Map<NamedPartition, AssignedPartition>) -> Offsets {
     let valid = assigned.iter().filter_map(|(name, partition)| match partition.state {
-        FetchState::Fetching(at) => Some((name.clone(), CommittedOffset::new(at.offset, at.offset_epoch))),
+        FetchState::Fetching(position) => {
+            Some((name.clone(), CommittedOffset::new(position.offset, position.offset_epoch)))
+        }
         _ => None,
     });
     valid.collect()
@@ -116,11 +118,13 @@ impl Member<'_> {
             self.time_out_commit(index);
         }
         while let Some(commit) = self.group.commits.first() {
-            let is_checked =
+            let needs_generation =
                 (self.is_classic() || commit.kind == CommitKind::BeforeRevocation) && !self.awaits(Api::OffsetCommit);
             match self.group.phase {
-                Phase::Joining | Phase::Syncing if is_checked => self.commit_ended(ErrorCode::RebalanceInProgress),
-                Phase::Fenced | Phase::Failed if is_checked => self.commit_ended(ErrorCode::UnknownMemberId),
+                Phase::Joining | Phase::Syncing if needs_generation => {
+                    self.commit_ended(ErrorCode::RebalanceInProgress)
+                }
+                Phase::Fenced | Phase::Failed if needs_generation => self.commit_ended(ErrorCode::UnknownMemberId),
                 _ => return,
             }
         }
@@ -128,10 +132,10 @@ impl Member<'_> {
 
     fn is_overdue(&self, commit: &Commit) -> bool {
         // The background thread looks at a deadline only after a failed attempt, and while it knows the coordinator.
-        let is_watched = self.is_classic()
+        let is_deadline_checked = self.is_classic()
             || commit.kind == CommitKind::Sync
             || commit.has_failed_before && self.group.coordinator.is_some();
-        is_watched && commit.deadline.is_some_and(|deadline| deadline <= self.at)
+        is_deadline_checked && commit.deadline.is_some_and(|deadline| deadline <= self.at)
     }
 
     fn time_out_commit(&mut self, index: usize) {
@@ -241,8 +245,8 @@ impl Member<'_> {
         if is_manual {
             self.group.last_manual_commit = Some(result);
         }
-        let is_news = self.group.last_commit.replace(result) != Some(result);
-        if let Some(failure) = result.err().filter(|_| is_manual || is_news) {
+        let result_changed = self.group.last_commit.replace(result) != Some(result);
+        if let Some(failure) = result.err().filter(|_| is_manual || result_changed) {
             self.report(GroupEvent::CommitFailed(failure));
         }
     }

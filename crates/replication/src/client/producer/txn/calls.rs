@@ -15,6 +15,7 @@ use crate::message::txn::TxnCall;
 use crate::outbox::Outbox;
 
 impl TxnSession {
+    /// Starts a call, or resumes the same one after a time-out. A call that needs no request returns at once.
     pub(super) fn call(&mut self, call: TxnCall, config: &ProducerConfig, out: &mut Outbox) {
         match &mut self.awaited {
             Some(timed_out) if timed_out.call == call => timed_out.blocks = true,
@@ -48,14 +49,14 @@ impl TxnSession {
             (TxnCall::Abort, InTransaction | AbortableError(_)) => {
                 (Aborting, Some(TxnRequest::End(TransactionResult::Abort)))
             }
-            _ => return Err(self.refusal()),
+            _ => return Err(self.invalid_state_error()),
         };
         (self.state, self.asked_for_new_epoch) = (state, self.needs_new_epoch);
         Ok(request)
     }
 
     /// The exception for a call that the current state does not allow. Source: TransactionManager.maybeFailWithError.
-    fn refusal(&self) -> TxnError {
+    fn invalid_state_error(&self) -> TxnError {
         match self.state.error().and_then(TxnError::cause) {
             Some(code @ (ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch)) => TxnError::Broker(code),
             Some(code) => TxnError::Wrapped(code),
@@ -96,8 +97,11 @@ impl TxnSession {
         out: &mut Outbox,
     ) -> Result<(), SendError> {
         if self.state != SessionState::InTransaction {
-            explain(TxnEvent::CallEnded { producer: self.client, method: "send", thrown: Some(self.refusal()) }, out);
-            return Err(self.refusal().cause().map_or(SendError::NotInTransaction, SendError::Broker));
+            explain(
+                TxnEvent::CallEnded { producer: self.client, method: "send", thrown: Some(self.invalid_state_error()) },
+                out,
+            );
+            return Err(self.invalid_state_error().cause().map_or(SendError::NotInTransaction, SendError::Broker));
         }
         if self.first_record.is_none() {
             self.first_record = Some(record);

@@ -163,9 +163,9 @@ impl TxnSession {
     /// Source: TransactionManager.maybeTransitionToErrorState.
     #[inline(never)]
     pub(super) fn record_failed(&mut self, code: ErrorCode) {
-        let is_vague = code.is_retriable() || code == ErrorCode::InvalidTxnState;
+        let becomes_abortable = code.is_retriable() || code == ErrorCode::InvalidTxnState;
         self.needs_new_epoch |= !self.bumps_epoch && self.state == SessionState::InTransaction;
-        self.transition_to_abortable_error(TxnError::Broker(if is_vague {
+        self.transition_to_abortable_error(TxnError::Broker(if becomes_abortable {
             ErrorCode::TransactionAbortable
         } else {
             code
@@ -242,7 +242,7 @@ impl Producer {
             return txn.maybe_return(out);
         }
         let sends_made = txn.sends - self.calls.len() as u64;
-        match txn.calls.front().filter(|(after, _)| *after == sends_made).cloned() {
+        match txn.calls.front().filter(|(sends_before, _)| *sends_before == sends_made).cloned() {
             Some((_, call)) => {
                 txn.calls.pop_front();
                 txn.call(call, config, out);
@@ -252,6 +252,7 @@ impl Producer {
         }
     }
 
+    /// Moves the transaction into an error state if the sender has seen a batch fail.
     fn take_record_failure(&mut self) {
         let (Some(txn), Some(sequences)) = (&mut self.txn, &mut self.transactions) else { return };
         match (sequences.take_failure(), sequences.fatal()) {
@@ -270,16 +271,16 @@ impl Producer {
     pub(super) fn serve_transaction(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         self.take_record_failure();
         let Some(txn) = &self.txn else { return true };
-        let (state, waits) = (txn.state, txn.is_in_flight || txn.backs_off);
+        let (state, is_waiting) = (txn.state, txn.is_in_flight || txn.backs_off);
         let cause = state.error().and_then(TxnError::cause);
         if let (SessionState::FatalError(_), Some(code)) = (state, cause) {
             self.abort_batches(code, at, out);
-        } else if !waits && (cause.is_some() || state == SessionState::Aborting) {
+        } else if !is_waiting && (cause.is_some() || state == SessionState::Aborting) {
             for batch in self.accumulator.abort_undrained() {
                 report(&batch, failed(cause.map_or(SendError::TransactionAborted, SendError::Broker), at), out);
             }
         }
         self.client.maybe_update_metadata(at, &ClientSettings::from(config), out);
-        !waits && !self.make_txn_request(at, config, out)
+        !is_waiting && !self.make_txn_request(at, config, out)
     }
 }

@@ -46,7 +46,7 @@ impl TxnSession {
         }
     }
 
-    fn addressed_broker(&mut self) -> &mut Option<BrokerId> {
+    fn next_coordinator_mut(&mut self) -> &mut Option<BrokerId> {
         match self.next_coordinator_key().0 {
             CoordinatorType::Group => &mut self.group_coordinator,
             CoordinatorType::Transaction => &mut self.coordinator,
@@ -79,7 +79,7 @@ impl TxnSession {
     }
 
     /// Completes leading requests that need not be sent. Returns whether a request is due.
-    fn has_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
+    fn advance_to_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
         while let Some(request) = self.pending.front() {
             match (request, self.state.error()) {
                 // Every record must have its result first, or it could arrive behind the marker.
@@ -107,6 +107,7 @@ impl TxnSession {
         }
     }
 
+    /// Applies the success of the first request. Some requests are replaced by a follow-up instead of finishing.
     fn succeed(&mut self, out: &mut Outbox) {
         let Some(request) = self.pending.front_mut() else { return };
         match request {
@@ -135,15 +136,21 @@ impl TxnSession {
         self.finish(Ok(()));
     }
 
+    /// Keeps the first request and starts a back-off. Forgets the coordinator if the error suggests that it moved.
     fn retry(&mut self, code: ErrorCode, config: &ProducerConfig, out: &mut Outbox) {
         use ErrorCode::*;
         if matches!(code, NotCoordinator | CoordinatorNotAvailable | NetworkException | RequestTimedOut) {
-            self.addressed_broker().take();
+            self.next_coordinator_mut().take();
         }
-        let adds_first = matches!(self.pending.front(), Some(TxnRequest::AddPartitions(_))) && !self.is_started;
-        let most = if adds_first && code == ConcurrentTransactions { FIRST_PARTITION_BACKOFF } else { Millis::FOREVER };
+        let adds_first_partition =
+            matches!(self.pending.front(), Some(TxnRequest::AddPartitions(_))) && !self.is_started;
+        let max_backoff = if adds_first_partition && code == ConcurrentTransactions {
+            FIRST_PARTITION_BACKOFF
+        } else {
+            Millis::FOREVER
+        };
         self.backs_off = true;
-        out.set_timer(Timer::Txn(TxnTimer::RequestRetry), config.retry_backoff.min(most));
+        out.set_timer(Timer::Txn(TxnTimer::RequestRetry), config.retry_backoff.min(max_backoff));
     }
 
     /// Handles an error that is not retried: it is either abortable or fatal.
@@ -173,14 +180,14 @@ impl Producer {
         let has_incomplete_batches = self.accumulator.queues().values().any(|queue| !queue.batches.is_empty())
             || self.in_flight().flat_map(|(.., batches)| batches).any(|batch| !batch.is_done);
         let (Some(txn), Some(sequences)) = (&mut self.txn, &self.transactions) else { return false };
-        if !txn.has_due_request(has_incomplete_batches, out) {
+        if !txn.advance_to_due_request(has_incomplete_batches, out) {
             return false;
         }
         let settings = ClientSettings::from(config);
-        let sendable = match *txn.addressed_broker() {
-            None => self.client.ready_least_loaded(at, &settings, out).map(|any| {
+        let sendable = match *txn.next_coordinator_mut() {
+            None => self.client.ready_least_loaded(at, &settings, out).map(|broker| {
                 let (key_type, key) = txn.next_coordinator_key();
-                (any, Request::FindCoordinator(FindCoordinatorRequest { key_type, key: key.clone() }))
+                (broker, Request::FindCoordinator(FindCoordinatorRequest { key_type, key: key.clone() }))
             }),
             Some(broker) => match self.client.ready(broker, at, &settings, out) {
                 Ok(()) => Some(broker).zip(txn.next_request(sequences.producer(), config.transaction_timeout)),
@@ -214,10 +221,10 @@ impl Producer {
             (code, _) if code.is_retriable() => return txn.retry(code, config, out),
             (code, _) if code.is_error() => return txn.fail(code),
             (_, Response::FindCoordinator(found)) => {
-                *txn.addressed_broker() = found.coordinator;
+                *txn.next_coordinator_mut() = found.coordinator;
                 return;
             }
-            (_, Response::InitProducerId(given)) => given.producer,
+            (_, Response::InitProducerId(initialized)) => initialized.producer,
             (_, Response::EndTxn(ended)) => ended.producer,
             _ => None,
         };

@@ -27,7 +27,8 @@ struct Script {
 }
 
 impl Script {
-    /// A producer that has begun a transaction and sent one record to `t-0`; a `leader` of 0 is none.
+    /// A producer that has begun a transaction and sent one record to `t-0`; `version` is `transaction.version`,
+    /// and a `leader` of 0 is none.
     fn sending(version: i16, leader: i32, settings: &[(&str, &str)]) -> Self {
         let own = [("enable.idempotence", "true"), ("transactional.id", "foobar"), ("linger.ms", "0")];
         let mut script = Script { harness: ClientHarness::producer(&[&own, settings].concat()), producer: FIRST };
@@ -105,7 +106,7 @@ impl Script {
 }
 
 #[test]
-fn version_2_takes_four_requests_and_goes_on_with_the_id_and_epoch_of_the_last_answer() {
+fn under_version_2_the_next_transaction_uses_the_id_and_epoch_from_end_txn() {
     for next in [SECOND, ProducerIdAndEpoch { id: FIRST.id + 1, epoch: 0 }] {
         let mut script = Script::sending(2, 1, &[]);
         assert!(script.session().partitions.contains(&partition(0)));
