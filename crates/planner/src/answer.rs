@@ -152,6 +152,7 @@ impl Answer {
         }
     }
 
+    /// Appends a `Step::lookup`.
     pub(crate) fn lookup(&mut self, text: impl Into<String>, command: impl Into<Option<String>>) {
         self.steps.push(Step::lookup(text, command));
     }

@@ -1,10 +1,11 @@
 //! Answers an operator's questions about a pasted cluster by trying things on copies of it in the engine.
 //!
-//! `model` runs the cluster, once for each plausible interpretation of the paste. `answers` drafts an answer on one
-//! interpretation, with
-//! `advice` that it has executed, and `verdict` combines the drafts. `copying` adds durations and throttles. The command
-//! line ([`report`]) and the page
-//! ([`overview`], [`view`]) both use [`Planner`], sentences included. [`loss`] searches for the faults that lose a record.
+//! `model` runs the cluster, once for each plausible interpretation of the paste. `answers` drafts an answer for one
+//! interpretation, using steps from `advice`, and `verdict` combines the drafts. `copying` adds durations and throttles.
+//! The command line ([`report`]) and the page ([`overview`], [`view`]) both get their sentences from [`Planner`].
+//! [`loss`] searches for the faults that lose a record.
+//!
+//! Throughout the crate, a partition is a `usize`: its index among all partitions of the layout, topic by topic.
 
 pub mod advice;
 pub mod answer;
@@ -49,12 +50,12 @@ pub struct Planner {
 
 /// The story of a pasted text, with what was read and guessed as comments.
 pub fn import(text: &str) -> Result<String, String> {
-    let layout = read(text, &Choices::default())?;
+    let layout = read_layout(text, &Choices::default())?;
     let excerpt = story::Excerpt::of(&layout, &[], &[]);
     Ok(excerpt.setup() + &excerpt.pasted_plan())
 }
 
-fn read(text: &str, choices: &Choices) -> Result<Layout, String> {
+fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
     let mut layout = paste::resolve(&paste::read(text)?, choices)?;
     if layout.brokers.is_empty() {
         let found = "No broker or partition was found in this text.".to_string();
@@ -66,7 +67,7 @@ fn read(text: &str, choices: &Choices) -> Result<Layout, String> {
 
 impl Planner {
     pub fn new(text: &str, choices: &Choices) -> Result<Planner, String> {
-        let layout = read(text, choices)?;
+        let layout = read_layout(text, choices)?;
         let samples = Rc::new(Samples::new(settings::process_configs(&layout)));
         let placement = Rc::new(Placement::of(&layout));
         let mut interpretations = Vec::new();

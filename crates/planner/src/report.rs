@@ -48,7 +48,7 @@ struct Json<'a> {
     answers: &'a [Answer],
 }
 
-fn target(text: &str) -> Target {
+fn parse_target(text: &str) -> Target {
     match (text.strip_prefix("rack:"), text.parse()) {
         (None, Ok(id)) => Target::Broker(id),
         (rack, _) => Target::Rack(rack.unwrap_or(text).into()),
@@ -67,7 +67,7 @@ impl Request {
         let mut questions =
             Vec::from_iter(general.into_iter().filter_map(|(is_asked, question)| is_asked.then_some(question)));
         for (targets, fault) in [(&self.restart, Fault::Stop), (&self.crash, Fault::Crash), (&self.gone, Fault::Gone)] {
-            questions.extend(targets.iter().map(|text| Question::WhatIf { target: target(text), fault }));
+            questions.extend(targets.iter().map(|text| Question::WhatIf { target: parse_target(text), fault }));
         }
         questions.extend(self.lag.iter().map(|group| Question::Lag { group: group.clone() }));
         questions
@@ -75,9 +75,9 @@ impl Request {
 
     /// `text` is the paste, or why it could not be read.
     pub fn run(&self, text: Result<&str, &str>) -> Report {
-        let status = if self.questions().is_empty() { 1 } else { UNUSABLE_INPUT };
+        let error_status = if self.questions().is_empty() { 1 } else { UNUSABLE_INPUT };
         let report = text.map_err(String::from).and_then(|text| self.report(text));
-        report.unwrap_or_else(|message| Report { stdout: String::new(), stderr: message + "\n", status })
+        report.unwrap_or_else(|message| Report { stdout: String::new(), stderr: message + "\n", status: error_status })
     }
 
     fn report(&self, text: &str) -> Result<Report, String> {

@@ -1,4 +1,4 @@
-//! The pasted settings that the engine is given.
+//! Selects the pasted settings that affect the answers, and turns them into the engine's configuration.
 
 use paste::facts::{MIN_ISR, Settings};
 use paste::layout::{Layout, NoteKind};

@@ -103,7 +103,7 @@ impl<'a> Excerpt<'a> {
         (!is_whole).then(|| format!("{EXCERPT} of your cluster: {partitions} on {brokers}, the affected ones first."))
     }
 
-    fn named(&self) -> impl Iterator<Item = (String, &Partition)> {
+    fn named_partitions(&self) -> impl Iterator<Item = (String, &Partition)> {
         self.partitions.values().map(|(topic, partition)| (format!("{}-{}", topic.name, partition.number), *partition))
     }
 
@@ -128,18 +128,18 @@ impl<'a> Excerpt<'a> {
             cluster +=
                 &format!(" racks={}", commas(brokers.iter().map(|broker| broker.rack.as_deref().unwrap_or_default())));
         }
-        lines.push(cluster + &quorum(layout) + &settings(&layout.settings));
+        lines.push(cluster + &quorum_arguments(layout) + &setting_arguments(&layout.settings));
         let mut last_topic = "";
         for (topic, partition) in self.partitions.values() {
             if std::mem::replace(&mut last_topic, &topic.name) != topic.name {
-                lines.push(format!("given topic {}{}", topic.name, settings(&topic.settings)));
+                lines.push(format!("given topic {}{}", topic.name, setting_arguments(&topic.settings)));
             }
-            lines.push(given(&topic.name, partition));
+            lines.push(given_partition_line(&topic.name, partition));
         }
         let down = Vec::from_iter(brokers.iter().filter(|broker| broker.down).map(|broker| broker.id));
-        lines.push(format!("restore{}", optional("down", &down)));
+        lines.push(format!("restore{}", optional_argument("down", &down)));
         let restored = lines.len();
-        for (name, partition) in self.named() {
+        for (name, partition) in self.named_partitions() {
             lines.extend(partition.caught_up.iter().map(|broker| format!("release-replica b{broker} {name}")));
         }
         lines.extend(layout.quorum.silent.iter().map(|id| format!("crash c{id}")));
@@ -149,8 +149,8 @@ impl<'a> Excerpt<'a> {
 
     /// The story lines that execute the pasted reassignment plan.
     pub fn pasted_plan(&self) -> String {
-        reassign(
-            self.named()
+        reassign_lines(
+            self.named_partitions()
                 .filter_map(|(name, partition)| Some(format!("{name}={}", commas(partition.target.as_ref()?))))
                 .collect(),
         )
@@ -172,7 +172,7 @@ impl<'a> Excerpt<'a> {
             Scene::Start(ids) => self.on_nodes("start", ids),
             Scene::CrashActiveController => format!("crash active\n{SETTLE}"),
             Scene::PastedPlan => self.pasted_plan(),
-            Scene::Do(action) => self.action(action),
+            Scene::Do(action) => self.action_lines(action),
             Scene::Group(_, lines) => lines.clone(),
         };
         let notice = self.notice().filter(|_| !matches!(scenes.first(), Some(Scene::Question)));
@@ -190,7 +190,7 @@ impl<'a> Excerpt<'a> {
         if nodes.is_empty() { nodes } else { format!("{command}{nodes}\n{SETTLE}") }
     }
 
-    fn action(&self, action: &Action) -> String {
+    fn action_lines(&self, action: &Action) -> String {
         let each = |command: &str, partitions: &[usize]| {
             let lines = partitions.iter().filter_map(|index| Some(format!("{command} {}\n", self.name(index)?)));
             let lines = String::from_iter(lines);
@@ -212,7 +212,7 @@ impl<'a> Excerpt<'a> {
             Action::ElectPreferred(_) => format!("elect preferred\n{SETTLE}"),
             Action::Reassign { moves, .. } => {
                 let fitting = moves.iter().filter(|planned| planned.target.iter().all(|id| self.brokers.contains(id)));
-                reassign(
+                reassign_lines(
                     fitting
                         .filter_map(|planned| {
                             Some(format!("{}={}", self.name(&planned.partition)?, commas(&planned.target)))
@@ -226,30 +226,34 @@ impl<'a> Excerpt<'a> {
     }
 }
 
-fn reassign(moves: Vec<String>) -> String {
+fn reassign_lines(moves: Vec<String>) -> String {
     let lines =
         String::from_iter(moves.chunks(MOVES_PER_LINE).map(|moves| format!("reassign plan {}\n", moves.join(" "))));
     if lines.is_empty() { lines } else { lines + "settle\n" }
 }
 
-fn quorum(layout: &Layout) -> String {
+fn quorum_arguments(layout: &Layout) -> String {
     let Quorum { leader: Some(active), epoch, voters, .. } = &layout.quorum else { return String::new() };
     let roles = if layout.is_combined() { " process.roles=broker,controller" } else { "" };
-    format!(" controller-ids={} active={active}{}{roles}", commas(voters), optional("quorum-epoch", epoch.as_slice()))
+    format!(
+        " controller-ids={} active={active}{}{roles}",
+        commas(voters),
+        optional_argument("quorum-epoch", epoch.as_slice())
+    )
 }
 
-fn given(topic: &str, partition: &Partition) -> String {
+fn given_partition_line(topic: &str, partition: &Partition) -> String {
     let Partition { number, replicas, isr, elr, last_known_elr, adding, removing, .. } = partition;
     let leader = partition.leader.map_or("none".into(), |id| id.to_string());
     let lists = [("elr", elr), ("last-known-elr", last_known_elr), ("adding", adding), ("removing", removing)];
-    let rest = lists.map(|(key, ids)| optional(key, ids)).concat();
+    let rest = lists.map(|(key, ids)| optional_argument(key, ids)).concat();
     format!("given partition {topic}-{number} leader={leader} replicas={} isr={}{rest}", commas(replicas), commas(isr))
 }
 
-fn optional(key: &str, ids: &[i32]) -> String {
+fn optional_argument(key: &str, ids: &[i32]) -> String {
     if ids.is_empty() { String::new() } else { format!(" {key}={}", commas(ids)) }
 }
 
-fn settings(settings: &Settings) -> String {
+fn setting_arguments(settings: &Settings) -> String {
     settings.iter().map(|(name, value)| format!(" {name}={value}")).collect()
 }

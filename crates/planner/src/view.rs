@@ -84,6 +84,8 @@ impl Planner {
     /// a copy.
     pub fn columns(&self, answer: &Answer, filter: &str, limit: usize) -> Columns {
         let (cluster, unaffected) = (self.likely(), answer.findings.len());
+        // A partition's rank is the index of its worst finding. Other unhealthy partitions come next, healthy ones
+        // last.
         let mut ranks = vec![unaffected + 1; self.positions.len()];
         cluster.select(&|state| !state.is_healthy()).into_iter().for_each(|index| ranks[index] = unaffected);
         for (rank, finding) in answer.findings.iter().enumerate().rev() {

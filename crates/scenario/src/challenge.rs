@@ -169,7 +169,7 @@ impl Attempt {
         self.solved_at.take_if(|solved| solved.position > position);
     }
 
-    /// At the position of `cluster`, which is one of this run.
+    /// The verdict at the position of `cluster`, which must be a state of this run.
     pub fn verdict(&self, cluster: &Cluster) -> Verdict {
         let position = cluster.steps;
         let known = &self.progress[..self.progress.partition_point(|(at, _)| *at <= position)];

@@ -93,7 +93,7 @@ impl StoryContext {
 pub fn unmet(condition: &Condition, history: &History, context: &StoryContext) -> Vec<String> {
     let compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
     let wrong = compared.filter_map(|(spec, wanted)| {
-        let found = fact(&condition.subject, spec.name, condition, history, context);
+        let found = read_fact(&condition.subject, spec.name, condition, history, context);
         (!wanted.is_met_by(&found)).then(|| format!("{}={found}", spec.name))
     });
     wrong.collect()
@@ -102,8 +102,9 @@ pub fn unmet(condition: &Condition, history: &History, context: &StoryContext) -
 pub fn holds(formula: &Formula, history: &History, context: &StoryContext) -> bool {
     let is_met = |condition: &Condition| {
         let mut compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
-        compared
-            .all(|(spec, wanted)| wanted.is_met_by(&fact(&condition.subject, spec.name, condition, history, context)))
+        compared.all(|(spec, wanted)| {
+            wanted.is_met_by(&read_fact(&condition.subject, spec.name, condition, history, context))
+        })
     };
     formula.alternatives.iter().any(|terms| terms.iter().all(|term| is_met(&term.condition) != term.is_negated))
 }
@@ -114,7 +115,8 @@ pub fn facts_of(formula: &Formula, history: &History, context: &StoryContext) ->
     for condition in formula.alternatives.iter().flatten().map(|term| &term.condition) {
         let mut text = condition.subject_text.clone();
         for (spec, _) in condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label) {
-            text += &format!(" {}={}", spec.name, fact(&condition.subject, spec.name, condition, history, context));
+            text +=
+                &format!(" {}={}", spec.name, read_fact(&condition.subject, spec.name, condition, history, context));
         }
         if !found.contains(&text) {
             found.push(text);
@@ -126,14 +128,21 @@ pub fn facts_of(formula: &Formula, history: &History, context: &StoryContext) ->
 /// Every fact of a condition's subject as `name=value`, whether the condition asks for it or not.
 pub fn all_facts(condition: &Condition, history: &History, context: &StoryContext) -> Vec<String> {
     let names = condition.subject.facts().iter().filter(|spec| spec.kind != FactKind::Label).map(|spec| spec.name);
-    names.map(|name| format!("{name}={}", fact(&condition.subject, name, condition, history, context))).collect()
+    names.map(|name| format!("{name}={}", read_fact(&condition.subject, name, condition, history, context))).collect()
 }
 
-fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History, context: &StoryContext) -> FactValue {
+/// The current value of the subject's fact `name`. The names are those of the tables in `language::condition`.
+fn read_fact(
+    subject: &Subject,
+    name: &str,
+    condition: &Condition,
+    history: &History,
+    context: &StoryContext,
+) -> FactValue {
     let world = history.world();
     let cluster = &world.cluster;
     let found = match subject {
-        _ if name == "contains" => contained_key(condition, &fact(subject, "log", condition, history, context)),
+        _ if name == "contains" => contained_key(condition, &read_fact(subject, "log", condition, history, context)),
         Subject::Replica { broker, partition: of } => {
             partition(cluster, of).and_then(|partition| replica_fact(cluster, BrokerId(*broker), partition, name))
         }
@@ -372,8 +381,9 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> FactValue {
     }
 }
 
+/// `producer-id` and `producer-epoch`; `None` for any other fact.
 fn numbering_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<FactValue> {
-    let of: fn(ProducerIdAndEpoch) -> i64 = match name {
+    let read_field: fn(ProducerIdAndEpoch) -> i64 = match name {
         "producer-id" => |producer| producer.id,
         "producer-epoch" => |producer| producer.epoch.into(),
         _ => return None,
@@ -382,7 +392,7 @@ fn numbering_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<FactVal
         Some(Node::Producer(producer)) => producer.transactions().and_then(TransactionManager::producer),
         _ => None,
     };
-    Some(producer.map_or(FactValue::Nothing, |producer| FactValue::Number(of(producer))))
+    Some(producer.map_or(FactValue::Nothing, |producer| FactValue::Number(read_field(producer))))
 }
 
 fn consumer_fact(world: &World, id: ClientId, name: &str) -> Option<FactValue> {
@@ -460,13 +470,13 @@ pub fn transaction_result(result: TransactionResult) -> &'static str {
 }
 
 fn answer_fact(answer: &Answer, name: &str) -> FactValue {
-    let without = |what: &str| {
+    let without_response = |what: &str| {
         if name == "error" { FactValue::Text(what.into()) } else { FactValue::Nothing }
     };
     let response = match answer {
         Answer::Response(response) => response,
-        Answer::Disconnected => return without("disconnected"),
-        Answer::NotExpected => return without("not-expected"),
+        Answer::Disconnected => return without_response("disconnected"),
+        Answer::NotExpected => return without_response("not-expected"),
     };
     response_fact(response, name).unwrap_or(FactValue::Nothing)
 }

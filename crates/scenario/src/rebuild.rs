@@ -18,7 +18,7 @@ use crate::story::{Story, split_recorded, text_lines};
 pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, StoryError> {
     let (script, _) = split_recorded(text);
     let mut written: Vec<String> = text_lines(script).map(String::from).collect();
-    let lines = read(&written)?;
+    let lines = parse_lines(&written)?;
     match find_edit(&lines, owner, name)? {
         Edit::Change(at) => {
             let key = match name {
@@ -38,12 +38,13 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
 /// The story with another number of controllers on its `cluster` line. One is the default single controller.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
     let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
-    let Edit::Change(at) = find_edit(&read(&written)?, "", "")? else { unreachable!("the cluster has a line") };
+    let Edit::Change(at) = find_edit(&parse_lines(&written)?, "", "")? else { unreachable!("the cluster has a line") };
     let voters = count.to_string();
     let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
     for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
         written[at] = with_key(&written[at], key, "")?;
     }
+    // `process.roles`, the third key, is written only for combined nodes.
     for (key, value) in quorum.into_iter().take(if combined { 3 } else { 2 }).filter(|_| count > 1) {
         written[at] = with_key(&written[at], key, value)?;
     }
@@ -74,19 +75,20 @@ enum Edit {
 }
 
 /// Parses each line; `None` for a blank line or a comment.
-fn read(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
+fn parse_lines(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
     let mut declared = Declarations::default();
     let numbered = (1..).zip(written);
     numbered.map(|(number, text)| line(number, text, &mut declared)).collect()
 }
 
+/// Finds the line on which the setting `name` of `owner` belongs, or where to insert such a line.
 fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, StoryError> {
     let at = |wanted: &dyn Fn(&Command) -> bool| {
         let is_wanted = |line: &Option<Line>| line.as_ref().is_some_and(|line| wanted(&line.command));
         lines.iter().position(is_wanted)
     };
     let cluster = at(&|command| matches!(command, Command::Cluster(_)));
-    let cluster = cluster.ok_or_else(|| unknown(owner))?;
+    let cluster = cluster.ok_or_else(|| unknown_owner(owner))?;
     if owner.is_empty() {
         return Ok(Edit::Change(cluster));
     }
@@ -114,7 +116,7 @@ fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, St
         };
         Some(Edit::Insert(at, begin))
     });
-    introduced.ok_or_else(|| unknown(owner))
+    introduced.ok_or_else(|| unknown_owner(owner))
 }
 
 /// A single broker's or controller's setting goes on its `config process` line right after the `cluster` line.
@@ -146,7 +148,7 @@ fn settings_of(config: &ProducerConfig) -> String {
     settings.collect()
 }
 
-fn unknown(owner: &str) -> StoryError {
+fn unknown_owner(owner: &str) -> StoryError {
     StoryError::new(Code::UnknownNode, (1, 1), owner, "no line of the story starts a process of this name")
 }
 
@@ -154,26 +156,27 @@ fn unknown(owner: &str) -> StoryError {
 fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
     let words = tokens(1, text)?;
     let letters: Vec<char> = text.chars().collect();
-    let upto = |column: u32| column as usize - 1;
-    let from_to = |from: usize, to: usize| letters[from..to].iter().collect::<String>();
+    let index_of = |column: u32| column as usize - 1;
+    let substring = |from: usize, to: usize| letters[from..to].iter().collect::<String>();
     let written = match value {
         "" => String::new(),
         _ => format!(" {key}={}", quoted(value)),
     };
     let arguments = split(&words, &Declarations::default()).map(|(_, arguments)| arguments).unwrap_or_default();
     let known = arguments.iter().find(|word| word.key.as_deref() == Some(key));
+    // The characters from `end` to `from` are replaced: the old `key=value` with the blanks before it, or nothing.
     let (end, from) = match known {
         Some(word) => {
-            let blanks = letters[..upto(word.column)].iter().rev();
+            let blanks = letters[..index_of(word.column)].iter().rev();
             let blanks = blanks.take_while(|letter| letter.is_whitespace()).count();
-            (upto(word.column) - blanks, upto(word.end))
+            (index_of(word.column) - blanks, index_of(word.end))
         }
         None => {
-            let end = words.last().map_or(letters.len(), |word| upto(word.end));
+            let end = words.last().map_or(letters.len(), |word| index_of(word.end));
             (end, end)
         }
     };
-    Ok(format!("{}{written}{}", from_to(0, end), from_to(from, letters.len())))
+    Ok(format!("{}{written}{}", substring(0, end), substring(from, letters.len())))
 }
 
 /// A value as a line writes it.

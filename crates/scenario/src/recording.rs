@@ -68,7 +68,7 @@ impl OutputWriter {
     fn step(&mut self, cluster: &Cluster, observed: &ObservedStep, trace_all: bool) {
         let step = &observed.step;
         if trace_all {
-            let happened = happening(cluster, step);
+            let happened = describe_step(cluster, step);
             self.add(step.at.0, &format!("[{}] {happened}", step.number));
         }
         for change in &observed.changes {
@@ -79,7 +79,7 @@ impl OutputWriter {
     }
 }
 
-fn happening(cluster: &Cluster, step: &Step) -> String {
+fn describe_step(cluster: &Cluster, step: &Step) -> String {
     let name = |id: NodeId| node_name(cluster, id);
     match &step.kind {
         StepKind::Arrived { connection, direction, api, .. } => match direction {
@@ -88,9 +88,9 @@ fn happening(cluster: &Cluster, step: &Step) -> String {
                 format!("{} ← answer to {} from {}", name(connection.from), api.name(), name(connection.to))
             }
         },
-        StepKind::Disconnected { connection, notified: told, .. } => {
-            let other = if *told == connection.from { connection.to } else { connection.from };
-            format!("{} learns that its connection with {} is gone", name(*told), name(other))
+        StepKind::Disconnected { connection, notified, .. } => {
+            let other = if *notified == connection.from { connection.to } else { connection.from };
+            format!("{} learns that its connection with {} is gone", name(*notified), name(other))
         }
         StepKind::Refused { connection } => format!("{} is refused by {}", name(connection.from), name(connection.to)),
         StepKind::InSocket { connection, direction } => {

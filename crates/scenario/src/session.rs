@@ -177,6 +177,7 @@ impl Session {
     pub fn text(&mut self) -> String {
         let executed = &self.runner.executed;
         let (scripted, user_lines) = executed.split_at(executed.partition_point(|executed| !executed.is_user_action));
+        // How many lines of the original text to keep: all if every command ran, else up to the last one that did.
         let kept = if scripted.len() == self.commands {
             usize::MAX
         } else {
@@ -225,6 +226,7 @@ impl Session {
         let declared = &self.declared;
         self.runner.context.labels.retain(|name, _| declared.labels.contains(name));
         self.runner.context.requests.retain(|request| request.at < position);
+        // Record the way from the last remaining line to this position, so that the session's text reproduces it.
         if let Some(text) = self.run_to_line(position) {
             let line = line(1, &text, &mut self.declared).ok().flatten().expect("it was just written");
             let from = self.runner.executed.last().map_or(Mark { position: 0, time: 0 }, |executed| executed.to);

@@ -31,7 +31,7 @@ impl WorkBudget {
     pub fn spend(&mut self, cluster: &Cluster) -> Result<(), BudgetExceeded> {
         let Some(left) = self.left else { return Ok(()) };
         if cluster.steps.is_multiple_of(RECOUNT_STEPS) {
-            self.step_cost = units(cluster);
+            self.step_cost = step_cost_of(cluster);
         }
         match left.checked_sub(self.step_cost) {
             Some(left) => {
@@ -49,14 +49,14 @@ pub struct BudgetExceeded {
     pub step_cost: u64,
 }
 
-fn units(cluster: &Cluster) -> u64 {
+fn step_cost_of(cluster: &Cluster) -> u64 {
     let links = cluster.network.links().count() as u64;
     let registrations = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
     let replicas: usize = registrations.map(|(_, of)| of.replicas.len()).sum();
     let processes = cluster.slots.values().filter_map(|slot| slot.process.as_deref());
     let pending: usize = processes
         .map(|process| match process {
-            Node::Producer(producer) => pending(producer),
+            Node::Producer(producer) => queued_records(producer),
             _ => 0,
         })
         .sum();
@@ -64,7 +64,7 @@ fn units(cluster: &Cluster) -> u64 {
 }
 
 /// Records passed to `send()` that are still queued in the producer.
-fn pending(producer: &Producer) -> usize {
+fn queued_records(producer: &Producer) -> usize {
     let queues = producer.accumulator().queues().values();
     let queued: usize = queues.flat_map(|queue| &queue.batches).map(|batch| batch.records().len()).sum();
     producer.calls().len() + queued

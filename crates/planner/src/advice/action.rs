@@ -75,8 +75,8 @@ pub enum Check {
     Quorum,
 }
 
-fn require(holds: bool, otherwise: &str) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(otherwise.into()) }
+fn require(holds: bool, failure_message: &str) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(failure_message.into()) }
 }
 
 impl Action {
@@ -100,6 +100,7 @@ impl Action {
     /// Fails if a tool would refuse the command or time out, or if a wait would never end.
     pub(super) fn execute(&self, cluster: &mut Cluster, layout: &Layout) -> Result<(), String> {
         for id in self.nodes() {
+            // A made-up broker was invented to fill a gap in the paste, so no command may name it.
             let is_made_up = layout.broker(id).is_some_and(|broker| broker.made_up);
             require(cluster.status(id).is_some() && !is_made_up, "The text has no such broker.")?;
         }
@@ -132,11 +133,13 @@ impl Action {
                 require(is_in_sync && cluster.runs(*broker), "It never joins the ISR.")
             }),
             Action::AwaitVoter(id) => require(cluster.has_caught_up_as_voter(*id), "It never catches up."),
-            Action::ElectUnclean(partitions) => apply(cluster, partitions, &Event::Elect(ElectionType::Unclean)),
+            Action::ElectUnclean(partitions) => {
+                apply_to_partitions(cluster, partitions, &Event::Elect(ElectionType::Unclean))
+            }
             Action::ElectPreferred(partitions) => {
                 let all = || cluster.select(&|state| state.leader != Some(state.replicas[0]));
                 let partitions = partitions.clone().unwrap_or_else(all);
-                apply(cluster, &partitions, &Event::Elect(ElectionType::Preferred))
+                apply_to_partitions(cluster, &partitions, &Event::Elect(ElectionType::Preferred))
             }
             Action::Reassign { moves, additional } => {
                 if let Some(refusal) = cluster.refuses_another_reassignment().filter(|_| !additional) {
@@ -162,9 +165,9 @@ impl Action {
                 require(cluster.hosted_by(&[*id]).is_empty(), "It still has replicas.")?;
                 cluster.unregister(*id)
             }
-            Action::SetMinIsr { topics, value } => configure(cluster, layout, topics, &Event::SetMinIsr(*value)),
+            Action::SetMinIsr { topics, value } => apply_to_topics(cluster, layout, topics, &Event::SetMinIsr(*value)),
             Action::DisableUncleanElection(topics) => {
-                configure(cluster, layout, topics, &Event::DisableUncleanElection)
+                apply_to_topics(cluster, layout, topics, &Event::DisableUncleanElection)
             }
             Action::Check(Check::Leaders { brokers, wiped }) => {
                 let mut leaderless = cluster.hosted_by(brokers);
@@ -175,8 +178,8 @@ impl Action {
         }
     }
 
-    /// The partitions for which this elects a replica that Kafka does not know to be complete. The model's offsets are
-    /// assumed, so such an election counts as a loss whatever they say.
+    /// The partitions in which this action elects a replica from outside the ISR and ELR. That always counts as a
+    /// loss, because the model does not know the real offsets.
     pub(super) fn unclean_leaders(&self, before: &Cluster) -> Vec<usize> {
         let Action::ElectUnclean(partitions) = self else { return Vec::new() };
         let is_unclean = |state: &State| {
@@ -194,17 +197,17 @@ pub(crate) fn copy_to_new_replicas(cluster: &mut Cluster, index: usize, except: 
     adding.into_iter().filter(|id| !except.contains(id)).try_for_each(|id| cluster.catch_up(id, index))
 }
 
-fn apply(cluster: &mut Cluster, partitions: &[usize], event: &Event) -> Result<(), String> {
+fn apply_to_partitions(cluster: &mut Cluster, partitions: &[usize], event: &Event) -> Result<(), String> {
     partitions.iter().try_for_each(|index| cluster.apply(*index, event.clone()))
 }
 
 /// `topics` is in ascending order.
-fn configure(cluster: &mut Cluster, layout: &Layout, topics: &[usize], event: &Event) -> Result<(), String> {
+fn apply_to_topics(cluster: &mut Cluster, layout: &Layout, topics: &[usize], event: &Event) -> Result<(), String> {
     let mut first = 0;
     for (number, topic) in layout.topics.iter().enumerate() {
         if topics.binary_search(&number).is_ok() {
             require(!topic.made_up, "The text has no such topic.")?;
-            apply(cluster, &Vec::from_iter(first..first + topic.partitions.len()), event)?;
+            apply_to_partitions(cluster, &Vec::from_iter(first..first + topic.partitions.len()), event)?;
         }
         first += topic.partitions.len();
     }

@@ -49,8 +49,8 @@ impl<'a> Placer<'a> {
                     && !avoided.contains(&id)
                     && (!has_unused_rack || self.rack(id).is_some_and(|rack| !used.contains(&rack)))
             };
-            let mut turn = (0..self.candidates.len()).map(|n| (self.next + n) % self.candidates.len());
-            let found = turn.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers run.")?;
+            let mut round_robin = (0..self.candidates.len()).map(|n| (self.next + n) % self.candidates.len());
+            let found = round_robin.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers run.")?;
             replicas.push(self.candidates[found]);
             self.next = found + 1;
         }

@@ -109,8 +109,8 @@ impl<'a> Plan<'a> {
         self.cluster.partitions().map(|partition| partition.state.end).sum()
     }
 
-    /// Whether the same steps work on another interpretation of the paste: each is accepted and does no harm that it does not
-    /// announce, and the partitions and the quorum that the plan makes healthy are healthy there too.
+    /// Whether the same steps work on another interpretation of the paste. Each step must succeed there and do no
+    /// more harm than here, and whatever the plan repairs (partitions, the quorum) must end up healthy there too.
     pub fn works_for(&self, other: &Cluster) -> bool {
         let start = match &self.failure {
             Some((stop_kind, nodes)) => Plan::after_failure(self.layout, other, *stop_kind, nodes),

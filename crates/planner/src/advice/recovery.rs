@@ -87,6 +87,8 @@ impl Plan<'_> {
             down.sort_by_key(|id| !voters.contains(id));
         }
         while !down.is_empty() {
+            // The best start so far: the number of partitions that lose records, its index in `down`, and the plan with
+            // it.
             let mut best: Option<(usize, usize, Plan<'_>)> = None;
             for (position, id) in down.iter().enumerate() {
                 let mut trial = self.clone();
@@ -110,18 +112,18 @@ impl Plan<'_> {
         self.await_isr_where(broker, partitions, &|_| false)
     }
 
-    /// Like `await_isr`, but also waits in the partitions for which `also` is true, even if the broker is in their ISR.
+    /// Like `await_isr`, but also waits in the partitions for which `must_wait` is true, even if the broker is in their ISR.
     fn await_isr_where(
         &mut self,
         broker: i32,
         partitions: &[usize],
-        also: &dyn Fn(usize) -> bool,
+        must_wait: &dyn Fn(usize) -> bool,
     ) -> Result<(), String> {
         let cluster = self.cluster();
         let can_join = |index: &usize| {
             let partition = cluster.partition(*index);
             let is_awaited = partition.out_of_sync().contains(&broker)
-                || also(*index) && partition.has(&partition.state.isr, broker);
+                || must_wait(*index) && partition.has(&partition.state.isr, broker);
             partition.leader().is_some() && is_awaited && !cluster.is_offline(broker, *index)
         };
         let partitions = Vec::from_iter(partitions.iter().copied().filter(can_join));

@@ -1,4 +1,4 @@
-//! The sentence of each executed action, with the harm that it does and how long it takes.
+//! Words each executed action as a step for the user: what to do, the harm that it does, and how long it takes.
 
 use std::collections::BTreeSet;
 
@@ -56,7 +56,7 @@ impl Planner {
         let own_command = self.command(action, &advice);
         let mut command =
             own_command.map(|own| String::from_iter(advice.commands.into_iter().map(|line| line + "\n")) + &own);
-        // The next step was executed on a broker that had finished starting.
+        // The next step assumes that the broker has finished starting, so the user must wait for that.
         if let Some((id, command)) = joined.zip(command.as_mut()) {
             text += " Repeat the last command until it lists the broker.";
             *command += &format!("\n{}", self.tool("broker-api-versions", &format!("| grep '(id: {id} '")));

@@ -1,4 +1,4 @@
-//! How many controllers can fail: the active one is crashed again and again, until no other takes over.
+//! Answers "How many controllers can fail?" by crashing the active one repeatedly, until no other takes over.
 
 use paste::words::{agree, count, list};
 
@@ -38,6 +38,7 @@ impl Planner {
         if self.layout.is_combined() {
             reason += " A broker that is a voter takes its vote with it.";
         }
+        // The last crash is the one that loses the majority, so one fewer is tolerated.
         match crashes {
             0 => answer.conclude(Tone::Bad, "Too many have.", format!("{reason} {WITHOUT_MAJORITY}")),
             1 => answer.conclude(Tone::Warning, "None.", reason),

@@ -12,7 +12,7 @@ use crate::verdict::Draft;
 
 impl Planner {
     /// The verdict and findings that a crash and a permanent loss share.
-    fn failure(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32]) -> Answer {
+    fn failure_answer(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32]) -> Answer {
         let mut answer = Answer::default();
         let verdict = self.headline(impact).unwrap_or("The other brokers carry on".into());
         answer.conclude(impact.tone(), verdict + ".", self.describe_impact(impact));
@@ -34,7 +34,7 @@ impl Planner {
 
     pub(super) fn crash(&self, cluster: &Cluster, target: &Target, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let (_, impact) = cluster.without(StopKind::PowerLoss, brokers)?;
-        let mut answer = self.failure(cluster, &impact, brokers);
+        let mut answer = self.failure_answer(cluster, &impact, brokers);
         if !impact.loses_quorum {
             answer.add_sentence(format!(
                 "Until the controller notices, within {} s, acks=all stalls wherever {target} is in the ISR.",
@@ -61,9 +61,10 @@ impl Planner {
         Ok(Draft::with_plan(answer, plan.ok()))
     }
 
+    /// The answer for brokers that are lost permanently, with their disks.
     pub(super) fn gone(&self, cluster: &Cluster, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let (after, impact) = cluster.without(StopKind::DiskLoss, brokers)?;
-        let mut answer = self.failure(cluster, &impact, brokers);
+        let mut answer = self.failure_answer(cluster, &impact, brokers);
         let hosted = after.hosted_by(brokers);
         let (wiped, short): (Vec<usize>, Vec<usize>) =
             hosted.iter().partition(|index| after.partition(**index).replicas().iter().all(|id| brokers.contains(id)));
@@ -91,6 +92,8 @@ impl Planner {
             answer.add_sentence(format!("The quorum lacks a voter until {} {verb} replaced.", list(&voters)));
         }
         let recovered = failed.then(|plan| plan.recover(&hosted));
+        // Three ways to recover: repair the surviving replicas and move the lost ones to other brokers; repair them and
+        // start empty brokers; or start the empty brokers first. The one that keeps the most records is chosen.
         let orders = [
             recovered.clone().and_then(|plan| plan.then(|plan| reassign_away(plan, brokers, &hosted))),
             recovered.and_then(|plan| plan.then(|plan| replace(plan, brokers, &hosted, &wiped))),

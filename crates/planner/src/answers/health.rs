@@ -15,6 +15,7 @@ use crate::verdict::Draft;
 impl Planner {
     pub(crate) fn health(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Does everything work?");
+        // Each problem, the worst first: severity, partitions, label, verb in singular and plural, and consequence.
         let problems = [
             (
                 Tone::Bad,
@@ -42,7 +43,8 @@ impl Planner {
             Some((tone, partitions, _, [one, many], meaning)) => {
                 let opening = if *tone == Tone::Bad { "No" } else { "Not quite" };
                 let (counted, verb) = (count(partitions.len(), "partition"), agree(partitions.len(), one, many));
-                let reason = format!("{} {meaning}: {}.", self.list(partitions), self.cause(cluster, partitions));
+                let reason =
+                    format!("{} {meaning}: {}.", self.list(partitions), self.describe_cause(cluster, partitions));
                 answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
                 self.add_other_explanations(&mut answer, cluster, partitions);
                 self.add_catch_up_time(&mut answer, cluster, partitions)?;
@@ -93,7 +95,8 @@ impl Planner {
         partitions
     }
 
-    fn cause(&self, cluster: &Cluster, partitions: &[usize]) -> String {
+    /// Why these partitions are unhealthy, as a clause such as "broker 3 is down".
+    fn describe_cause(&self, cluster: &Cluster, partitions: &[usize]) -> String {
         // Where a running member of the ISR was not elected, the other replicas are not the cause.
         let is_overdue = |state: &State| state.leader.is_none() && state.isr.iter().any(|slot| state.runs(*slot));
         let mut explained = partitions.to_vec();
@@ -120,6 +123,7 @@ impl Planner {
         Ok(())
     }
 
+    /// Adds other possible causes that the paste cannot rule out. It looks only at the first partition.
     fn add_other_explanations(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
         let (pasted, state) = (self.pasted(partitions[0]), cluster.partition(partitions[0]).state);
         let is_made_up = |id: &i32| self.layout.broker(*id).is_some_and(|broker| broker.made_up);

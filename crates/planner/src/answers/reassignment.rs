@@ -48,19 +48,23 @@ impl Planner {
             ));
             return Ok(Draft::new(answer));
         }
-        let mut new = moves.clone();
-        new.retain(|planned| cluster.partition(planned.partition).target() != planned.target);
-        if let Some(id) = Move::brokers(&new).into_iter().find(|id| cluster.status(*id).is_none()) {
+        // The moves of the pasted plan that are neither running nor complete.
+        let mut not_started = moves.clone();
+        not_started.retain(|planned| cluster.partition(planned.partition).target() != planned.target);
+        if let Some(id) = Move::brokers(&not_started).into_iter().find(|id| cluster.status(*id).is_none()) {
             answer.conclude(Tone::Bad, "No.", format!("The tool refuses the plan: Unknown broker id {id}."));
             return Ok(Draft::new(answer));
         }
 
-        let copying =
-            if new.is_empty() { self.advise_running_moves(cluster) } else { self.advise_moves(cluster, &new) }?;
+        let copying = if not_started.is_empty() {
+            self.advise_running_moves(cluster)
+        } else {
+            self.advise_moves(cluster, &not_started)
+        }?;
         let mut plan = Plan::new(&self.layout, cluster);
         // The tool needs a controller, and refuses a plan that names a broker that is down.
         let mut causes = LaggingReplicas::default();
-        for planned in &new {
+        for planned in &not_started {
             for id in planned.target.iter().filter(|id| !cluster.runs(**id)) {
                 causes.0.entry(*id).or_default().push(planned.partition);
             }
@@ -69,11 +73,12 @@ impl Planner {
             causes = causes.with_voters(cluster);
         }
         let is_refused = !causes.0.is_empty();
+        // The plan at the point where all moves have begun, from which they could be cancelled.
         let mut started = None;
         let finished = (|| {
             plan.start(&causes.nodes())?;
-            if !new.is_empty() {
-                plan.begin_moves(new)?;
+            if !not_started.is_empty() {
+                plan.begin_moves(not_started)?;
             }
             started = Some(plan.clone());
             self.finish_moves(&mut plan, &moves, &mut causes)

@@ -10,7 +10,8 @@ use crate::model::cluster::Cluster;
 use crate::model::impact::Impact;
 use crate::verdict::Draft;
 
-/// Replicas that should catch up before a stop, the plan in which they have, and the stop's impact then.
+/// A way to make a stop less harmful: the `lagging` replicas catch up first, by the steps of `plan`. `remaining` is the
+/// harm that the stop still does after that.
 pub(super) struct Mitigation<'a> {
     pub lagging: LaggingReplicas,
     pub plan: Plan<'a>,
@@ -33,6 +34,7 @@ pub(super) fn mitigate<'a>(plan: &Plan<'a>, stopped: &[i32], impact: &Impact) ->
 }
 
 impl Planner {
+    /// The answer to "May I restart these brokers now?".
     pub(super) fn restart(&self, cluster: &Cluster, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let impact = cluster.impact_of_stop(brokers)?;
         let mut answer = Answer::default();
@@ -44,6 +46,7 @@ impl Planner {
             reason += &format!(" That is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
             (plan, remaining) = (mitigation.plan, mitigation.remaining);
         }
+        // Out-of-sync replicas on other brokers, in the partitions that the stop would leave with one in-sync copy.
         let weakened = LaggingReplicas::of(cluster, &impact.single_copy).retain(|id, _| !brokers.contains(&id));
         let verdict = if !remaining.is_harmless() {
             match plan.then(|plan| self.add_copies(plan, &remaining, brokers)) {
@@ -99,18 +102,19 @@ impl Planner {
     pub(super) fn start(&self, cluster: &Cluster, brokers: &[i32]) -> Draft<'_> {
         let mut answer = Answer::default();
         let hosted = cluster.hosted_by(brokers);
-        let alone = Plan::new(&self.layout, cluster).then(|plan| {
+        // First see what starting only these brokers achieves, without any other repair.
+        let start_only = Plan::new(&self.layout, cluster).then(|plan| {
             brokers.iter().try_for_each(|id| plan.run(Action::Start(*id)).map(drop))?;
             if plan.cluster().has_controller() {
                 brokers.iter().try_for_each(|id| plan.await_isr(*id, &hosted))?;
             }
             Ok(())
         });
-        let Ok(alone) = alone else {
+        let Ok(start_only) = start_only else {
             answer.conclude_unknown(format!("The text does not show that {} exists.", words::brokers(brokers)));
             return Draft::new(answer);
         };
-        let (after, mut unsolved, mut leads) = (alone.cluster(), Vec::new(), 0);
+        let (after, mut unsolved, mut leads) = (start_only.cluster(), Vec::new(), 0);
         // A start makes the controller try every pending election, also in partitions that the broker has no part in.
         let lost = Impact::between(cluster, after).lost;
         answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&lost));
@@ -142,7 +146,7 @@ impl Planner {
             answer.add_sentence(format!("It would lead {}.", count(leads, "partition")));
         }
         if answer.outcome == Outcome::Ok {
-            return Draft { plan: Some(alone), ..Draft::new(answer) };
+            return Draft { plan: Some(start_only), ..Draft::new(answer) };
         }
         let missing = LaggingReplicas::of(after, &unsolved).retain(|id, _| !brokers.contains(&id)).with_voters(after);
         if !missing.0.is_empty() {

@@ -15,7 +15,8 @@ impl Planner {
         let mut answer = Answer::new("Can I restart all brokers in turn?");
         let order = self.restart_order(cluster)?;
         let mut down = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
-        // A broker that is taken as down comes first also in an interpretation in which it is only late.
+        // Brokers that are down are brought back first. That includes one that the paste suggests is down, even if
+        // this interpretation has it running and merely behind.
         down = down
             .retain(|id, index| {
                 (!cluster.runs(id) || self.is_down(&Target::Broker(id))) && !self.topic_of(index).marked_for_deletion

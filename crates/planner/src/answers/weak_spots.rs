@@ -47,7 +47,10 @@ impl Planner {
         let (mut reasons, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
         for (spot, label, consequence) in WEAK_SPOTS {
             let found = Vec::from_iter(
-                cluster.partitions().filter(|partition| self.has(partition, spot)).map(|partition| partition.index),
+                cluster
+                    .partitions()
+                    .filter(|partition| self.has_weak_spot(partition, spot))
+                    .map(|partition| partition.index),
             );
             if found.is_empty() {
                 continue;
@@ -98,8 +101,9 @@ impl Planner {
         for (spot, label, consequence) in WEAK_SPOTS {
             // No move makes a single copy worse, and a move does not change min.insync.replicas.
             let is_new = |index: &usize| {
-                let was_weak = [spot, SingleCopy].iter().any(|spot| self.has(&before.partition(*index), *spot));
-                !was_weak && spot != MinIsrOne && self.has(&after.partition(*index), spot)
+                let was_weak =
+                    [spot, SingleCopy].iter().any(|spot| self.has_weak_spot(&before.partition(*index), *spot));
+                !was_weak && spot != MinIsrOne && self.has_weak_spot(&after.partition(*index), spot)
             };
             let found = Vec::from_iter(moved.iter().copied().filter(is_new));
             if found.is_empty() {
@@ -117,7 +121,9 @@ impl Planner {
     pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
         let drops_a_replica = |index: &&usize| {
             let (old, kept) = (before.partition(**index), after.partition(**index).target());
-            !self.has(&old, SingleCopy) && !self.has(&old, OneRack) && old.target().iter().any(|id| !kept.contains(id))
+            !self.has_weak_spot(&old, SingleCopy)
+                && !self.has_weak_spot(&old, OneRack)
+                && old.target().iter().any(|id| !kept.contains(id))
         };
         self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end with")
     }
@@ -150,7 +156,7 @@ impl Planner {
     }
 
     /// Whether the partition has the weak spot. A partition that is being reassigned is judged by its target replicas.
-    fn has(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
+    fn has_weak_spot(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
         let state = &partition.state;
         let (min_isr, copies) = (state.settings.min_isr, state.staying().count());
         match spot {
@@ -172,13 +178,16 @@ impl Planner {
         topics
     }
 
-    /// The plan with more steps, if they remove the weak spot and do no harm.
+    /// Extends the plan with steps that remove the weak spot from the `found` partitions. `None` if the steps fail,
+    /// leave the weak spot in place, or do harm.
     fn remedy<'a>(&self, plan: &Plan<'a>, spot: WeakSpot, found: &[usize]) -> Option<Plan<'a>> {
-        let left = |plan: &Plan<'_>| {
-            Vec::from_iter(found.iter().copied().filter(|index| self.has(&plan.cluster().partition(*index), spot)))
+        let still_weak = |plan: &Plan<'_>| {
+            Vec::from_iter(
+                found.iter().copied().filter(|index| self.has_weak_spot(&plan.cluster().partition(*index), spot)),
+            )
         };
         let remedied = plan.then(|plan| {
-            let found = left(plan);
+            let found = still_weak(plan);
             if found.is_empty() {
                 return Ok(());
             }
@@ -188,6 +197,7 @@ impl Planner {
             plan.heal(&LaggingReplicas::of(plan.cluster(), &found))?;
             match spot {
                 NoneToSpareNow => Ok(()),
+                // Keep the first replica and place the others anew; the placer prefers unused racks.
                 OneRack => self.add_replicas(plan, &found, 1, 0),
                 _ => {
                     self.add_replicas(plan, &found, usize::MAX, SAFE_COPIES)?;
@@ -203,7 +213,9 @@ impl Planner {
                 }
             }
         });
-        remedied.ok().filter(|remedied| left(remedied).is_empty() && remedied.is_harmless_from(plan.steps().len()))
+        remedied
+            .ok()
+            .filter(|remedied| still_weak(remedied).is_empty() && remedied.is_harmless_from(plan.steps().len()))
     }
 
     /// Keeps the first `kept` replicas, and adds others until there are as many as before, and at least `copies`.

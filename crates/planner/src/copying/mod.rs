@@ -31,6 +31,7 @@ enum Direction {
     Sending,
 }
 
+/// One direction of one broker's network: the broker's id and the direction.
 type Link = (i32, Direction);
 
 /// What all answers about one paste share.
@@ -167,10 +168,11 @@ impl Planner {
         })
     }
 
-    /// Of each broker, in each direction.
+    /// The bytes per second that each broker has in each direction: as given, or else at least four times the traffic
+    /// of the busiest link.
     fn bandwidth(&self) -> u64 {
         let busiest = self.traffic().values().copied().max().unwrap_or(0);
-        self.layout.rates.bandwidth.unwrap_or(ASSUMED_BANDWIDTH.max(two_digits(4 * busiest)))
+        self.layout.rates.bandwidth.unwrap_or(ASSUMED_BANDWIDTH.max(round_to_two_digits(4 * busiest)))
     }
 
     /// The load of each link of a transfer, with the bandwidth that the broker's other partitions leave.
@@ -193,7 +195,7 @@ impl Planner {
         let bandwidths = self.copy_loads(transfer, None).into_iter().map(|(_, load)| load.bandwidth);
         let available = bandwidths.filter(|bandwidth| *bandwidth > needed).min().unwrap_or(needed);
         // Kafka's tool asks for at least 1 KB/s.
-        two_digits(available.midpoint(needed).min(self.bandwidth())).max(1_000)
+        round_to_two_digits(available.midpoint(needed).min(self.bandwidth())).max(1_000)
     }
 
     /// `None` if there is nothing to copy.
@@ -237,7 +239,7 @@ fn sources_and_destinations(cluster: &Cluster, moves: &[Move]) -> Vec<(usize, Ve
 }
 
 /// Rounds to two significant digits.
-fn two_digits(number: u64) -> u64 {
+fn round_to_two_digits(number: u64) -> u64 {
     let unit = 10u64.pow(number.max(10).ilog10() - 1);
     (number + unit / 2) / unit * unit
 }

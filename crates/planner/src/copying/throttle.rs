@@ -96,8 +96,10 @@ impl Planner {
         self.advise_running(&self.transfer_of_moves(cluster, &[]), None)
     }
 
+    /// The advice for a transfer that needs no command to start. `receiver` is the broker that catches up, if only one.
     fn advise_running(&self, transfer: &Transfer, receiver: Option<i32>) -> Result<CopyAdvice, String> {
         let (rates, partitions) = (&self.layout.rates, &transfer.partitions);
+        // A throttle applies only to replicas that are listed in their topic's `*.replication.throttled.replicas`.
         let may_be_listed = partitions.iter().any(|index| self.topic_of(*index).has_throttled_replicas != Some(false));
         let is_move = partitions.iter().any(|index| !self.pasted(*index).adding.is_empty());
         let is_listed = self.has_throttled_replicas(partitions);

@@ -20,12 +20,12 @@ pub(super) struct Configuration {
     pub replicas: Vec<i32>,
     topic_settings: Settings,
     cluster_settings: Settings,
-    /// Controllers that run inside brokers, and so share their faults. No fault strikes a separate controller, so a single one
-    /// stands for those.
+    /// Controllers that run inside brokers, and so share their faults. Empty if the controllers are
+    /// separate: the search never fails those, so the default single controller is enough.
     combined_controllers: Vec<i32>,
     rules_off: Vec<&'static str>,
     producers: Vec<(String, Settings)>,
-    /// The names were pasted. `given` lines make the page keep such a story out of the address bar.
+    /// The names come from a paste. The story then uses `given` lines, so that the page keeps it out of the address bar.
     is_pasted: bool,
 }
 
@@ -73,7 +73,7 @@ impl Configuration {
 
     /// The configurations in a paste, one for each kind of partition. What had to be assumed is added to `notes`.
     pub fn of_paste(text: &str, acks: Option<&str>, notes: &mut Vec<String>) -> Result<Vec<Configuration>, String> {
-        let layout = read(text, notes)?;
+        let layout = read_layout(text, notes)?;
         let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
         match &acks {
             None => notes.push("The text has no acks, so the Java producer's default is taken: acks=all.".into()),
@@ -88,7 +88,7 @@ impl Configuration {
             let names = list(open.iter().map(|topic| &topic.name));
             notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
         }
-        // The others are about the state of the cluster, which the search does not use.
+        // Keep only the notes on settings and on unreadable lines. The search does not use the cluster's state.
         let about_settings = layout.notes.iter().filter(|note| {
             note.kind == NoteKind::NotUnderstood
                 || ["(ELR)", "other setting"].iter().any(|word| note.text.contains(word))
@@ -116,21 +116,23 @@ impl Configuration {
             true => String::new(),
             false => format!(" controller-ids={} process.roles=broker,controller", commas(voters)),
         };
-        let mut lines = vec![format!("cluster ids={brokers}{quorum}{}", arguments(&self.cluster_settings))];
-        let (replicas, settings) = (commas(&self.replicas), arguments(&self.topic_settings));
+        let mut lines = vec![format!("cluster ids={brokers}{quorum}{}", as_story_arguments(&self.cluster_settings))];
+        let (replicas, settings) = (commas(&self.replicas), as_story_arguments(&self.topic_settings));
         lines.push(match self.is_pasted {
             true => format!("given topic {topic}{settings}\ngiven partition {topic}-0 replicas={replicas}\nrestore"),
             false => format!("topic {topic} assignment={replicas}{settings}"),
         });
         lines.extend(self.rules_off.iter().map(|rule| format!("rule {rule} off")));
-        lines.extend(self.producers.iter().map(|(name, settings)| format!("producer {name}{}", arguments(settings))));
+        lines.extend(
+            self.producers.iter().map(|(name, settings)| format!("producer {name}{}", as_story_arguments(settings))),
+        );
         // The followers of a new topic take a moment to begin fetching.
         lines.join("\n") + "\nrun 2s\n"
     }
 }
 
 /// Reads a paste that may have settings only.
-fn read(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
+fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     let mut facts = paste::read(text)?;
     // The name in a topic's own properties, in Kafka Streams and in Connect.
     if let Some(copies) = facts.settings.remove("replication.factor") {
@@ -159,7 +161,7 @@ fn read(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
         let copies = count(topic.partitions[0].replicas.len(), "copy");
         notes.push(format!("The text has no replication factor, so the search assumes {copies}."));
     }
-    // Properties of a topic that come without a heading are read as a broker's, which has another name for this one.
+    // Topic properties without a heading are read as broker settings, so `flush.messages` needs its broker-level name.
     if let Some(messages) = layout.settings.remove(FLUSH_MESSAGES) {
         layout.settings.insert("log.flush.interval.messages".into(), messages);
     }
@@ -192,7 +194,7 @@ fn non_default_settings(settings: &[Setting], value_of: impl Fn(&str) -> Option<
         .collect()
 }
 
-fn arguments(settings: &Settings) -> String {
+fn as_story_arguments(settings: &Settings) -> String {
     let written = |value: &String| match value.chars().all(paste::is_name_character) {
         true => value.clone(),
         false => scenario::language::token::in_quotes(value),

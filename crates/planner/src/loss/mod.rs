@@ -178,10 +178,10 @@ impl LossSearch {
                 break;
             };
             let mut trial = Trial::clone(&parent);
-            let is_made = trial.make(next);
+            let can_continue = trial.make(next);
             self.runs += 1;
             spent += trial.steps() - parent.steps();
-            if !is_made {
+            if !can_continue {
                 continue;
             }
             if trial.is_lost_for_good() {

@@ -134,6 +134,7 @@ fn can_send(config: &ProducerConfig) -> bool {
     config.transactional_id.is_none()
 }
 
+/// Adds a trial for each pair of a partition and a producer in `world`, except pairs equivalent to an earlier one.
 fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Result<(), String> {
     let cluster = &world.cluster;
     let Some(image) = cluster.metadata() else { return Ok(()) };
@@ -154,7 +155,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
                 summary: LossCase {
                     topic: topic.into(),
                     copies: replicas.len(),
-                    settings: settings(cluster, partition, config),
+                    settings: relevant_settings(cluster, partition, config),
                 },
                 set_up: set_up.clone(),
                 partition,
@@ -162,6 +163,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
                 record: RecordId { producer, n: cluster.sent_by(producer) },
                 acks: config.acks,
                 linger: config.linger.min(replication::base::time::Millis(MAX_SESSION_TIMEOUT_MS)).micros(),
+                // Two session time-outs plus 20 s.
                 // A new active controller starts each session anew, and TCP takes a while to notice a healed link.
                 reaction_timeout: Micros(2_000 * session as u64 + 20_000_000),
             };
@@ -180,7 +182,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
 }
 
 /// acks and min ISR, and the other settings that decide about a loss unless they have their defaults.
-fn settings(cluster: &Cluster, partition: TopicPartition, producer: &ProducerConfig) -> Vec<String> {
+fn relevant_settings(cluster: &Cluster, partition: TopicPartition, producer: &ProducerConfig) -> Vec<String> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
     let topic = image.topic_config(partition.topic);
     let settings = [

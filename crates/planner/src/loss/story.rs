@@ -70,7 +70,7 @@ impl<'a> Writer<'a> {
         let headline = format!("These settings can lose a record with {}.", count(self.all_faults, "fault"));
         let settings =
             format!("{} has {}: {}.", self.partition, count(summary.copies, "copy"), summary.settings.join(", "));
-        self.line("begin")?;
+        self.run_and_write("begin")?;
         self.say(&headline, &format!("{settings} The search found no way with fewer faults."))?;
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
@@ -85,20 +85,20 @@ impl<'a> Writer<'a> {
     fn write_event(&mut self, event: &Event) -> Result<(), StoryError> {
         match event {
             Event::Fault(kind, BrokerId(id)) => {
-                self.line(&format!("{} b{id}", kind.command()))?;
+                self.run_and_write(&format!("{} b{id}", kind.command()))?;
                 self.faults += 1;
-                let (what, text) = describe(*kind);
+                let (what, text) = describe_fault(*kind);
                 self.say(&format!("Fault {} of {}: broker {id} {what}.", self.faults, self.all_faults), text)
             }
             Event::Start(BrokerId(id)) => {
-                self.line(&format!("start b{id}"))?;
+                self.run_and_write(&format!("start b{id}"))?;
                 self.say(
                     &format!("Broker {id} starts again."),
                     "It registers with the controller, with what its disk holds now.",
                 )
             }
             Event::Resume(BrokerId(id)) => {
-                self.line(&format!("resume b{id}"))?;
+                self.run_and_write(&format!("resume b{id}"))?;
                 self.say(&format!("Broker {id} continues."), "It still has what it had when it was paused.")
             }
             Event::Heal(BrokerId(id), links) => {
@@ -109,7 +109,7 @@ impl<'a> Writer<'a> {
                         links.iter().map(|one| format!("heal {}-{}", name(one.from), name(one.to))).collect()
                     }
                 };
-                lines.iter().try_for_each(|line| self.line(line))?;
+                lines.iter().try_for_each(|line| self.run_and_write(line))?;
                 self.say(
                     &format!("Broker {id} is connected again."),
                     "Its process has run all the time, so its log is as it was.",
@@ -119,16 +119,16 @@ impl<'a> Writer<'a> {
             Event::Delay(time) => {
                 self.text +=
                     "# The record is to reach the leader between two fetches of the follower that leads next.\n";
-                self.line(&format!("run {}", print_duration(time.0)))
+                self.run_and_write(&format!("run {}", print_duration(time.0)))
             }
-            Event::Wait(time) => self.line(&format!("run {}", print_duration(time.0))),
+            Event::Wait(time) => self.run_and_write(&format!("run {}", print_duration(time.0))),
         }
     }
 
     fn write_send(&mut self) -> Result<(), StoryError> {
         let (topic, number, producer) =
             (&self.case.summary.topic, self.case.partition.partition, self.producer.clone());
-        self.line(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
+        self.run_and_write(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
         // Records of the set-up may still be under way, so only a run tells the count.
         let mut probe = self.runner.history.clone();
         let deadline = probe.world().cluster.now + self.case.linger + self.case.reaction_timeout;
@@ -140,7 +140,7 @@ impl<'a> Writer<'a> {
         let waited = probe.world().cluster.now.0 - self.runner.mark().time;
         let max =
             if waited > limits::DEFAULT_WAIT { format!(" max={}", print_duration(waited)) } else { String::new() };
-        self.line(&format!("run until {producer} acknowledged={acknowledged}{max}"))?;
+        self.run_and_write(&format!("run until {producer} acknowledged={acknowledged}{max}"))?;
         let promise = match self.case.acks {
             Acks::None => "With acks=0 that means only that it was handed to the socket.",
             Acks::Leader => "With acks=1 that means that the leader has appended it.",
@@ -155,10 +155,10 @@ impl<'a> Writer<'a> {
     /// The caption after a wait.
     fn write_reaction(&mut self) -> Result<(), StoryError> {
         let partition = self.partition.clone();
-        self.expect(&partition, "leader=none", &["leader", "isr"])?;
+        self.write_expect(&partition, "leader=none", &["leader", "isr"])?;
         if let Some(loss) = self.loss().filter(|_| !self.has_narrated_loss) {
             self.has_narrated_loss = true;
-            return self.say("The acknowledged record is lost.", &cause(&loss.cause));
+            return self.say("The acknowledged record is lost.", &describe_cause(&loss.cause));
         }
         let Some(registration) = self.runner.history.world().cluster.registration(self.case.partition) else {
             return Ok(());
@@ -177,21 +177,22 @@ impl<'a> Writer<'a> {
     }
 
     fn write_ending(&mut self) -> Result<(), StoryError> {
-        self.line("run 1s")?;
+        self.run_and_write("run 1s")?;
         let remedies = self.loss().map(|loss| loss.kept_with).unwrap_or_default();
-        let ways = Vec::from_iter(remedies.iter().map(|way| Vec::from_iter(way.iter().map(setting)).join(" and ")));
+        let ways =
+            Vec::from_iter(remedies.iter().map(|way| Vec::from_iter(way.iter().map(describe_setting)).join(" and ")));
         let remedy = match ways.is_empty() {
             true => "The ledger knows no setting that would have prevented this.".into(),
             false => format!("This run would have ended otherwise with {}.", ways.join(", or with ")),
         };
         self.say("The faults are over, and the record stays lost.", &format!("{} {remedy}", self.record_location()))?;
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
-        self.expect(&producer, "sent=0", &["acknowledged", "lost"])?;
-        self.expect(&partition, "leader=none", &["leader", "leo"])?;
+        self.write_expect(&producer, "sent=0", &["acknowledged", "lost"])?;
+        self.write_expect(&partition, "leader=none", &["leader", "leo"])?;
         // A switched-off rule breaks invariants, and a story has to list those.
         let findings = self.runner.history.track().violations().iter().map(|(_, finding)| finding.invariant);
         let findings = Vec::from_iter(std::collections::BTreeSet::from_iter(findings));
-        if findings.is_empty() { Ok(()) } else { self.line(&format!("expect finding {}", findings.join(" "))) }
+        if findings.is_empty() { Ok(()) } else { self.run_and_write(&format!("expect finding {}", findings.join(" "))) }
     }
 
     fn batch(&self) -> Option<BatchTruth> {
@@ -221,11 +222,11 @@ impl<'a> Writer<'a> {
         let registration = self.runner.history.world().cluster.registration(self.case.partition);
         self.leader = registration.and_then(|registration| registration.leader);
         let id = self.runner.captions.len() + 1;
-        self.line(&format!("say step-{id} {} {}", in_quotes(headline), in_quotes(text)))
+        self.run_and_write(&format!("say step-{id} {} {}", in_quotes(headline), in_quotes(text)))
     }
 
     /// Writes an `expect` line with the present values of these facts. `any_fact` only serves to parse the subject.
-    fn expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
+    fn write_expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
         let probe = scenario::language::line(1, &format!("expect {subject} {any_fact}"), &mut self.declared.clone())?;
         let Some(Command::Expect(condition)) = probe.map(|line| line.command) else { return Ok(()) };
         let mut facts = all_facts(&condition, &self.runner.history, &self.runner.context);
@@ -233,10 +234,11 @@ impl<'a> Writer<'a> {
             fact.split_once('=').is_some_and(|(name, value)| names.contains(&name) && (name, value) != ("leo", "none"))
         });
         facts.iter_mut().filter(|fact| fact.ends_with('=')).for_each(|empty_list| *empty_list += "none");
-        self.line(&format!("expect {subject} {}", facts.join(" ")))
+        self.run_and_write(&format!("expect {subject} {}", facts.join(" ")))
     }
 
-    fn line(&mut self, text: &str) -> Result<(), StoryError> {
+    /// Runs one story line and appends it to the text.
+    fn run_and_write(&mut self, text: &str) -> Result<(), StoryError> {
         if let Some(line) = scenario::language::line(self.text.lines().count() as u32 + 1, text, &mut self.declared)? {
             self.runner.line(&line, false)?;
         }
@@ -247,7 +249,7 @@ impl<'a> Writer<'a> {
 }
 
 /// The end of a fault's headline, and its text.
-fn describe(kind: FaultKind) -> (&'static str, &'static str) {
+fn describe_fault(kind: FaultKind) -> (&'static str, &'static str) {
     match kind {
         FaultKind::Isolate => ("is cut off", "It reaches no other broker and no controller. Clients still reach it."),
         FaultKind::Crash => {
@@ -258,7 +260,7 @@ fn describe(kind: FaultKind) -> (&'static str, &'static str) {
     }
 }
 
-fn cause(cause: &Cause) -> String {
+fn describe_cause(cause: &Cause) -> String {
     let then = |elected: &Option<(BrokerId, _)>| match elected {
         Some((leader, _)) => format!(" Then broker {} was elected, without it.", leader.0),
         None => String::new(),
@@ -297,7 +299,7 @@ fn cause(cause: &Cause) -> String {
     }
 }
 
-fn setting(setting: &Setting) -> String {
+fn describe_setting(setting: &Setting) -> String {
     match setting {
         Setting::Acks(Acks::Leader) => "acks=1".into(),
         Setting::Acks(_) => "acks=all".into(),

@@ -52,7 +52,7 @@ pub(super) struct Case {
 pub(super) enum Move {
     Fault(FaultKind, BrokerId, AfterFault),
     Send,
-    /// Times the send so that the record arrives just after the next leader's parked fetch has run out.
+    /// Times the send so that the record reaches the leader while the next leader has no fetch waiting there.
     SendBetweenFetches,
     Repair(BrokerId),
     Wait,
@@ -99,7 +99,7 @@ pub(super) struct Signature {
     case: usize,
     is_acknowledged: bool,
     disk_faults_left: Option<usize>,
-    /// Sorted.
+    /// The `replica_state` bits of each replica, sorted.
     replicas: Vec<u32>,
 }
 
@@ -129,6 +129,7 @@ impl Trial {
     /// The severity of all faults once `next` is made. It orders runs with equally many faults.
     pub fn severity_after(&self, next: Move) -> u32 {
         let added = if let Move::Fault(kind, ..) = next { Some(kind) } else { None };
+        // Each kind of fault weighs four times as much as the next milder one.
         self.faults().map(|fault| fault.kind).chain(added).map(|kind| 1 << (2 * kind as u32)).sum()
     }
 
@@ -400,8 +401,8 @@ impl Trial {
         self.is_acknowledged()
     }
 
-    /// With acks=1 the producer's answer races with the followers' copy. It always wins if the record reaches the leader
-    /// while the follower has no fetch parked there.
+    /// How long to delay the send so that the record reaches the leader just after it has answered a fetch of the next
+    /// leader. With acks=1, the producer then gets its acknowledgement before that follower has the record.
     fn delay_to_miss_a_fetch(&self) -> Option<Micros> {
         let start = self.world.cluster.now;
         let leader = self.world.cluster.registration(self.case.partition)?.leader?;

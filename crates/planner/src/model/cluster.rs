@@ -68,6 +68,7 @@ fn topic_settings(topic: &Topic, interpretation: &Interpretation) -> TopicSettin
     TopicSettings {
         min_isr: interpretation.min_isr_of(topic),
         unclean_election: topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
+        // A restored partition has three records, so a higher value never causes a flush.
         flush_messages: topic.settings.get(FLUSH_MESSAGES).and_then(|value| value.parse().ok()).filter(|n| *n <= 3),
     }
 }
@@ -98,7 +99,9 @@ impl Cluster {
         placement: Rc<Placement>,
     ) -> Result<Cluster, String> {
         let down = interpretation.nodes_down(layout);
-        let (mut kinds, mut numbers, mut kind) = (Vec::new(), BTreeMap::new(), PartitionKind::default());
+        // Group the partitions by kind. `kinds` has each kind once, `kind_numbers` maps a kind to its index there, and
+        // `kind_of` has that index for each partition.
+        let (mut kinds, mut kind_numbers, mut kind) = (Vec::new(), BTreeMap::new(), PartitionKind::default());
         let (mut kind_of, mut offline) = (Vec::new(), BTreeSet::new());
         for topic in &layout.topics {
             kind.settings = topic_settings(topic, interpretation);
@@ -108,8 +111,8 @@ impl Cluster {
                 let replicas = partition.replicas.iter();
                 kind.replicas
                     .extend(replicas.map(|id| given_replica(partition, id, interpretation, down.contains(id))));
-                kind_of.push(numbers.get(&kind).copied().unwrap_or_else(|| {
-                    numbers.insert(kind.clone(), kinds.len() as SampleId);
+                kind_of.push(kind_numbers.get(&kind).copied().unwrap_or_else(|| {
+                    kind_numbers.insert(kind.clone(), kinds.len() as SampleId);
                     kinds.push(kind.clone());
                     kinds.len() as SampleId - 1
                 }));
@@ -144,7 +147,7 @@ impl Cluster {
         self.operate_voters(&down, Operation::Crash)
     }
 
-    /// The same cluster with other ids for its voters. They must be down in the same positions.
+    /// Gives the voters other ids. Each new id must be running or down like the one that it replaces.
     pub fn rename_voters(&mut self, voters: Vec<i32>) {
         self.quorum.iter_mut().for_each(|quorum| quorum.voters.clone_from(&voters));
     }
@@ -242,6 +245,8 @@ impl Cluster {
         Ok(())
     }
 
+    /// Applies the operation to those of the nodes that are voters. If the quorum gains or loses its active controller
+    /// as a result, every partition is told.
     fn operate_voters(&mut self, nodes: &[i32], operation: fn(NodeId) -> Operation) -> Result<(), String> {
         let Some(quorum) = &mut self.quorum else { return Ok(()) };
         quorum.operate(nodes, operation)?;

@@ -115,6 +115,7 @@ fn partition(number: usize) -> TopicPartition {
     TopicPartition::new(TopicId(0), number as i32)
 }
 
+/// Runs the scaled load until the lagging replica joins the ISR, for at most `RUN_TICKS`.
 fn measure(scaled: CopyLoad) -> Result<Measurement, String> {
     let mut run = CopyRun::start()?;
     (0..scaled.backlog).for_each(|_| run.produce(0));
@@ -129,6 +130,7 @@ fn measure(scaled: CopyLoad) -> Result<Measurement, String> {
         }
         backlogs.push(run.backlog());
         for (number, share) in [scaled.writes, scaled.in_sync_traffic].into_iter().enumerate() {
+            // Sends a record in `share` out of every `RESOLUTION` ticks, evenly spread.
             if (tick + 1) * share / RESOLUTION > tick * share / RESOLUTION {
                 run.produce(number);
             }

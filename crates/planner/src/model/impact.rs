@@ -61,12 +61,14 @@ impl Impact {
         impact
     }
 
+    /// The partitions that stop taking acks=all writes.
     pub fn interrupted(&self) -> Vec<usize> {
         let mut all = [&self.leaderless[..], &self.refusing].concat();
         all.sort_unstable();
         all
     }
 
+    /// The partitions that are interrupted or lose records.
     pub fn harmed(&self) -> Vec<usize> {
         let mut all = [&self.lost[..], &self.leaderless, &self.refusing].concat();
         all.sort_unstable();

@@ -7,7 +7,7 @@ use paste::words::{self, agree, list};
 
 /// At most this many brokers of unknown state are varied individually. All of them are also varied together.
 const MAX_VARIED_INDIVIDUALLY: usize = 3;
-/// Above this, only the highest possible `min.insync.replicas` is tried.
+/// Every possible `min.insync.replicas` up to this is tried; of the larger ones, only the highest.
 const USUAL_MIN_ISR: usize = 5;
 
 /// A fact that the text leaves open.
@@ -147,7 +147,8 @@ impl MissingFact {
     }
 }
 
-/// The sets of doubtful voters that can be down, the smallest first. Tools only print while a majority runs.
+/// Which of the voters of unknown state may be down: every possible set, the smallest first. A majority must be
+/// running, or the tools would not have printed the paste.
 fn voter_sets(layout: &Layout) -> Vec<Vec<i32>> {
     let (quorum, open) = (&layout.quorum, &layout.open);
     let known_down =

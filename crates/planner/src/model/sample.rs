@@ -1,6 +1,6 @@
 //! A sample is an engine run of one partition, on a cluster that has only its brokers. The brokers are numbered by their
-//! position in the assignment, so
-//! partitions that are the same up to renaming brokers share a sample, and each event is run once for all of them.
+//! position in the assignment. Partitions that differ only in their broker ids therefore share a sample, and each event
+//! is run once for all of them.
 //!
 //! A replica that is out of sync does not fetch until [`Event::CatchUp`]. Advice that forgets a wait therefore fails.
 
@@ -191,7 +191,7 @@ impl Samples {
             phase.into_iter().for_each(|operation| engine.operate(operation));
             engine.settle()?;
         }
-        kind.brokers(|replica| replica.caught_up).iter().for_each(|broker| hold(&mut engine, broker.0, false));
+        kind.brokers(|replica| replica.caught_up).iter().for_each(|broker| set_held_back(&mut engine, broker.0, false));
         let state = State {
             settings: kind.settings,
             observers: slots(&kind.brokers(|replica| replica.observer)),
@@ -275,7 +275,7 @@ impl Samples {
                 let id = FIRST_BYSTANDER + engine.cluster().brokers().count() as i32;
                 self.add_broker(&mut engine, id);
             }
-            Event::CatchUp(slot) => hold(&mut engine, slot, false),
+            Event::CatchUp(slot) => set_held_back(&mut engine, slot, false),
             Event::ControllerActive(true) => engine.operate(Operation::Start(NodeId::Controller(CONTROLLER))),
             Event::ControllerActive(false) => engine.operate(Operation::Crash(NodeId::Controller(CONTROLLER))),
             Event::Elect(election) => engine
@@ -283,7 +283,7 @@ impl Samples {
             Event::Reassign(ref target) => {
                 for slot in state.stopped_by.len() as Slot..=target.iter().copied().max().unwrap_or(0) {
                     self.add_broker(&mut engine, slot);
-                    hold(&mut engine, slot, true);
+                    set_held_back(&mut engine, slot, true);
                     state.stopped_by.push(None);
                 }
                 engine.settle()?;
@@ -315,7 +315,7 @@ fn slots(brokers: &[BrokerId]) -> Vec<Slot> {
     brokers.iter().map(|id| id.0).collect()
 }
 
-fn hold(engine: &mut EngineRun, slot: Slot, held: bool) {
+fn set_held_back(engine: &mut EngineRun, slot: Slot, held: bool) {
     engine.operate(Operation::HoldReplicas { broker: BrokerId(slot), partitions: vec![partition()], held });
 }
 
@@ -349,7 +349,7 @@ fn settle_and_read_state(engine: &mut EngineRun, known: State) -> Result<Rc<Stat
         ..known
     };
     for (slot, stop_kind) in (0..).zip(&state.stopped_by) {
-        hold(engine, slot, stop_kind.is_some() || !state.isr.contains(&slot));
+        set_held_back(engine, slot, stop_kind.is_some() || !state.isr.contains(&slot));
     }
     Ok(Rc::new(state))
 }

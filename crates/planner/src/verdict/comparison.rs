@@ -25,8 +25,10 @@ impl Comparison<'_> {
             Question::Controllers => other.verdict != likely.verdict,
             _ => other.outcome != likely.outcome,
         };
-        let is_open = drafts.iter().any(|draft| disagrees(&draft.answer));
-        let differing = Vec::from_iter((0..drafts.len()).filter(|at| match is_open {
+        let is_undecided = drafts.iter().any(|draft| disagrees(&draft.answer));
+        // The drafts that contradict the likely one or, if none does, those that differ in their verdict's wording or
+        // in their harmful findings.
+        let differing = Vec::from_iter((0..drafts.len()).filter(|at| match is_undecided {
             true => disagrees(&drafts[*at].answer),
             false => {
                 let other = &drafts[*at].answer;
@@ -37,7 +39,7 @@ impl Comparison<'_> {
         let mut missing = deciding_facts(interpretations, &differing);
 
         let mut answer = likely.clone();
-        if let (Some(&other), true) = (differing.first(), is_open) {
+        if let (Some(&other), true) = (differing.first(), is_undecided) {
             let (better, worse) = if likely.tone <= drafts[other].answer.tone { (0, other) } else { (other, 0) };
             let [good, bad] = [better, worse].map(|at| &drafts[at].answer);
             let [if_good, if_bad] = [self.assumption(better, worse), self.assumption(worse, better)];
@@ -71,12 +73,12 @@ impl Comparison<'_> {
     /// would help.
     pub fn choose_plan(&self, answer: &mut Answer, missing: &mut Vec<MissingFact>) -> Option<usize> {
         // Steps that repair something help whatever the verdict. Steps that do what was asked about need a verdict.
-        let repairs = match self.question {
+        let is_repair = match self.question {
             Question::Health => self.drafts[0].answer.outcome == Outcome::Harmful,
             Question::WhatIf { fault, .. } => *fault != Fault::Stop,
             _ => false,
         };
-        let untried = self.partly_covered_facts(repairs);
+        let untried = self.partly_covered_facts(is_repair);
         if untried.contains(&MissingFact::Isr) && answer.outcome == Outcome::Ok {
             answer.conclude_unknown(format!(
                 "{} If all are: {}",
@@ -85,7 +87,7 @@ impl Comparison<'_> {
             ));
         }
         missing.extend(&untried);
-        if !untried.is_empty() || !repairs && answer.outcome == Outcome::Unknown {
+        if !untried.is_empty() || !is_repair && answer.outcome == Outcome::Unknown {
             return None;
         }
 
@@ -106,14 +108,14 @@ impl Comparison<'_> {
         chosen.map(|(at, _)| *at)
     }
 
-    /// Open facts of which the interpretations cover too few values to vouch for any steps.
-    fn partly_covered_facts(&self, repairs: bool) -> Vec<MissingFact> {
+    /// Unknown facts for which only some of the possible values were tried, so that no steps can be trusted.
+    fn partly_covered_facts(&self, is_repair: bool) -> Vec<MissingFact> {
         let isr = lacks_isr(self.interpretations) && !matches!(self.question, Question::Health | Question::Controllers);
         // Of several brokers that are down, only one is tried as a voter, and the order of the starts depends on which it is.
         let has_several_down =
             |cluster: &Cluster| self.layout.brokers.iter().filter(|broker| !cluster.runs(broker.id)).count() > 1;
-        let roles =
-            repairs && self.interpretations.iter().any(|case| !case.0.combined.is_empty() && has_several_down(&case.1));
+        let roles = is_repair
+            && self.interpretations.iter().any(|case| !case.0.combined.is_empty() && has_several_down(&case.1));
         [isr.then_some(MissingFact::Isr), roles.then_some(MissingFact::Roles)].into_iter().flatten().collect()
     }
 

@@ -76,7 +76,8 @@ impl Planner {
         Some(describe)
     }
 
-    /// Returns the command that lists the racks, if the verdict is unknown.
+    /// Adds the doubt about racks to the answer, which turns a good verdict into "Unknown". If the verdict is unknown
+    /// then, returns the command that lists the racks.
     pub(super) fn apply_rack_doubt(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
         let doubt = doubt?;
         match answer.outcome {

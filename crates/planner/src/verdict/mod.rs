@@ -1,8 +1,7 @@
 //! Combines the answers for all interpretations of a paste into one.
 //!
 //! A verdict stands only if every interpretation has the same outcome. Steps are shown only if they work on every
-//! interpretation. A good
-//! verdict also needs a paste without gaps, and says which topics it covers.
+//! interpretation. A good verdict also needs a paste without gaps, and says which topics it covers.
 
 mod comparison;
 mod gaps;
@@ -48,8 +47,8 @@ impl<'a> Draft<'a> {
 /// Each interpretation with the cluster that it leads to. The most likely one comes first.
 type Interpretations<'a> = Vec<Cow<'a, (Interpretation, Cluster)>>;
 
-/// Only the extremes of an unknown ISR are tried. What does no harm in both can do harm in between: a stop takes nothing from
-/// a partition that is fully in sync, nor from one that refuses writes already.
+/// Whether the paste lacks some partition's ISR. Only the two extremes are tried then: all replicas in sync, or only the
+/// leader. A stop can be harmless in both and still do harm with an ISR in between.
 fn lacks_isr(interpretations: &Interpretations<'_>) -> bool {
     interpretations.iter().any(|case| case.0.only_leaders_in_sync)
 }
@@ -86,9 +85,11 @@ impl Planner {
         }
     }
 
+    /// The interpretations to try for a question about stopping `brokers`.
+    ///
     /// Where the text names no controllers, the brokers may be the voters. That makes one more interpretation if two voters can be
     /// away at once: one that is down and one of `brokers`, or two of `brokers`.
-    fn interpretations_without(&self, brokers: &[i32]) -> Result<Interpretations<'_>, String> {
+    fn interpretations_for_stopping(&self, brokers: &[i32]) -> Result<Interpretations<'_>, String> {
         let mut interpretations = Vec::from_iter(self.interpretations.iter().map(Cow::Borrowed));
         if !self.layout.quorum.voters.is_empty() || self.layout.uses_zookeeper {
             return Ok(interpretations);
@@ -117,8 +118,9 @@ impl Planner {
         Ok(interpretations)
     }
 
+    /// Drafts the answer for every interpretation, and merges the drafts into one verdict and one list of steps.
     fn combine(&self, question: &Question, brokers: &[i32]) -> Result<Draft<'_>, String> {
-        let interpretations = self.interpretations_without(brokers)?;
+        let interpretations = self.interpretations_for_stopping(brokers)?;
         let drafts = interpretations.iter().map(|case| self.draft(question, &case.1)).collect::<Result<Vec<_>, _>>()?;
         let comparison =
             Comparison { layout: &self.layout, question, interpretations: &interpretations, drafts: &drafts };
@@ -184,7 +186,7 @@ impl Planner {
         if broker.down {
             return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));
         }
-        let interpretations = self.interpretations_without(&self.members(&Target::Broker(broker.id)))?;
+        let interpretations = self.interpretations_for_stopping(&self.members(&Target::Broker(broker.id)))?;
         let mut impacts = Vec::new();
         for (_, cluster) in interpretations.iter().map(AsRef::as_ref) {
             impacts.push(if cluster.runs(broker.id) {

@@ -49,7 +49,7 @@ fn rows(name: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_second_broker_may_not_simply_go_down() {
+fn stopping_a_second_broker_is_unknown_without_min_isr() {
     let answer = restart("01-second-broker-down", 1);
     assert_verdict(&answer, Unknown, "Unknown.");
     assert_mentions(&answer, "what min.insync.replicas is for invoices");
@@ -64,7 +64,7 @@ fn a_second_broker_may_not_simply_go_down() {
 /// TopicCommand's filter compares the ISR's size with the setting. A dynamic default overrides server.properties
 /// (DynamicBrokerConfig).
 #[test]
-fn the_minimum_comes_from_the_filter_the_owner_and_the_precedence() {
+fn min_isr_is_inferred_from_filters_and_from_the_setting_that_takes_precedence() {
     for name in [
         "02-filter-tells-the-minimum",
         "05-setting-of-the-wrong-owner",
@@ -133,7 +133,7 @@ fn a_verdict_states_its_scope() {
 }
 
 #[test]
-fn a_list_of_brokers_is_no_list_of_settings() {
+fn host_names_in_a_broker_list_are_not_read_as_settings() {
     let cluster = pasted("09-host-names-as-settings");
     let broker = cluster.layout().broker(3).unwrap();
     assert!(broker.down && !broker.guessed);
@@ -175,7 +175,7 @@ fn any_member_of_a_leaderless_isr_may_lead() {
 }
 
 #[test]
-fn made_up_brokers_get_no_verdict_and_no_orders() {
+fn made_up_brokers_get_no_verdict_and_no_steps() {
     let answer = ask("14-made-up-brokers", Question::Health);
     assert_mentions(
         &answer,

@@ -52,7 +52,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
 }
 
 #[test]
-fn nobody_replaces_a_leader_that_takes_the_majority_with_it() {
+fn no_new_leader_is_elected_if_the_crash_also_loses_the_quorum() {
     let crash = |voters| what_if(&planner(&(status(voters, "1,2") + &live(2))), 1, Fault::Crash);
     assert_eq!(partitions_labelled(&crash("1,2,3"), "No leader"), ["t-0"]);
     assert_eq!(partitions_labelled(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);

@@ -47,7 +47,7 @@ fn each_pattern_of_offsets_has_its_cause() {
 }
 
 #[test]
-fn what_is_played_has_the_lag_that_it_speaks_of() {
+fn the_played_story_shows_the_lag_that_the_answer_describes() {
     let one_broker = "Topic: t Partition: 0 Leader: 5 Replicas: 5 Isr: 5\n";
     for (text, expected) in [
         (described("8 9 1"), "lag=1"),

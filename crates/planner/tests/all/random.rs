@@ -90,6 +90,7 @@ impl RandomCluster {
         let count = random.pick(&[0, 0, 1, 1, 1, 2]);
         let mut down = random.distinct(&brokers, count);
         let running = Vec::from_iter(brokers.iter().copied().filter(|id| !down.contains(id)));
+        // One separate controller, voters among the brokers, or three separate controllers of which one may be down.
         let voters = match random.next_below(3) {
             0 => vec![7],
             _ if running.len() >= 2 && random.one_in(2) => {
@@ -102,6 +103,7 @@ impl RandomCluster {
                 vec![7, 8, 9]
             }
         };
+        // In a calm cluster every topic has three copies, and every running replica is in sync.
         let (has_elr, is_calm) = (random.one_in(2), random.one_in(3));
         let mut topic = |name| {
             let copies = if is_calm { 3 } else { random.pick(&[1, 2, 2, 3, 3, 3, 4]).min(brokers.len()) };

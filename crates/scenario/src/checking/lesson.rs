@@ -98,6 +98,7 @@ fn verdict(runner: &Runner) -> Verdict {
 /// Runs `finish`, or a line that waits.
 fn run_generated_line(runner: &mut Runner, text: &str) -> Result<(), StoryError> {
     let mut declared = Declarations::default();
+    // Pretend that these two lines came before, because the parser requires them.
     declared.declare_despite_error("cluster");
     declared.declare_despite_error("challenge");
     let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");

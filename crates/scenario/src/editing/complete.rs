@@ -58,7 +58,7 @@ pub fn complete(text: &str) -> Completion {
 
 /// The values of `key`, or without a key the next positional values and the keys that are not given yet.
 fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> Vec<String> {
-    let mut all = argument_of(spec, before, key).map_or_else(Vec::new, |arg| values(arg.kind, above));
+    let mut all = argument_of(spec, before, key).map_or_else(Vec::new, |arg| values_of_kind(arg.kind, above));
     let settings = spec.extra.settings();
     if let Some(key) = key {
         let setting = settings.iter().find(|setting| setting.name == key);
@@ -73,7 +73,8 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
     all
 }
 
-fn values(kind: Kind, above: &str) -> Vec<String> {
+/// The values that an argument of this kind can have: its fixed choices, and names that the lines `above` declare.
+fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
     use Kind::*;
     let mut all = Vec::from_iter(kind.choices().iter().map(ToString::to_string));
     if !matches!(
@@ -119,7 +120,7 @@ fn values(kind: Kind, above: &str) -> Vec<String> {
     all
 }
 
-/// A line with a mistake still declares what it appears to.
+/// The names that a text declares. A line with a mistake still declares the name that it seems to introduce.
 fn declared_by(text: &str) -> Declarations {
     let mut declared = Declarations::default();
     for text in text_lines(text) {

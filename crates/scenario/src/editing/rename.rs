@@ -58,6 +58,7 @@ enum Role {
     Text,
 }
 
+/// Splits each line into words, each with the role that decides how it is renamed.
 fn parse(text: &str, declared: &mut Declarations) -> Vec<Vec<(Token, Role)>> {
     let mut lines = Vec::new();
     for text in text_lines(text) {
@@ -176,16 +177,16 @@ impl Names {
         let mut result = String::new();
         let mut is_after_rack = false;
         for piece in text.split_inclusive(is_separator) {
-            let whole = piece.trim_end_matches(is_separator);
+            let word = piece.trim_end_matches(is_separator);
             let role = if is_after_rack && role == Role::Text { Role::Rack } else { role };
             // A sentence's full stop is no part of its last word.
-            let mut readings = [whole, whole.trim_end_matches('.')].into_iter();
+            let mut readings = [word, word.trim_end_matches('.')].into_iter();
             match readings.find_map(|name| Some((name, self.replacement(name, role)?))) {
                 Some((name, replacement)) => result.extend([&replacement, &piece[name.len()..]]),
                 None => result.push_str(piece),
             }
             is_after_rack =
-                whole.eq_ignore_ascii_case("rack") || whole == "racks" || is_after_rack && piece.ends_with(',');
+                word.eq_ignore_ascii_case("rack") || word == "racks" || is_after_rack && piece.ends_with(',');
         }
         result
     }

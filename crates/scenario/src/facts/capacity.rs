@@ -36,6 +36,7 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
 pub fn latency(world: &World, producer: ClientId, name: &str, begin_time: u64) -> Option<FactValue> {
     let sender = world.truth.senders.get(&producer)?;
     let result = |record: &RecordTruth| sender.batches.get(record.batch? as usize)?.result;
+    // For each record, newest first: when it was sent, how long it has waited, and whether it was acknowledged.
     let mut waits = sender.records.iter().rev().map(|record| {
         let result = result(&record);
         let is_acknowledged = result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. }));

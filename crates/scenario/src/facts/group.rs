@@ -22,6 +22,7 @@ pub fn of_group(cluster: &Cluster, group: &str, fact: &str) -> Option<FactValue>
         "state" => FactValue::Text(state.name().into()),
         "protocol" => FactValue::Text(group.protocol.name().into()),
         "epoch" => FactValue::Number(group.epoch.into()),
+        // `members`
         _ => FactValue::Number(group.members.len() as i64),
     })
 }
@@ -35,6 +36,7 @@ pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact
         "saved" => number(group.as_ref().and_then(|group| group.offsets.get(&name))),
         "pending" => number(group.as_ref().and_then(|group| group.pending.get(&name))),
         "owner" => FactValue::Text(group?.owner(&name)?.id.client.label(cluster)),
+        // `lag`
         _ => {
             let (_, leader) = cluster.acting_leader(cluster.partition_named(&name.topic, name.partition)?)?;
             FactValue::Number(leader.high_watermark.0 - group?.offsets.get(&name)?.offset.0)
@@ -50,6 +52,7 @@ pub fn of_member(member: &GroupClient, fact: &str) -> Option<FactValue> {
         "commit" => {
             FactValue::Text(member.last_manual_commit?.map_or_else(|failure| failure.exception, |()| "ok").into())
         }
+        // `error`
         _ => FactValue::Text(member.error.as_deref()?.into()),
     })
 }

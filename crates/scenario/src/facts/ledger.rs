@@ -9,14 +9,16 @@ use crate::language::condition::FactValue;
 
 /// `lost` and `duplicated`; `None` for any other fact.
 pub fn of_producer(history: &History, producer: ClientId, name: &str) -> Option<FactValue> {
-    let counts: fn(&Ledger<'_>, &BatchTruth) -> bool = match name {
+    let is_counted: fn(&Ledger<'_>, &BatchTruth) -> bool = match name {
         "lost" => |ledger, batch| ledger.is_acknowledged(batch) && ledger.fate(batch) == Fate::Lost,
         "duplicated" => |ledger, batch| ledger.appends_at_leader(batch).count() > 1,
         _ => return None,
     };
     let ledger = Ledger::new(history.world(), history.track());
     let batches = history.world().truth.senders.get(&producer).into_iter().flat_map(|sender| sender.batches.iter());
-    Some(FactValue::Number(batches.filter(|batch| counts(&ledger, batch)).map(|batch| i64::from(batch.records)).sum()))
+    Some(FactValue::Number(
+        batches.filter(|batch| is_counted(&ledger, batch)).map(|batch| i64::from(batch.records)).sum(),
+    ))
 }
 
 /// `read-then-lost` and `duplicated`; `None` for any other fact.
@@ -30,8 +32,9 @@ pub fn of_consumer(history: &History, consumer: ClientId, name: &str) -> Option<
     let mut count = 0;
     for batch in history.world().truth.senders.values().flat_map(|sender| sender.batches.iter()) {
         if !wants_lost || ledger.fate(&batch) == Fate::Lost {
-            let least = if wants_lost { 1 } else { 2 };
-            count += (0..batch.records).filter(|index| times_read(history, consumer, &batch, *index) >= least).count();
+            let min_reads = if wants_lost { 1 } else { 2 };
+            count +=
+                (0..batch.records).filter(|index| times_read(history, consumer, &batch, *index) >= min_reads).count();
         }
     }
     Some(FactValue::Number(count as i64))

@@ -25,6 +25,7 @@ pub fn bytes(text: &str) -> Option<u64> {
     if integer.is_empty() || fraction.is_empty() || fraction.contains('.') {
         return None;
     }
+    // The fraction in bytes, computed from its last digit to its first, which avoids floats and overflow.
     let part = fraction.bytes().rev().fold(0, |part, digit| (part + u64::from(digit - b'0') * unit) / 10);
     Some(integer.parse().unwrap_or(u64::MAX).saturating_mul(unit).saturating_add(part))
 }

@@ -450,20 +450,20 @@ impl Subject {
             return Ok(Subject::Answer(text.into()));
         }
         if let Some((replica, offset)) = text.split_once('@') {
-            let offset = offset.parse().map_err(|_| unknown(text, at, declared))?;
+            let offset = offset.parse().map_err(|_| unknown_subject(text, at, declared))?;
             return match Subject::read(replica, at, declared)? {
                 Subject::Replica { broker, partition } => {
                     Ok(Subject::Record { broker: Some(broker), partition, offset })
                 }
                 Subject::Partition(partition) => Ok(Subject::Record { broker: None, partition, offset }),
-                _ => Err(unknown(text, at, declared)),
+                _ => Err(unknown_subject(text, at, declared)),
             };
         }
         let Some((head, rest)) = text.split_once('.') else {
             return match partition(text, at, declared) {
                 Ok(partition) => Ok(Subject::Partition(partition)),
                 Err(error) if text.contains('-') && error.code == Code::UnknownPartition => Err(error),
-                Err(_) => Err(unknown(text, at, declared)),
+                Err(_) => Err(unknown_subject(text, at, declared)),
             };
         };
         match node(head, declared) {
@@ -481,7 +481,7 @@ impl Subject {
     }
 }
 
-fn unknown(text: &str, at: At, declared: &Declarations) -> StoryError {
+fn unknown_subject(text: &str, at: At, declared: &Declarations) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
     let names =
         topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
@@ -688,6 +688,7 @@ impl Condition {
         facts: &[(String, String, At, At)],
         declared: &Declarations,
     ) -> Result<Self, StoryError> {
+        // `subject` is its text and its location.
         let about = Subject::read(subject.0, subject.1, declared)?;
         let known = about.facts();
         if facts.is_empty() {

@@ -98,6 +98,7 @@ impl Declarations {
         let name = name.to_string();
         match keyword(command).as_str() {
             "cluster" => {
+                // Accept every broker id that the line could have meant.
                 let named = line.split([' ', '=', ',']).filter_map(|id| id.parse().ok());
                 let brokers = (1..=limits::BROKERS as i32).chain(named).collect::<Set<_>>().into_iter().collect();
                 let racks = line.split_whitespace().filter_map(|word| word.strip_prefix("racks="));
@@ -152,6 +153,7 @@ impl Declarations {
     pub fn expect_internal_topic(&mut self, kind: CoordinatorType) {
         if let Some(cluster) = self.cluster.as_ref().filter(|_| !self.topics.contains_key(kind.topic())) {
             self.topics.insert(kind.topic().into(), kind.partition_count(&cluster.broker));
+            // Marking it as deleted is what allows a `topic` line to use the name.
             self.deleted_topics.insert(kind.topic().into());
         }
     }

@@ -33,8 +33,9 @@ fn begins_with_not(words: &[Token]) -> bool {
 }
 
 /// The index of the first `and` or `or` that follows a subject and a fact.
-fn connective(words: &[Token]) -> Option<usize> {
+fn find_connective(words: &[Token]) -> Option<usize> {
     (2..words.len()).find(|&index| {
+        // In `key= or` at the end of the line, the last word is the value.
         let is_value = words[index - 1].text.is_empty() && index + 1 == words.len();
         !is_value && (is_word(&words[index], "and") || is_word(&words[index], "or"))
     })
@@ -43,7 +44,7 @@ fn connective(words: &[Token]) -> Option<usize> {
 impl Formula {
     /// Whether these words are more than one plain condition.
     pub(super) fn is_compound(words: &[Token]) -> bool {
-        begins_with_not(words) || connective(words).is_some()
+        begins_with_not(words) || find_connective(words).is_some()
     }
 
     /// `at` is the location of the error if there are no words.
@@ -52,7 +53,7 @@ impl Formula {
         for _ in 0..limits::TERMS {
             let is_negated = begins_with_not(words);
             words = &words[usize::from(is_negated)..];
-            let (own, rest) = words.split_at(connective(words).unwrap_or(words.len()));
+            let (own, rest) = words.split_at(find_connective(words).unwrap_or(words.len()));
             if own.is_empty() {
                 let expected = "expected a condition such as orders-0 leader=2";
                 return Err(StoryError::new(Code::BadValue, at, "an empty condition", expected));

@@ -53,13 +53,13 @@ pub fn page() -> String {
         if matches!(group, Group::Questions | Group::Challenges) {
             out.push_str("\n[Questions and challenges](challenges.md) shows how these lines work together.\n");
         }
-        COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| command(&mut out, spec));
+        COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| write_command(&mut out, spec));
     }
-    signs(&mut out);
-    conditions(&mut out);
-    settings(&mut out);
-    rules(&mut out);
-    bounds(&mut out);
+    write_signs(&mut out);
+    write_facts(&mut out);
+    write_settings(&mut out);
+    write_rules(&mut out);
+    write_limits(&mut out);
     let codes: Vec<String> = Code::ALL.iter().map(|code| format!("`{}`", code.id())).collect();
     let _ = write!(
         out,
@@ -69,7 +69,7 @@ pub fn page() -> String {
     out
 }
 
-fn command(out: &mut String, spec: &Spec) {
+fn write_command(out: &mut String, spec: &Spec) {
     let _ = write!(out, "\n### {}\n\n`{}`\n\n{}", spec.name, usage(spec), spec.help);
     if spec.example != spec.name {
         let _ = write!(out, " Example: `{}`", spec.example);
@@ -80,8 +80,9 @@ fn command(out: &mut String, spec: &Spec) {
     let words = spec.words.iter().filter(|arg| {
         !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Side | Kind::Entity | Kind::Focus)
     });
-    let words = words.map(|arg| argument(&arg.name.to_ascii_uppercase(), arg));
-    let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
+    let words = words.map(|arg| argument_bullet(&arg.name.to_ascii_uppercase(), arg));
+    let mut notes: String =
+        words.chain(spec.keys.iter().map(|arg| argument_bullet(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
         Extra::Settings(lists) => {
             let scopes = SCOPES.iter().filter(|(_, list)| {
@@ -105,7 +106,7 @@ fn command(out: &mut String, spec: &Spec) {
     }
 }
 
-fn argument(written: &str, arg: &Arg) -> String {
+fn argument_bullet(written: &str, arg: &Arg) -> String {
     match (arg.help, arg.kind) {
         ("", kind) => format!("- `{written}` {}\n", kind.describe()),
         // The description of these kinds would add nothing, or allow more than the argument's own help does.
@@ -126,7 +127,7 @@ static SCOPES: [(&str, &[Setting]); 6] = [
 ];
 
 /// One row for each name, however many kinds of process have the setting.
-fn settings(out: &mut String) {
+fn write_settings(out: &mut String) {
     out.push_str("\n## Settings\n\nNames and defaults are those of Kafka 4.3.\n\n| setting | of | default | meaning |\n| --- | --- | --- | --- |\n");
     let all = || SCOPES.iter().flat_map(|(scope, list)| list.iter().map(move |setting| (*scope, setting)));
     let mut listed = Set::new();
@@ -142,7 +143,7 @@ fn settings(out: &mut String) {
     }
 }
 
-fn signs(out: &mut String) {
+fn write_signs(out: &mut String) {
     out.push_str(
         "\n## Signs\n\n\
          A record in `focus` is highlighted in every log, and kept in sight.\n\
@@ -174,7 +175,7 @@ fn signs(out: &mut String) {
     }
 }
 
-fn rules(out: &mut String) {
+fn write_rules(out: &mut String) {
     out.push_str(
         "\n## Rules\n\nThe safety rules that `rule` can switch off.\n\n| rule | what it says |\n| --- | --- |\n",
     );
@@ -183,7 +184,7 @@ fn rules(out: &mut String) {
     }
 }
 
-fn conditions(out: &mut String) {
+fn write_facts(out: &mut String) {
     out.push_str(
         "\n## Facts\n\n\
          `expect` and `run until` take a subject and facts about it. A replica's facts are what that broker believes; a\n\
@@ -214,7 +215,7 @@ fn conditions(out: &mut String) {
     }
 }
 
-fn bounds(out: &mut String) {
+fn write_limits(out: &mut String) {
     let _ = write!(
         out,
         "\n## Limits\n\n\

@@ -25,7 +25,7 @@ pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Opti
         Ok(parsed) => parsed,
         Err(mistake) => return Some(Err(error(mistake, at, "this command"))),
     };
-    // `kafka-transactions describe pay` is a story command, and so its mistakes are too.
+    // Without options, `kafka-transactions describe pay` is a story command, so the story parser reports its mistakes.
     let has_story_syntax = text.starts_with("kafka-transactions ") && !text.contains(" -");
     (!has_story_syntax).then(|| build(tool, text, at, declared))
 }
@@ -63,6 +63,7 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
         Effect::Client { start, topic } => {
             let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");
             let command = parse(&start)?.command;
+            // The console client creates its topic if that is missing, so later lines may name it.
             if let Some((topic, cluster)) = topic.zip(declared.cluster.as_ref())
                 && (declared.deleted_topics.remove(&topic) || !declared.topics.contains_key(&topic))
             {

@@ -98,7 +98,7 @@ pub(super) fn quoted_lines(
     allowed: &str,
 ) -> Result<Lines, StoryError> {
     let (text, at) = quoted_text(args, name);
-    // They may never run, so later lines cannot rely on what they declare. A goal may ask for a request's answer, though.
+    // Quoted lines may never run, so they declare into a copy. Only their request names are kept, for goals to use.
     let mut declared =
         Declarations { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
     let (mut lines, mut column) = (Vec::new(), at.1);

@@ -1,8 +1,7 @@
 //! The story language: parses text into commands, checks names, and reports each error with its line and column.
 //!
 //! `registry` defines the commands. `token` splits a line into words, `parse` matches each word to an argument, `value`
-//! parses
-//! the argument, and the command's `spec` builds the `Command`. `declared` tracks the names that the story has introduced.
+//! parses the argument, and the command's `spec` builds the `Command`. `declared` tracks the names that the story has introduced.
 //! `grammar` generates the story reference.
 
 pub mod amount;

@@ -37,6 +37,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, spec.name, expected));
     }
+    // A controller request with `as=` may name things that do not exist; see `refusable`.
     let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
         && arguments.iter().any(|word| word.key.as_deref() == Some("as"));
     if !declared.given.is_empty() && !spec.name.starts_with("given ") && spec.name != "restore" {
@@ -53,7 +54,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     for list in &argument_lists {
         let mut args =
             Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused, names_rack };
-        read(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
+        read_arguments(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
             // `run untill …` was taken for `run` with a wrong time.
             Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
                 StoryError { expected: meant, ..error }
@@ -88,7 +89,7 @@ pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declaration
     let (at, words) = ((number, words[0].column), corrected(command, words, declared));
     let mut args =
         Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false, names_rack: false };
-    read(&mut args, number, &words)?;
+    read_arguments(&mut args, number, &words)?;
     args.condition()
 }
 
@@ -100,7 +101,7 @@ pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec,
 }
 
 /// Commands of two words that begin with this one.
-fn family(first: &Token) -> impl Iterator<Item = &'static str> {
+fn commands_starting_with(first: &Token) -> impl Iterator<Item = &'static str> {
     let start = keyword(&first.text) + " ";
     COMMANDS.iter().map(|spec| spec.name).filter(move |name| name.starts_with(&start))
 }
@@ -108,7 +109,7 @@ fn family(first: &Token) -> impl Iterator<Item = &'static str> {
 fn suggest_second_word(words: &[Token]) -> Option<String> {
     let [first, second, ..] = words else { return None };
     let is_word = second.text.starts_with(char::is_alphabetic);
-    did_you_mean(&format!("{} {}", first.text, second.text), family(first)).filter(|_| is_word)
+    did_you_mean(&format!("{} {}", first.text, second.text), commands_starting_with(first)).filter(|_| is_word)
 }
 
 fn unknown_command(words: &[Token], at: At) -> StoryError {
@@ -118,8 +119,8 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
         "a key=value belongs on the same line as its command".into()
     } else if first.text.starts_with("Topic:") {
         "this is output of kafka-topics: paste it into Your cluster, or use highwater import".into()
-    } else if family(first).next().is_some() {
-        suggest_second_word(words).unwrap_or_else(|| format!("commands are {}", choices(family(first))))
+    } else if commands_starting_with(first).next().is_some() {
+        suggest_second_word(words).unwrap_or_else(|| format!("commands are {}", choices(commands_starting_with(first))))
     } else {
         did_you_mean(&first.text, first_words).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
     };
@@ -127,7 +128,7 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
 }
 
 /// Matches a line's tokens to the command's arguments.
-fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
+fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
     let spec = args.command;
     let mut positional = spec.words.iter().peekable();
     let last_positional = words.iter().rposition(|word| word.key.is_none());
@@ -144,14 +145,14 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
             Some(key) => match spec.keys.iter().find(|arg| arg.name == key) {
                 Some(arg) => (arg, text_at),
                 None => {
-                    extra(args, key, word, at, text_at)?;
+                    read_extra(args, key, word, at, text_at)?;
                     continue;
                 }
             },
             None => match positional.peek() {
                 Some(arg) if arg.presence == Presence::Repeated => (*arg, at),
                 Some(_) => (positional.next().expect("it was peeked at"), at),
-                None => return Err(unexpected(spec, word, at)),
+                None => return Err(unexpected_word(spec, word, at)),
             },
         };
         let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
@@ -178,12 +179,12 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
     Ok(())
 }
 
-fn unexpected(spec: &Spec, word: &Token, at: At) -> StoryError {
+fn unexpected_word(spec: &Spec, word: &Token, at: At) -> StoryError {
     let usage = super::grammar::usage(spec);
     StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("usage: {usage}"))
 }
 
-/// For a setting on a line for brokers that belongs to another such line.
+/// If a broker setting is on the wrong kind of line, a hint that names the command that takes it.
 fn suggest_config_command(spec: &Spec, key: &str) -> Option<String> {
     const FOR_BROKERS: [&str; 4] = ["config broker", "config cluster", "cluster", "config process"];
     let takes_key = |name: &&str| {
@@ -194,8 +195,8 @@ fn suggest_config_command(spec: &Spec, key: &str) -> Option<String> {
     Some(format!("this setting belongs on a `{command}` line"))
 }
 
-/// A `key=value` that is not one of the command's own.
-fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> Result<(), StoryError> {
+/// Stores a `key=value` that is not in `Spec::keys`: a setting, a fact or a plan entry. Fails if the command has no such key.
+fn read_extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> Result<(), StoryError> {
     let spec = args.command;
     if args.extra.iter().any(|(given, ..)| given == key) {
         return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));

@@ -39,6 +39,7 @@ pub(crate) fn is_named_in(word: &Token) -> bool {
     word.whole().split([',', '-', '>']).any(|part| strip_prefix(part).is_some())
 }
 
+/// Replaces each rack among a line's arguments with its brokers, or with their connections.
 pub(super) fn expand(
     spec: &Spec,
     words: &[Token],

@@ -9,14 +9,15 @@ use super::limits;
 use super::value::{At, Kind, NodeName, PartitionName, Value};
 
 pub fn read(kind: Kind, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
-    kind.read(text, at, declared).or_else(|error| unchecked(kind, text, declared).ok_or(error))
+    kind.read(text, at, declared).or_else(|error| read_without_declarations(kind, text, declared).ok_or(error))
 }
 
-fn unchecked(kind: Kind, text: &str, declared: &Declarations) -> Option<Value> {
+fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) -> Option<Value> {
     let ids = |list: &str| list.split(',').map(|id| id.parse().ok()).collect::<Option<Vec<i32>>>();
     Some(match kind {
         Kind::Topic => Value::Text(text.into()),
-        // Only names that the controller refuses too: the others would become topics that a story cannot have.
+        // Let a bad name through only if the controller will refuse it. Otherwise it would create a topic that a story
+        // cannot have.
         Kind::NewTopic if declared.topics.contains_key(text) || has_illegal_character(text) => Value::Text(text.into()),
         Kind::Broker => Value::Node(NodeName::Broker(text.strip_prefix('b')?.parse().ok()?)),
         Kind::Partition => {

@@ -39,7 +39,7 @@ enum Expected {
 
 /// Every key that the command takes.
 fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
-    let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, argument(arg.name, arg.kind))).collect();
+    let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, expected_for_argument(arg.name, arg.kind))).collect();
     keys.extend(racks::is_accepted_by(spec).then_some(("rack", Expected::Fact)));
     match spec.extra {
         Extra::Settings(registries) => keys.extend(registries.iter().copied().flatten().map(|setting| {
@@ -63,7 +63,7 @@ fn is_free_text(fact: &FactSpec) -> bool {
         && !matches!(fact.name, "assigned" | "owner" | "transaction-partitions")
 }
 
-fn argument(name: &str, kind: Kind) -> Expected {
+fn expected_for_argument(name: &str, kind: Kind) -> Expected {
     match (kind, name) {
         // Text to the parser, but the command looks it up in a list.
         (Kind::Text, "rule" | "invariant" | "of" | "offset") => Expected::Fact,
@@ -99,7 +99,9 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
                 let known = known_key(key);
                 *key = match (known, spec.extra) {
                     (Some((name, _)), _) => name.into(),
-                    (None, Extra::Plan) => value(with_hyphens(key), Expected::Argument(Kind::Partition), declared),
+                    (None, Extra::Plan) => {
+                        corrected_value(with_hyphens(key), Expected::Argument(Kind::Partition), declared)
+                    }
                     (None, _) => with_hyphens(key),
                 };
                 known.map_or(Expected::Setting, |(_, expected)| expected)
@@ -107,15 +109,16 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
             None => {
                 let arg =
                     positional.next_if(|arg| arg.presence != Presence::Repeated).or_else(|| positional.peek().copied());
-                arg.map_or(Expected::FreeText, |arg| argument(arg.name, arg.kind))
+                arg.map_or(Expected::FreeText, |arg| expected_for_argument(arg.name, arg.kind))
             }
         };
         // `key= word` is an empty value and a word of its own, as long as the command still takes one.
         let value_follows = equals.is_some() || (word.key.is_some() && positional.peek().is_none());
+        // Join the following words that are part of this value, as in `5 s` or `1, 2`.
         while let Some(next) = rest.peek().copied().filter(|next| next.key.is_none() && !word.quoted) {
             let next_is_key = rest.clone().nth(1).is_some_and(|after| after.key.is_none() && after.text == "=");
             let belongs =
-                if word.text.is_empty() { value_follows } else { continues(&word.text, &next.text, expected) };
+                if word.text.is_empty() { value_follows } else { continues_value(&word.text, &next.text, expected) };
             if next_is_key || !belongs {
                 break;
             }
@@ -123,14 +126,14 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
             (word.end, word.quoted) = (next.end, next.quoted);
             rest.next();
         }
-        word.text = value(word.text, expected, declared);
+        word.text = corrected_value(word.text, expected, declared);
         words.push(word);
     }
     words
 }
 
 /// Whether a blank stands inside a value: `5 s`, `30 s..45 s`, `10 MB/s`, `1, 2, 3`.
-fn continues(value: &str, next: &str, expected: Expected) -> bool {
+fn continues_value(value: &str, next: &str, expected: Expected) -> bool {
     let is_unit = |parse: fn(&str) -> Option<u64>| {
         let unit = next.split("..").next().unwrap_or(next);
         value.ends_with(|c: char| c.is_ascii_digit())
@@ -146,7 +149,8 @@ fn continues(value: &str, next: &str, expected: Expected) -> bool {
         || (may_be_amount && is_unit(bytes_per_second))
 }
 
-fn value(typed: String, expected: Expected, declared: &Declarations) -> String {
+/// Normalises the dashes and the letter case of a value, as far as its kind allows.
+fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -> String {
     if typed.chars().all(|c| c.is_ascii() && !c.is_ascii_uppercase()) {
         return typed;
     }

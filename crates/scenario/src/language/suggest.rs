@@ -51,6 +51,7 @@ pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -
         }
         let edits = strsim::osa_distance(&typed, &word);
         let is_prefix = typed.len() > 3 && word.starts_with(&typed);
+        // Near enough is one edit for every three characters, at most four, or a prefix of at least four characters.
         (edits <= (typed.len() / 3).min(4) || is_prefix).then_some(edits)
     };
     let near = known.into_iter().filter_map(|word| Some((distance(word)?, word)));

@@ -66,12 +66,13 @@ pub fn tokens(line: u32, text: &str) -> Result<Vec<Token>, StoryError> {
         match characters[start..] {
             [] | ['#', ..] => return Ok(found),
             ['`', '`', '`', ..] | ['~', '~', '~', ..] if found.is_empty() => return Ok(found),
-            _ => found.push(word(line, &characters, start)?),
+            _ => found.push(read_word(line, &characters, start)?),
         }
     }
 }
 
-fn word(line: u32, characters: &[char], start: usize) -> Result<Token, StoryError> {
+/// Reads the word that begins at index `start`, resolving its quotes and escapes and splitting off its key.
+fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, StoryError> {
     let column = start as u32 + 1;
     let mut token = Token { key: None, text: String::new(), column, text_column: column, end: column, quoted: false };
     // Inside quotes: the index of the closing one.

@@ -224,41 +224,41 @@ impl Kind {
     pub fn read(self, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
         let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("expected {}", self.describe()));
         match self {
-            Kind::Broker => Ok(Value::Node(broker(text, at, declared)?)),
-            Kind::Server => Ok(Value::Node(server(text, at, declared)?)),
+            Kind::Broker => Ok(Value::Node(read_broker(text, at, declared)?)),
+            Kind::Server => Ok(Value::Node(read_server(text, at, declared)?)),
             Kind::Process if declared.clients.get(text).is_some_and(|client| *client != Client::Admin) => {
                 Ok(Value::Node(NodeName::Client(text.into())))
             }
             Kind::Process => Kind::Server.read(text, at, declared),
             Kind::Topic => declared.topic(text, at).map(|_| Value::Text(text.into())),
-            Kind::NewTopic => new_topic(text, at, declared),
+            Kind::NewTopic => read_new_topic(text, at, declared),
             Kind::Partition => partition(text, at, declared).map(Value::Partition),
             Kind::NewClient => {
-                let name = name(text, at)?;
+                let name = read_name(text, at)?;
                 declared.client_name_is_free(&name, at)?;
                 Ok(Value::Text(name))
             }
             Kind::Producer => declared.producer(text, at).map(|_| Value::Text(text.into())),
             Kind::Consumer => declared.consumer(text, at).map(|()| Value::Text(text.into())),
-            Kind::Name => name(text, at).map(Value::Text),
+            Kind::Name => read_name(text, at).map(Value::Text),
             Kind::NewLabel => {
-                let name = name(text, at)?;
+                let name = read_name(text, at)?;
                 match declared.labels.contains(&name) {
                     true => Err(StoryError::new(Code::NameTaken, at, name, "another label has this name")),
                     false => Ok(Value::Text(name)),
                 }
             }
-            Kind::Links => links(text, at, declared).map(Value::Links),
-            Kind::Entity => entity(text, at, declared),
-            Kind::Focus if text.contains('@') => record(text, at, declared),
-            Kind::Focus => entity(text, at, declared).or_else(|error| {
+            Kind::Links => read_links(text, at, declared).map(Value::Links),
+            Kind::Entity => read_entity(text, at, declared),
+            Kind::Focus if text.contains('@') => read_record(text, at, declared),
+            Kind::Focus => read_entity(text, at, declared).or_else(|error| {
                 let expected = || format!("expected {}", self.describe());
                 Sign::named(text).map(Value::Sign).ok_or_else(|| StoryError { expected: expected(), ..error })
             }),
             Kind::Duration => duration(text).map(Value::Duration).ok_or_else(bad),
-            Kind::Count { least, most } => count(text, at, least, most),
+            Kind::Count { least, most } => read_count(text, at, least, most),
             Kind::Text | Kind::Subject => Ok(Value::Text(text.into())),
-            Kind::Headers => headers(text).map(Value::Headers).ok_or_else(bad),
+            Kind::Headers => read_headers(text).map(Value::Headers).ok_or_else(bad),
             Kind::Acks => match text {
                 "0" => Ok(Value::Acks(Acks::None)),
                 "1" => Ok(Value::Acks(Acks::Leader)),
@@ -271,11 +271,11 @@ impl Kind {
                 _ => Err(bad()),
             },
             Kind::Bool => text.parse().map(Value::Bool).map_err(|_| bad()),
-            Kind::Assignment => assignment(text, at, declared),
+            Kind::Assignment => read_assignment(text, at, declared),
             Kind::Ids if text.is_empty() => Ok(Value::Replicas(Vec::new())),
-            Kind::Replicas | Kind::Ids => replicas(text, self, at, declared).map(Value::Replicas),
+            Kind::Replicas | Kind::Ids => read_replicas(text, self, at, declared).map(Value::Replicas),
             Kind::Amount(amount) => amount.read(text, at),
-            Kind::Side => side(text, at, declared),
+            Kind::Side => read_side(text, at, declared),
             Kind::Rack if text.contains(',') => Err(StoryError { expected: "expected one rack".into(), ..bad() }),
             Kind::Rack | Kind::Racks => {
                 let racks: Vec<String> = text.split(',').map(String::from).collect();
@@ -328,7 +328,7 @@ pub fn is_server_name(text: &str) -> bool {
     text.strip_prefix(['b', 'c']).is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
 }
 
-fn name(text: &str, at: At) -> Result<String, StoryError> {
+fn read_name(text: &str, at: At) -> Result<String, StoryError> {
     match is_name(text) {
         true => Ok(text.into()),
         false => {
@@ -343,7 +343,7 @@ fn is_topic_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
 }
 
-fn new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     if is_server_name(text.split('.').next().unwrap_or_default()) {
         let expected =
             "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
@@ -375,7 +375,7 @@ pub fn check_new_topic(text: &str, at: At, declared: &Declarations) -> Result<()
     Ok(())
 }
 
-fn broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+fn read_broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
     let id = text.strip_prefix('b').and_then(parse_unsigned).and_then(|id| i32::try_from(id).ok());
     match id.filter(|id| declared.brokers().contains(id)) {
         Some(id) => Ok(NodeName::Broker(id)),
@@ -383,7 +383,7 @@ fn broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, Story
     }
 }
 
-fn server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+fn read_server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
     match text.strip_prefix('c').and_then(parse_unsigned) {
         Some(id) if declared.controllers().iter().any(|known| i64::from(*known) == id) => {
             Ok(NodeName::Controller(id as i32))
@@ -396,7 +396,7 @@ fn server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, Story
             Err(StoryError::new(Code::UnknownNode, at, quoted(text), expected))
         }
         None if declared.is_role(text) => Ok(NodeName::Role(text.into())),
-        None => broker(text, at, declared).map_err(|error| {
+        None => read_broker(text, at, declared).map_err(|error| {
             match declared.quorum.as_ref().and_then(|quorum| did_you_mean(text, quorum.names())) {
                 Some(expected) => StoryError { code: Code::UnknownNode, expected, ..error },
                 None => error,
@@ -407,7 +407,7 @@ fn server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, Story
 
 /// Any process by its name.
 pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
-    server(text, (0, 0), declared)
+    read_server(text, (0, 0), declared)
         .ok()
         .or_else(|| declared.clients.contains_key(text).then(|| NodeName::Client(text.into())))
 }
@@ -428,7 +428,7 @@ pub fn partition(text: &str, at: At, declared: &Declarations) -> Result<Partitio
     }
 }
 
-fn entity(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_entity(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let known = node(text, declared).is_some() || declared.topics.contains_key(text) || declared.groups.contains(text);
     if known || partition(text, at, declared).is_ok() {
         return Ok(Value::Text(text.into()));
@@ -438,7 +438,7 @@ fn entity(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryErr
 }
 
 /// A partition and an offset, such as `orders-0@42`.
-fn record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, parse_unsigned(offset)?)))
     else {
         return Err(StoryError::new(Code::BadValue, at, quoted(text), "expected a record such as orders-0@42"));
@@ -446,7 +446,7 @@ fn record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryErr
     Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
-fn side(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_side(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let member = |name: &str| {
         node(name, declared)
             .ok_or_else(|| StoryError::new(Code::UnknownNode, at, quoted(name), known_processes(declared)))
@@ -460,7 +460,7 @@ fn known_processes(declared: &Declarations) -> String {
     format!("the processes are {}", choices(brokers.chain(controllers).chain(declared.clients.keys().cloned())))
 }
 
-fn links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, StoryError> {
+fn read_links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, StoryError> {
     if text == "all" {
         return Ok(LinksName::All);
     }
@@ -487,7 +487,7 @@ fn links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, Story
         .ok_or_else(|| unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; {}", known_processes(declared))))
 }
 
-fn count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError> {
+fn read_count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError> {
     let kind = Kind::Count { least, most };
     let expected = format!("expected {}", kind.describe());
     match text.parse::<i64>() {
@@ -525,13 +525,13 @@ pub fn duration(text: &str) -> Option<u64> {
     (!number.ends_with('.')).then_some(micros)
 }
 
-fn headers(text: &str) -> Option<Vec<(String, String)>> {
+fn read_headers(text: &str) -> Option<Vec<(String, String)>> {
     let pairs = text.split(',').map(|pair| pair.split_once(':').filter(|(key, _)| !key.is_empty()));
     pairs.map(|pair| pair.map(|(key, value)| (key.into(), value.into()))).collect()
 }
 
 /// The replicas of one partition: `1,2,3`.
-fn replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
+fn read_replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
     let bad = |expected: String| StoryError::new(Code::BadValue, at, quoted(list), expected);
     let mut replicas = Vec::new();
     for id in list.split(',') {
@@ -554,9 +554,9 @@ fn replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<V
     Ok(replicas)
 }
 
-fn assignment(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_assignment(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     let lists = text.split('/');
-    let partitions: Result<Vec<_>, _> = lists.map(|list| replicas(list, Kind::Assignment, at, declared)).collect();
+    let partitions: Result<Vec<_>, _> = lists.map(|list| read_replicas(list, Kind::Assignment, at, declared)).collect();
     let partitions = partitions?;
     let same_length = partitions.iter().all(|replicas| replicas.len() == partitions[0].len());
     if !same_length {

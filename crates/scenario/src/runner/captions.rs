@@ -1,4 +1,4 @@
-//! Captions, and where their steps stop.
+//! Records captions, and finds the point at which a `show` line stops playback for its caption.
 //!
 //! A `show` line takes no step of its own. It watches the steps of the lines after it, so adding one never changes a run.
 
@@ -30,7 +30,7 @@ impl Runner {
     pub(super) fn say(&mut self, id: &str, headline: &str, text: &str) -> Outcome {
         let now = self.mark();
         if let Some(ShowLine { at, text, .. }) = self.show_line.take() {
-            // Reaching the stop only here is too late as well: this caption replaces the one that it belongs to.
+            // The previous caption's stop must lie before this position, because this caption replaces it here.
             let is_in_time =
                 self.captions.last().and_then(|caption| caption.stop).is_some_and(|stop| stop.position < now.position);
             if !is_in_time {
@@ -43,6 +43,7 @@ impl Runner {
         Ok(())
     }
 
+    /// Carries out a `show` line: starts watching for the point at which the last caption's playback stops.
     pub(super) fn stop_step(&mut self, when: StopWhen, line: &Line) -> Outcome {
         if self.show_line.is_some() {
             return Err(StoryError::new(
@@ -57,7 +58,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Called after every step.
+    /// Sets the last caption's `stop` once its `show` line is satisfied. Called after every step.
     pub(super) fn watch_for_stop(&mut self) {
         let Some(show) = &self.show_line else { return };
         let now = self.mark();

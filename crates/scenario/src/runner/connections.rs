@@ -49,15 +49,15 @@ impl Runner {
         pairs.try_for_each(|links| self.operate(Operation::Cut(links), at))
     }
 
-    /// Lets held messages through, one after the other, each on its way before the next.
+    /// Lets one held message through on each named link, `count` times. Fails if a round finds none.
     pub(super) fn step(&mut self, name: &LinksName, count: i64, at: At) -> Outcome {
         for _ in 0..count {
-            let mut any = false;
+            let mut has_released = false;
             for links in self.links(name, at)? {
                 let step = self.advance(&Act::Operate(Operation::StepLink(links)), at)?;
-                any |= !matches!(step.kind, StepKind::Rejected(_));
+                has_released |= !matches!(step.kind, StepKind::Rejected(_));
             }
-            if !any {
+            if !has_released {
                 return Err(StoryError::new(
                     Code::NotPossible,
                     at,

@@ -46,8 +46,8 @@ impl Runner {
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
     }
 
-    /// The processes that a line acts on. Of a rack, those that are already in the wanted state are left out. If that is
-    /// all of them they are kept, so that the line fails with the reason.
+    /// The processes that a line acts on. For a rack, brokers that are already in the wanted state are skipped,
+    /// unless all of them are: then the line should fail and say why.
     pub(super) fn targets(&self, names: &[NodeName], line: &Line) -> Vec<NodeName> {
         let applies = |name: &&NodeName| can_apply(&line.command, name, &self.history.world().cluster);
         match !line.racks.is_empty() && names.iter().any(|name| applies(&name)) {
@@ -59,6 +59,7 @@ impl Runner {
     /// Runs the commands for the members of a rack. It fails only if none of them is possible.
     pub(super) fn for_each_member(&mut self, commands: &[Command], line: &Line) -> Outcome {
         let mut errors = Vec::new();
+        // `Command::Given` is a placeholder that the loop replaces.
         let mut member = Line { command: Command::Given, ..line.clone() };
         for command in commands {
             member.command = command.clone();

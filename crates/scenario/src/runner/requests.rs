@@ -28,7 +28,7 @@ impl Runner {
         at: At,
     ) -> Outcome {
         let (partition, to) = (self.partition(partition, at)?, self.node(to, at)?);
-        let admin = self.admin(at)?;
+        let admin = self.find_or_start_admin(at)?;
         let request = raw_request(self.history.world(), admin, partition, request);
         self.ask(Some(name), to, request, at).map(drop)
     }
@@ -82,7 +82,7 @@ impl Runner {
         stored.unwrap_or_else(|| print(&mut self.history, tool, answer))
     }
 
-    fn admin(&mut self, at: At) -> Result<ClientId, StoryError> {
+    fn find_or_start_admin(&mut self, at: At) -> Result<ClientId, StoryError> {
         if self.history.world().cluster.client_named(ADMIN).is_none() {
             self.add_client(ADMIN, ClientKind::Admin, at)?;
         }
@@ -97,7 +97,7 @@ impl Runner {
         request: Request,
         at: At,
     ) -> Result<u32, StoryError> {
-        let admin = self.admin(at)?;
+        let admin = self.find_or_start_admin(at)?;
         let position = self.history.position();
         let tag = position as u32;
         self.name_request(name, Some(tag), None);

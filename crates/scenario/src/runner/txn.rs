@@ -29,7 +29,9 @@ impl Runner {
     #[inline(never)]
     pub(super) fn txn(&mut self, command: &TxnCommand, at: At) -> Outcome {
         let world = self.history.world();
-        let (name, asking) = match command {
+        // The producer's calls return early. The others are kafka-transactions commands, which yield either a request
+        // with the broker to send it to, or the tool's error output.
+        let (name, tool_request) = match command {
             TxnCommand::Call { producer, call } => {
                 return self.call(self.client(producer, at)?, Command::Txn(call.clone()), at);
             }
@@ -51,7 +53,7 @@ impl Runner {
                 (name, terminate_request(&world.cluster, transactional_id))
             }
         };
-        match asking {
+        match tool_request {
             Ok((broker, request)) => self.ask(Some(name), NodeId::Broker(broker), request, at).map(drop),
             Err(output) => {
                 self.name_request(Some(name), None, command.command_line().map(|line| Printout::of(line, Err(output))));

@@ -25,10 +25,12 @@ pub(super) enum Task {
     RunThrough(u64),
     /// Moves the clock to this time; nothing is due before it.
     SetClock(u64),
+    /// Takes this many steps, whenever they are due.
     Steps(u64),
     Operate(Box<Operation>),
     /// Starts a line of a challenge's ending.
     Line(Arc<Line>),
+    /// Marks a challenge's ending as played, so that the goal is judged.
     CloseEnding,
     /// Fails if the goal is not reached within `max` of `since`, which is set when the task starts.
     Await {

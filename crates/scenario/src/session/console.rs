@@ -99,6 +99,7 @@ impl Host for SessionHost<'_> {
         }
         let (session, _) = self.copy.get_or_insert_with(|| (self.original.clone(), ConsoleCache::default()));
         let mut end = session.end();
+        // `play_on` takes a limited number of steps, so repeat it until the time is reached or the run stops growing.
         while end.time < time && std::mem::replace(&mut end, session.play_on(time, Position::MAX)) != end {}
         session.history_mut().seek_time(SimTime(time));
         let position = session.history().position();

@@ -1,10 +1,8 @@
 //! The user's actions in a story, as a separate text. A shared link holds this text beside the story.
 //!
 //! The first line is an anchor such as `run to 3.2s steps=2`: the model time at which the user first acted. It is a
-//! time and
-//! not a line number, so that a link stays valid when the story gets another caption. `steps` counts the steps taken at
-//! exactly
-//! that microsecond. The user's lines follow, in the story language.
+//! time and not a line number, so that a link stays valid when the story gets another caption. `steps` counts the steps
+//! taken at exactly that microsecond. The user's lines follow, in the story language.
 
 use replication::base::time::SimTime;
 use simulation::history::Position;
@@ -41,8 +39,9 @@ impl Session {
         let first = self.runner.executed.iter().position(|executed| executed.is_user_action);
         let Some(first) = first else { return String::new() };
         let executed = &self.runner.executed[first];
-        let is_place = matches!(executed.line.command, Command::RunTo { .. });
-        let (at, skipped) = if is_place { (executed.to, 1) } else { (executed.from, 0) };
+        // If the user's first line is a `run to`, the anchor replaces it.
+        let is_run_to = matches!(executed.line.command, Command::RunTo { .. });
+        let (at, skipped) = if is_run_to { (executed.to, 1) } else { (executed.from, 0) };
         let mut lines = vec![self.anchor(at)];
         let executed = self.runner.executed[first + skipped..].iter();
         lines.extend(executed.map(|executed| executed.line.text.clone()));
@@ -59,10 +58,10 @@ impl Session {
     fn last_before(&mut self, time: u64) -> Position {
         let Some(before) = time.checked_sub(1) else { return 0 };
         let history = &mut self.runner.history;
-        let here = history.position();
+        let original_position = history.position();
         history.seek_time(SimTime(before));
         let found = history.position();
-        history.seek(here);
+        history.seek(original_position);
         found
     }
 

@@ -31,7 +31,7 @@ fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
     let mut session = Session::open(STORY).unwrap_or_else(|error| panic!("{error}"));
     let end = session.end().position;
     let mut least = BTreeMap::new();
-    let mut moves = 0;
+    let mut decreases = 0;
     for position in 0..=end {
         let history = session.history_mut();
         history.seek(position);
@@ -40,9 +40,9 @@ fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
             continue;
         };
         for partition in image.partitions.keys() {
-            let now = image.effective_min_insync_replicas(*partition);
-            let before = least.insert(*partition, now.min(least.get(partition).copied().unwrap_or(i32::MAX)));
-            moves += u32::from(before.is_some_and(|before| now < before));
+            let current = image.effective_min_insync_replicas(*partition);
+            let before = least.insert(*partition, current.min(least.get(partition).copied().unwrap_or(i32::MAX)));
+            decreases += u32::from(before.is_some_and(|before| current < before));
             let remembered = world.truth.partitions[partition].least_min_isr;
             assert_eq!(remembered, least[partition], "{partition:?} at {position}");
         }
@@ -50,5 +50,5 @@ fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
     let least: Vec<i32> = least.into_values().collect();
     // t and v by their own settings, u by that of the cluster and then by its replicas; w came after.
     assert_eq!(least, [2, 1, 1, 2]);
-    assert_eq!(moves, 4);
+    assert_eq!(decreases, 4);
 }

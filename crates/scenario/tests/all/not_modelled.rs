@@ -26,21 +26,21 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// Files with a remark, as the list names them: `broker/fetcher.rs`.
+/// Files with a marker, as the list names them: `broker/fetcher.rs`.
 fn files_with_markers() -> BTreeSet<String> {
     let mut files_with_markers = BTreeSet::new();
-    for room in SOURCE_FOLDERS {
-        let room = crates().join(room);
+    for folder in SOURCE_FOLDERS {
+        let folder = crates().join(folder);
         let mut found = Vec::new();
-        sources(&room, &mut found);
+        sources(&folder, &mut found);
         for path in found {
             let text = fs::read_to_string(&path).expect("it is text");
-            let said = |line: &str| {
+            let has_marker = |line: &str| {
                 let comment = line.trim_start().starts_with("//");
-                comment && MARKERS.iter().any(|remark| line.contains(remark))
+                comment && MARKERS.iter().any(|marker| line.contains(marker))
             };
-            if text.lines().any(said) {
-                let name = path.strip_prefix(&room).expect("it is below").to_string_lossy();
+            if text.lines().any(has_marker) {
+                let name = path.strip_prefix(&folder).expect("it is below").to_string_lossy();
                 files_with_markers.insert(name.replace('\\', "/"));
             }
         }
@@ -59,8 +59,8 @@ fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
     let files_with_markers = files_with_markers();
     let missing: Vec<_> = files_with_markers.difference(&named).collect();
     assert!(missing.is_empty(), "docs/not-modelled.md does not name {missing:?}");
-    let idle: Vec<_> = named.difference(&files_with_markers).collect();
-    assert!(idle.is_empty(), "docs/not-modelled.md names {idle:?}, which simplify nothing");
+    let without_marker: Vec<_> = named.difference(&files_with_markers).collect();
+    assert!(without_marker.is_empty(), "docs/not-modelled.md names {without_marker:?}, which simplify nothing");
 }
 
 #[test]

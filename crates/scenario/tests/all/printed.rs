@@ -145,7 +145,7 @@ expect printed """#,
 }
 
 #[test]
-fn what_has_no_offset_is_skipped_with_its_reason() {
+fn get_offsets_skips_unreachable_partitions_and_says_why() {
     check(
         r#"cluster brokers=2
 topic t assignment=1/2
@@ -209,7 +209,7 @@ expect printed "Successfully completed leader election (PREFERRED) for partition
 }
 
 #[test]
-fn an_unclean_election_without_anybody_fails_and_one_with_a_survivor_succeeds() {
+fn an_unclean_election_succeeds_only_if_a_replica_runs() {
     check(
         r#"cluster brokers=2
 topic t assignment=1,2
@@ -414,8 +414,8 @@ expect printed "Error while executing topic command : Attempted to add 2 additio
 }
 
 #[test]
-fn a_record_that_is_sent_prints_nothing_and_one_that_fails_its_reason() {
-    // Retries=3, linger.ms=1000: the layout of a warning, and of an error. Nothing listens to a Java console here.
+fn the_console_producer_prints_only_retries_and_failures() {
+    // With retries=3, the console producer prints three warnings and then an error.
     let warned = |left: u32, at: &str, correlation: u32| {
         format!(
             "\"[1970-01-01 00:00:{at}] WARN [Producer clientId=console-producer] Got error produce response with correlation id \
@@ -526,7 +526,7 @@ print shell";
 }
 
 #[test]
-fn a_consumer_prints_values_and_with_its_formatter_what_else_it_knows() {
+fn a_consumer_prints_values_and_the_fields_that_its_formatter_enables() {
     check(
         r#"cluster brokers=1
 topic t assignment=1
@@ -547,7 +547,7 @@ expect printed "v1" "Processed a total of 1 messages""#,
     );
 }
 
-/// Nothing of it is in the log, and it may be sent again.
+/// The corrupt batch takes no offset, so the next one is appended at 0.
 #[test]
 fn a_corrupt_batch_is_refused() {
     check(

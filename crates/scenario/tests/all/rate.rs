@@ -51,7 +51,7 @@ fn records_are_sent_at_equal_intervals() {
 
 /// The followers hear of the last high watermark when their parked fetch is over: at most 500 ms later.
 #[test]
-fn settling_waits_for_all_of_them() {
+fn settle_waits_until_every_record_is_sent_and_acknowledged() {
     check("settle\nexpect app sent=6 acknowledged=6\nexpect t-0@1 key=k10\nexpect time at=16ms..520ms since=start");
 }
 

@@ -37,7 +37,7 @@ const MUTATIONS: &[Mutation] = &[
         story: "without_truncation_by_epoch_a_follower_throws_away_committed_records",
         effect: Violations(&["I-10", "I-12"]),
     },
-    // I-08 says nothing about what an unclean election leaves behind, and the fork needs one; I-07 does.
+    // The fork needs an unclean election, after which I-08 does not apply. I-07 still does.
     Mutation {
         rules: &["divergence-names-epoch"],
         story: "without_the_epoch_in_the_answer_a_fork_stays_in_the_logs",
@@ -214,7 +214,7 @@ fn without_its_rule_each_story_violates_an_invariant() {
 }
 
 /// The same acts with the rule on, and without the expectations of damage.
-fn with_the_rule(mutation: &Mutation) -> String {
+fn story_with_rule_on(mutation: &Mutation) -> String {
     let kept = |line: &&str| {
         let switches = |rule| line.starts_with(&format!("rule {rule} off"));
         !line.starts_with("expect ") && !mutation.rules.iter().any(switches)
@@ -230,7 +230,7 @@ fn with_the_rule(mutation: &Mutation) -> String {
 #[test]
 fn with_its_rule_each_story_violates_nothing() {
     for mutation in MUTATIONS {
-        let (_, mut runner) = run_story(mutation.story, &with_the_rule(mutation));
+        let (_, mut runner) = run_story(mutation.story, &story_with_rule_on(mutation));
         let mut found = runner.history.track().violations().to_vec();
         found.extend(runner.history.check());
         let world = runner.history.world();

@@ -58,7 +58,7 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 }
 
 #[test]
-fn acting_at_the_end_leaves_nothing_behind() {
+fn acting_at_the_end_keeps_all_earlier_acts() {
     let mut session = Session::open(STORY).unwrap();
     let end = session.end();
     session.act(end.position, "produce t k2 acks=1").unwrap();

@@ -32,7 +32,7 @@ fn every_story_meets_its_expectations_and_is_deterministic() {
     }
 }
 
-/// Other latencies make another run; where no two things race, it comes out alike.
+/// Another seed changes the latencies and so the exact state, but not the outcome of a story without races.
 #[test]
 fn an_outcome_does_not_depend_on_times() {
     let story = find("high_watermark_waits_for_the_slowest_in_sync_replica").unwrap();
@@ -61,7 +61,7 @@ fn every_story_keeps_the_invariants() {
         let texts: Vec<String> = found.iter().map(|(at, violation)| violation_at_step(world, *at, violation)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));
     }
-    // None holds vacuously. The workloads of the simulation show that for those before I-40.
+    // Some story must reach the situation that each invariant is about. The simulation's tests cover those before I-40.
     for invariant in INVARIANTS.iter().filter(|invariant| invariant.code >= "I-40") {
         assert!(!seen.missing().contains(&invariant.situation), "{}", invariant.situation);
     }

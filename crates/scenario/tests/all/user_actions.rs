@@ -116,7 +116,7 @@ fn another_caption_in_the_story_moves_nothing() {
 }
 
 #[test]
-fn a_shipped_story_is_acted_in_at_its_captions() {
+fn an_action_at_each_caption_of_a_shipped_story_is_reproduced() {
     let story = find("the_life_of_a_batch").unwrap().text;
     let places: Vec<u64> = open(story).captions().iter().map(|caption| caption.at.position).collect();
     for position in places {

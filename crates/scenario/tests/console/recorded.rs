@@ -16,6 +16,7 @@ fn words(text: &str) -> Vec<&str> {
     text.split_whitespace().collect()
 }
 
+/// Removes what may differ between the real tool and the console, such as the 22 characters of a topic id.
 fn comparable(output: &str) -> String {
     // argparse4j justifies its messages to the terminal's width.
     if output.starts_with("kafka-") && words(output).get(1) == Some(&"error:") {
@@ -30,6 +31,7 @@ fn comparable(output: &str) -> String {
     String::from_iter(without_ids).trim_end().into()
 }
 
+/// Types each recorded command and compares the output. The recording must have more than `least` commands.
 fn replay(recorded: &str, least: usize) {
     // As the recorded cluster is set up.
     let mut terminal =

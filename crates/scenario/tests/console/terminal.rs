@@ -91,6 +91,7 @@ impl Terminal {
         self.session.history_mut().seek_time(SimTime(time));
     }
 
+    /// Calls the shell, carries out the sleeps and story lines that it defers to the page, and collects all output.
     fn call(&mut self, work: impl FnOnce(&mut Shell, &mut dyn ConsoleHost) -> Reply) -> Printed {
         let (mut reply, mut all, mut refusal) = (self.with_host(work), Output::default(), String::new());
         loop {

@@ -4,7 +4,7 @@ use paste::group::{Group, Owner, Progress};
 
 use crate::answer::Tone;
 
-/// The most severe first.
+/// The causes of lag, the most severe first. `words` explains each.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Cause {
     CannotCommit,
@@ -33,9 +33,10 @@ pub(super) struct PartitionContext {
 }
 
 impl Cause {
+    /// The first cause that fits. `now` and `earlier` are the offsets in two outputs of kafka-consumer-groups.
     pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, context: PartitionContext) -> Cause {
         let lag = now.lag();
-        let advanced = earlier.map(|earlier| now.committed > earlier.committed);
+        let has_advanced = earlier.map(|earlier| now.committed > earlier.committed);
         // A hanging transaction stops neither a reader that has passed it nor one that has yet to reach it. The saved offset
         // may stand one marker before it.
         let is_at_hanging = context
@@ -50,7 +51,7 @@ impl Cause {
             _ if is_at_hanging => Cause::Hanging,
             Some(1) => Cause::Marker,
             // Consumers that assign partitions themselves commit without being members.
-            _ if advanced == Some(true) => match earlier.and_then(|earlier| earlier.lag()) {
+            _ if has_advanced == Some(true) => match earlier.and_then(|earlier| earlier.lag()) {
                 None => Cause::Behind,
                 before if lag < before => Cause::Falling,
                 _ => Cause::TooSlow,
@@ -58,7 +59,7 @@ impl Cause {
             _ if group.is_rebalancing => Cause::Rebalancing,
             _ if group.is_empty || *owner == Owner::Nobody => Cause::NoMember,
             None => Cause::NeverCommitted,
-            _ if advanced.is_some() => Cause::StandsStill,
+            _ if has_advanced.is_some() => Cause::StandsStill,
             _ => Cause::Behind,
         }
     }

@@ -22,12 +22,13 @@ impl Planner {
         let group = self.layout.groups.get(name).ok_or_else(|| format!("The text has no group {name}."))?;
         let find = |topic: &str, number| Some(self.likely().partition(self.index_of(topic, number)?));
         let (broker, _) = crate::settings::process_configs(&self.layout);
-        let stored_in = find(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker));
-        let stored_in = stored_in.as_ref();
+        // The partition of __consumer_offsets that stores this group's commits, if the paste has it.
+        let offsets_partition = find(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker));
+        let offsets_partition = offsets_partition.as_ref();
         let mut causes: BTreeMap<Cause, Vec<&PartitionName>> = BTreeMap::new();
         for (partition, progress) in &group.partitions {
             let context = PartitionContext {
-                cannot_commit: stored_in.is_some_and(|found| !found.state.is_writable()),
+                cannot_commit: offsets_partition.is_some_and(|found| !found.state.is_writable()),
                 is_offline: find(&partition.0, partition.1).is_some_and(|found| found.leader().is_none()),
                 hangs_at: self.layout.hanging.get(partition).copied(),
             };
@@ -42,7 +43,7 @@ impl Planner {
                 cause.words().0,
                 partitions.iter().map(|(topic, n)| format!("{topic}-{n}")),
             );
-            self.add_lag_steps(&mut answer, name, *cause, partitions[0], stored_in);
+            self.add_lag_steps(&mut answer, name, *cause, partitions[0], offsets_partition);
         }
         let mut scenes = Vec::new();
         match causes.first_key_value() {
@@ -53,15 +54,16 @@ impl Planner {
                     format!("{verdict}."),
                     format!("{} {explanation}", describe_offsets(group, partitions)),
                 );
-                // A group needs its own partition of the topic, and a paste may list only some.
+                // To play the cause, the group's partition of __consumer_offsets must be writable. If the paste lacks
+                // that topic altogether, the story creates it.
                 let can_coordinate =
-                    stored_in.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
+                    offsets_partition.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
                 let played =
                     find(&partitions[0].0, partitions[0].1).filter(|found| can_coordinate && found.state.is_writable());
                 scenes.extend(played.and_then(|found| {
                     let lines = play::lines(name, partitions[0], found.state.end, *cause)?;
                     Some(Scene::Group(
-                        [found.index].into_iter().chain(stored_in.map(|found| found.index)).collect(),
+                        [found.index].into_iter().chain(offsets_partition.map(|found| found.index)).collect(),
                         lines,
                     ))
                 }));
@@ -92,7 +94,7 @@ impl Planner {
         name: &str,
         cause: Cause,
         partition: &PartitionName,
-        stored_in: Option<&Partition<'_>>,
+        offsets_partition: Option<&Partition<'_>>,
     ) {
         let (topic, number) = partition;
         let group = &self.layout.groups[name];
@@ -100,7 +102,7 @@ impl Planner {
         let transactions = |action: &str| self.tool("transactions", &format!("{action} {place}"));
         match cause {
             Cause::CannotCommit => answer.lookup(
-                format!("Bring back the replicas of {}.", stored_in.map(|found| self.name(found.index)).unwrap_or_default()),
+                format!("Bring back the replicas of {}.", offsets_partition.map(|found| self.name(found.index)).unwrap_or_default()),
                 self.tool("topics", &format!("--describe --topic {OFFSETS_TOPIC}")),
             ),
             Cause::NoLeader => answer.lookup("See which broker the partition waits for.", self.describe("unavailable")),

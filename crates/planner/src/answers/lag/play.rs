@@ -15,6 +15,7 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
     let produce = |from| format!("produce {topic} partition={number} value=new count=2 from={from}\n");
     let transaction =
         format!("producer writer transactional.id=writer\ntransaction begin writer\n{}", produce("writer"));
+    // `commits` is the member's enable.auto.commit; `scene` is played after it has joined and read to the end.
     let (commits, scene) = match cause {
         Cause::Marker => (
             false,

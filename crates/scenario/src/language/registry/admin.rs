@@ -58,7 +58,7 @@ fn elect(args: &mut Args<'_>) -> BuildResult {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
-    let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named)));
+    let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named_partition)));
     let partitions = (!partitions.is_empty()).then_some(partitions);
     ask_controller(args, "elect leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
 }
@@ -108,7 +108,8 @@ const REASSIGN_CANCEL: Spec = Spec {
     words: &[repeated("partition", Kind::Partition, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "Returns to the previous replicas. It is kafka-reassign-partitions --cancel --preserve-throttles.",
+    help: "Cancels a running reassignment and restores the previous replicas. It works like kafka-reassign-partitions \
+           --cancel --preserve-throttles.",
     example: "reassign cancel orders-0",
     menu: &[(MenuTarget::Partition, "Cancel the move")],
     lab: Lab::Runs,
@@ -140,10 +141,10 @@ fn unregister(args: &mut Args<'_>) -> BuildResult {
     ask_controller(args, "unregister the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
 }
 
-/// A partition without replicas cancels its reassignment.
+/// Builds the request. `None` in place of a partition's replicas cancels its reassignment.
 fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec<i32>>)>) -> BuildResult {
     let partitions = plan.into_iter().map(|(name, replicas)| ReassignablePartition {
-        partition: named(name),
+        partition: named_partition(name),
         replicas: replicas.as_deref().map(broker_ids),
     });
     let request = AlterPartitionReassignmentsRequest {
@@ -153,6 +154,6 @@ fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec
     ask_controller(args, "reassign the partition", Request::AlterPartitionReassignments(request))
 }
 
-fn named(name: PartitionName) -> NamedPartition {
+fn named_partition(name: PartitionName) -> NamedPartition {
     NamedPartition { topic: name.topic.into(), partition: name.partition }
 }

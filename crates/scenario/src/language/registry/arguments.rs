@@ -39,7 +39,7 @@ pub fn unwrap_required<T>(value: Option<T>) -> T {
     value.expect("the parser has refused a line without a needed argument")
 }
 
-/// Applies the line's Kafka settings through `set`, unless they are left for the controller to judge.
+/// Applies the line's Kafka settings through `set`, except on a line with `as=`, whose settings the controller checks.
 pub fn apply_settings(
     args: &Args<'_>,
     mut set: impl FnMut(&str, &str) -> Result<(), ConfigError>,
@@ -64,7 +64,7 @@ pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
-/// Declares a request by its name.
+/// Declares the name of a request, so that later lines can refer to its answer. Fails if the name means something else.
 pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
     let taken = args.declared.clients.contains_key(&name)
         || args.declared.topics.contains_key(&name)
@@ -97,7 +97,7 @@ pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> R
     Ok(Box::new(config))
 }
 
-/// Kafka's refusal of a combination of settings, at the place of the one at fault.
+/// The error for settings that Kafka refuses in combination. It points at the offending setting, if the line has it.
 pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
     let written = args.extra.iter().find(|(given, ..)| given == name);
     StoryError::new(Code::ConfigConflict, written.map_or(args.at, |(_, _, at, _)| *at), name, message)
@@ -164,7 +164,7 @@ pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> 
 }
 
 /// A setting's type and range, worded for an error message.
-fn setting_kind(kind: SettingKind) -> String {
+fn describe_setting_kind(kind: SettingKind) -> String {
     let from = |what: &str, least: i64, most: i64| match most {
         i64::MAX => format!("expected {what} from {least}"),
         _ => format!("expected {what} from {least} to {most}"),
@@ -191,9 +191,9 @@ fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at
             StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(known)))
         }
         ConfigError::NotOfKind { kind } => {
-            let written = text.parse::<i64>().is_ok();
-            let code = if written { Code::OutOfBounds } else { Code::BadValue };
-            let mut expected = setting_kind(kind);
+            let is_number = text.parse::<i64>().is_ok();
+            let code = if is_number { Code::OutOfBounds } else { Code::BadValue };
+            let mut expected = describe_setting_kind(kind);
             if let (Code::BadValue, SettingKind::Int { .. }, Some(bytes)) = (code, kind, bytes_per_second(text))
                 && text.ends_with(char::is_alphabetic)
             {

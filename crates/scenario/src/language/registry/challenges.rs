@@ -20,7 +20,8 @@ const CHALLENGE: Spec = Spec {
     words: &[required("task", Kind::Text, "in one sentence"), optional("text", Kind::Text, "the situation")],
     keys: &[optional("shortest", Kind::Bool, "if true, `check` searches for a solution with fewer moves")],
     extra: Extra::Nothing,
-    help: "Makes the story a challenge. From here on only its moves can change the cluster.",
+    help: "Makes the story a challenge. From here on, only the moves that its `move` lines allow can change the \
+           cluster.",
     example: "challenge \"Make broker 2 the leader.\"",
     menu: &[],
     lab: Lab::Runs,
@@ -29,6 +30,7 @@ const CHALLENGE: Spec = Spec {
 
 fn challenge(args: &mut Args<'_>) -> BuildResult {
     let lesson = &mut args.declared.lesson;
+    // `lesson.challenge` counts the moves and the goals. Setting it to zero of each opens the challenge.
     if lesson.is_quoted || lesson.challenge.replace((0, 0)).is_some() || !args.declared.begun {
         return Err(misplaced(args, "a story has one challenge, which comes after `begin`"));
     }
@@ -36,8 +38,8 @@ fn challenge(args: &mut Args<'_>) -> BuildResult {
     Ok(LessonCommand::Challenge { title, text, is_shortest: args.bool("shortest") == Some(true) }.into())
 }
 
-/// Fails outside a challenge. `more` is the number of moves and of goals that this line adds.
-fn in_challenge(args: &mut Args<'_>, more: (usize, usize)) -> Result<(), StoryError> {
+/// Adds this line's `(moves, goals)` to the challenge's counts. Fails outside a challenge, or above the limit.
+fn count_challenge_parts(args: &mut Args<'_>, added: (usize, usize)) -> Result<(), StoryError> {
     let Some((moves, goals)) = args.declared.lesson.challenge else {
         let is_quoted = args.declared.lesson.is_quoted;
         return Err(misplaced(
@@ -45,7 +47,7 @@ fn in_challenge(args: &mut Args<'_>, more: (usize, usize)) -> Result<(), StoryEr
             if is_quoted { "it needs a line of its own" } else { "no `challenge` comes before it" },
         ));
     };
-    let counts = (moves + more.0, goals + more.1);
+    let counts = (moves + added.0, goals + added.1);
     if counts.0.max(counts.1) > limits::CHALLENGE_PARTS {
         return Err(misplaced(
             args,
@@ -71,7 +73,7 @@ const MOVE: Spec = Spec {
 
 fn allowed_move(args: &mut Args<'_>) -> BuildResult {
     const ALLOWED: &str = "a move is one line that changes the cluster, such as crash b1";
-    in_challenge(args, (1, 0))?;
+    count_challenge_parts(args, (1, 0))?;
     let lines = quoted_lines(args, "line", |line| line.group.acts(), ALLOWED)?;
     let [line] = &lines[..] else { return Err(misplaced(args, ALLOWED)) };
     let label = args.text("label").unwrap_or_else(|| line.text.clone());
@@ -95,7 +97,7 @@ const GOAL: Spec = Spec {
 const GOAL_ONCE: Spec = Spec {
     name: "goal once",
     keys: &[],
-    help: "A part that stays met once its condition has held.",
+    help: "A part of the goal that stays met once its condition has been true.",
     example: "goal once \"Broker 1 was down\" \"b1 state=down\"",
     build: |args| goal(args, GoalKind::Once),
     ..GOAL
@@ -103,14 +105,14 @@ const GOAL_ONCE: Spec = Spec {
 
 const GOAL_NEVER: Spec = Spec {
     name: "goal never",
-    help: "A part that is broken for good once its condition has held.",
+    help: "A part of the goal that fails permanently as soon as its condition is true.",
     example: "goal never \"No write fails\" \"shop failed=1..\"",
     build: |args| goal(args, GoalKind::Never),
     ..GOAL_ONCE
 };
 
 fn goal(args: &mut Args<'_>, kind: GoalKind) -> BuildResult {
-    in_challenge(args, (0, 1))?;
+    count_challenge_parts(args, (0, 1))?;
     let text = unwrap_required(args.text("text"));
     Ok(LessonCommand::Goal(Goal { text, condition: quoted_formula(args, "condition")?, kind }).into())
 }
@@ -121,7 +123,9 @@ const HINT: Spec = Spec {
     keys: &[],
     help: "A hint. The player asks for them one by one.",
     example: "hint \"Who is next in the assignment?\"",
-    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into()),
+    build: |args| {
+        count_challenge_parts(args, (0, 0)).map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into())
+    },
     ..CHALLENGE
 };
 
@@ -130,7 +134,7 @@ const CLOSING: Spec = Spec {
     help: "The explanation shown when the challenge is solved.",
     example: "closing \"The next in-sync replica takes over.\"",
     build: |args| {
-        in_challenge(args, (0, 0)).map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
+        count_challenge_parts(args, (0, 0)).map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
     },
     ..HINT
 };
@@ -157,7 +161,7 @@ fn acts_or_waits(line: &Line) -> bool {
 }
 
 fn moves_and_waits(args: &mut Args<'_>) -> Result<Lines, StoryError> {
-    in_challenge(args, (0, 0))?;
+    count_challenge_parts(args, (0, 0))?;
     quoted_lines(args, "lines", acts_or_waits, "expected moves, and waits such as run 5s")
 }
 
@@ -166,7 +170,7 @@ const ENDING: Spec = Spec {
     help: "Lines that put the player's moves to the test; the goal is judged after them. A further `ending` line continues them.",
     example: "ending \"crash b1; run 20s\"",
     build: |args| {
-        in_challenge(args, (0, 0))?;
+        count_challenge_parts(args, (0, 0))?;
         let is_allowed =
             |line: &Line| acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_));
         let allowed = "an ending changes the cluster, waits, and has `say` and `focus` lines";
@@ -182,6 +186,6 @@ const FINISH: Spec = Spec {
     help: "Plays the challenge's ending. No move can follow.",
     example: "finish",
     lab: Lab::Refuses("the lab does not play challenges"),
-    build: |args| in_challenge(args, (0, 0)).map(|()| Command::Finish),
+    build: |args| count_challenge_parts(args, (0, 0)).map(|()| Command::Finish),
     ..HINT
 };

@@ -1,4 +1,4 @@
-//! Expectations.
+//! The `expect` commands, which check a run, and `trace all`.
 
 use simulation::invariant::INVARIANTS;
 
@@ -15,7 +15,7 @@ const EXPECT: Spec = Spec {
     words: &[required("subject", Kind::Subject, "")],
     keys: &[],
     extra: Extra::Facts,
-    help: "Fails, with what was found, unless a condition holds.",
+    help: "Checks a condition. If it does not hold, the story fails and shows the actual values.",
     example: "expect orders-0 leader=1 isr=1,2,3",
     menu: &[],
     lab: Lab::Runs,
@@ -40,8 +40,8 @@ fn expect_finding(args: &mut Args<'_>) -> BuildResult {
     while let Some((Value::Text(code), at)) = args.take("invariant") {
         let Some(invariant) = INVARIANTS.iter().find(|invariant| invariant.code == code) else {
             let codes: Vec<&str> = INVARIANTS.iter().map(|invariant| invariant.code).collect();
-            let right = format!("invariants that are watched are {}", codes.join(", "));
-            return Err(StoryError::new(Code::UnknownInvariant, at, quoted(&code), right));
+            let hint = format!("invariants that are watched are {}", codes.join(", "));
+            return Err(StoryError::new(Code::UnknownInvariant, at, quoted(&code), hint));
         };
         expected.push(invariant.code);
     }

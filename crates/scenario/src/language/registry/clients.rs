@@ -147,7 +147,7 @@ fn produce(args: &mut Args<'_>) -> BuildResult {
         }
         _ => None,
     };
-    let (from, config) = sender(args)?;
+    let (from, config) = find_or_declare_producer(args)?;
     let records = records(args)?;
     let every = args.number("rate").map(record_interval);
     Ok(Command::Produce(Produce { every, topic, from, config, records, partition }))
@@ -162,7 +162,7 @@ const RATE: Spec = Spec {
     ],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Changes how many records it sends per second. It applies to a running `produce … rate=`.",
+    help: "Changes how many records per second a producer sends in a running `produce … rate=`.",
     example: "rate shop 50",
     menu: &[(MenuTarget::Producer, "Change its rate")],
     lab: Lab::Refuses("the lab's steady writer keeps its rate until it has sent count= records"),
@@ -185,7 +185,7 @@ const CONSUME: Spec = Spec {
         optional(
             "from",
             Kind::StartPosition,
-            "saved = its group's offset, or its own store, else the earliest; default: saved with a group.id, else earliest",
+            "`saved` starts at the last commit, or at the earliest offset if there is none; default: saved with a group.id, else earliest",
         ),
         optional("by", Kind::Name, "the consumer; default: `consumer`, started on first use"),
     ],
@@ -227,7 +227,11 @@ fn consume(args: &mut Args<'_>) -> BuildResult {
 const COMMIT: Spec = Spec {
     name: "commit",
     group: Group::Clients,
-    words: &[optional("partition", Kind::Partition, "default with a group.id: all its partitions")],
+    words: &[optional(
+        "partition",
+        Kind::Partition,
+        "a consumer with a group.id may omit it to commit all its partitions",
+    )],
     keys: &[
         optional("offset", count(0, i64::MAX), "default: its position"),
         optional("by", Kind::Consumer, "the consumer; default: `consumer`"),
@@ -246,6 +250,7 @@ fn commit(args: &mut Args<'_>) -> BuildResult {
     let by = args.text("by").unwrap_or_else(|| "consumer".into());
     args.declared.consumer(&by, args.at)?;
     let (partition, offset, mode) = (args.partition("partition"), args.number("offset"), args.text("mode"));
+    // A consumer with a group.id commits to its group, any other to its own store. An offset needs a partition.
     match (args.declared.members.contains_key(&by), partition) {
         (true, partition) if partition.is_some() || offset.is_none() => {
             Ok(Command::Group(GroupCommand::Commit { by, partition, offset, sync: mode.as_deref() != Some("async") }))
@@ -268,7 +273,7 @@ fn record_interval(rate: i64) -> u64 {
 
 /// The producer that sends a `produce` line's records, and its settings. `acks` is fixed for a Java producer, so a line
 /// with a different value uses a second producer.
-fn sender(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
+fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
     let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
     let base = match args.take("from") {
         Some((Value::Text(name), at)) => {
@@ -320,7 +325,8 @@ const CLOSE: Spec = Spec {
     words: &[required("client", Kind::Name, "a producer or a consumer")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "The application calls close(): a consumer ends once it has left its group, a producer when all its records have an answer.",
+    help: "Calls close() on a client. A consumer ends once it has left its group; a producer ends once all its \
+           records have an answer.",
     example: "close reporting",
     menu: &[],
     lab: Lab::Runs,

@@ -31,7 +31,7 @@ const CLUSTER: Spec = Spec {
         optional(
             "controllers",
             count(1, limits::CONTROLLERS),
-            "the number of voters in a KRaft quorum, named c1 onwards; default: a single c1 that commits at once",
+            "the number of voters in a KRaft quorum, named c1 onwards; default: no quorum, only one controller c1 whose changes commit at once",
         ),
         optional("controller-ids", Kind::Ids, "the controllers' ids, instead of 1 onwards"),
         optional(
@@ -42,7 +42,7 @@ const CLUSTER: Spec = Spec {
         optional("kraft.version", count(0, 1), "1 lets voters be added and removed; default: 0"),
         optional("active", Kind::Text, "the controller that wins the first election; default: the first"),
         optional("quorum-epoch", count(1, 2_000_000_000), "the epoch of that election; default: 1"),
-        optional("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; default: 1"),
+        optional("seed", count(0, i64::MAX), "the seed for random latencies and time-outs; default: 1"),
     ],
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
     help: "Starts a cluster and waits until every broker is unfenced. A story begins with this line.",
@@ -95,6 +95,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     })))
 }
 
+/// The ids from `ids=`, or 1 up to `brokers=`. If both are given, their counts must agree.
 fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
     match (args.number("brokers"), args.take("ids")) {
         (brokers, Some((Value::Replicas(ids), at))) => {

@@ -16,8 +16,8 @@ const ISOLATE: Spec = Spec {
     words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Cuts it off from all brokers and controllers. Clients still reach it. If the line names a rack, the \
-           isolated brokers still reach each other.",
+    help: "Cuts a process off from all other brokers and controllers. Clients still reach it. If the line names a \
+           rack, the isolated brokers still reach each other.",
     example: "isolate b1",
     menu: &[(MenuTarget::Broker, "Isolate"), (MenuTarget::Rack, "Isolate"), (MenuTarget::Controller, "Isolate")],
     lab: Lab::Runs,

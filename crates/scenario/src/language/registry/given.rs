@@ -31,11 +31,11 @@ const GIVEN_TOPIC: Spec = Spec {
 };
 
 fn given_topic(args: &mut Args<'_>) -> BuildResult {
-    let (name, at) = word(args, "name");
+    let (name, at) = take_word(args, "name");
     apply_settings(args, |name, text| TopicConfig::default().set(name, text))?;
     let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone()));
     let configs: Vec<_> = configs.collect();
-    topic_named(args, &name, at)?.configs.extend(configs);
+    find_or_declare_topic(args, &name, at)?.configs.extend(configs);
     Ok(Command::Given)
 }
 
@@ -61,31 +61,31 @@ const GIVEN_PARTITION: Spec = Spec {
 };
 
 fn given_partition(args: &mut Args<'_>) -> BuildResult {
-    let (name, at) = word(args, "name");
+    let (name, at) = take_word(args, "name");
     let parts = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse::<u16>().ok()?.into())));
     let Some((topic, number)) = parts else {
         let expected = format!("expected a partition such as payments-0, numbered up to {}", u16::MAX);
         return Err(StoryError::new(Code::BadValue, at, quoted(&name), expected));
     };
     let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
-    let isr = among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
+    let isr = take_ids_among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
     let outside: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
     let partition = GivenPartition {
         number,
-        leader: leader(args, &isr)?,
-        elr: among(args, "elr", &outside)?.unwrap_or_default(),
-        last_known_elr: among(args, "last-known-elr", &replicas)?.unwrap_or_default(),
-        adding: among(args, "adding", &replicas)?.unwrap_or_default(),
-        removing: among(args, "removing", &replicas)?.unwrap_or_default(),
+        leader: take_leader(args, &isr)?,
+        elr: take_ids_among(args, "elr", &outside)?.unwrap_or_default(),
+        last_known_elr: take_ids_among(args, "last-known-elr", &replicas)?.unwrap_or_default(),
+        adding: take_ids_among(args, "adding", &replicas)?.unwrap_or_default(),
+        removing: take_ids_among(args, "removing", &replicas)?.unwrap_or_default(),
         replicas,
         isr,
     };
-    let together: usize = args.declared.given.iter().map(|topic| topic.partitions.len()).sum();
-    if together as i64 >= limits::PARTITIONS_TOGETHER {
+    let total_partitions: usize = args.declared.given.iter().map(|topic| topic.partitions.len()).sum();
+    if total_partitions as i64 >= limits::PARTITIONS_TOGETHER {
         let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
         return Err(StoryError::new(Code::OutOfBounds, at, quoted(&name), expected));
     }
-    let partitions = &mut topic_named(args, topic, at)?.partitions;
+    let partitions = &mut find_or_declare_topic(args, topic, at)?.partitions;
     let Err(place) = partitions.binary_search_by_key(&number, |partition| partition.number) else {
         return Err(StoryError::new(Code::NameTaken, at, quoted(&name), "this partition has a given line already"));
     };
@@ -95,13 +95,13 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Given)
 }
 
-fn word(args: &mut Args<'_>, name: &str) -> (String, At) {
+fn take_word(args: &mut Args<'_>, name: &str) -> (String, At) {
     let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required word") };
     (text, at)
 }
 
 /// The given topic of this name. Its first mention declares it.
-fn topic_named<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut GivenTopic, StoryError> {
+fn find_or_declare_topic<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut GivenTopic, StoryError> {
     let declared = &mut *args.declared;
     let place = declared.given.iter().rposition(|topic| topic.name == name).unwrap_or(declared.given.len());
     if place == declared.given.len() {
@@ -113,7 +113,7 @@ fn topic_named<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut
 }
 
 /// A list of ids, each of which has to be one of `allowed`.
-fn among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<Vec<BrokerId>>, StoryError> {
+fn take_ids_among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<Vec<BrokerId>>, StoryError> {
     let Some((Value::Replicas(ids), at)) = args.take(key) else { return Ok(None) };
     let Some(invalid) = ids.iter().find(|id| !allowed.contains(&BrokerId(**id))) else {
         return Ok(Some(broker_ids(&ids)));
@@ -123,7 +123,8 @@ fn among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<
     Err(StoryError::new(Code::BadValue, at, invalid.to_string(), expected))
 }
 
-fn leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>, StoryError> {
+/// Takes `leader=`: a member of the ISR, by default its first. `none` and `-1` mean no leader.
+fn take_leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>, StoryError> {
     let Some((Value::Text(text), at)) = args.take("leader") else { return Ok(isr.first().copied()) };
     let leader = text.trim_start_matches('b').parse().ok().map(BrokerId).filter(|id| isr.contains(id));
     if leader.is_some() || text.eq_ignore_ascii_case("none") || text == "-1" {
@@ -138,8 +139,9 @@ const RESTORE: Spec = Spec {
     words: &[],
     keys: &[optional("down", Kind::Replicas, "brokers that are down, after a clean shutdown")],
     extra: Extra::Nothing,
-    help: "Puts the cluster into the given state. Each partition gets three records; replicas outside the ISR and ELR lack the \
-           last one. Replicas outside the ISR whose broker runs are held back until `release-replica`.",
+    help: "Puts the cluster into the given state. Each partition gets three records; replicas outside the ISR and ELR \
+           lack the last one. A replica that is outside the ISR although its broker is running does not fetch until \
+           `release-replica`.",
     example: "restore down=3",
     menu: &[],
     lab: LAB_CANNOT_RESTORE,

@@ -21,7 +21,8 @@ pub(super) fn no_group_id(consumer: &str, at: At) -> StoryError {
     StoryError::new(Code::ConfigConflict, at, consumer, message)
 }
 
-fn member(args: &mut Args<'_>, key: &str) -> Result<String, StoryError> {
+/// Takes the name of a consumer. Fails unless it has a group.id.
+fn take_member(args: &mut Args<'_>, key: &str) -> Result<String, StoryError> {
     let Some((Value::Text(name), at)) = args.take(key) else { unreachable!("{key} is required") };
     if args.declared.members.contains_key(&name) { Ok(name) } else { Err(no_group_id(&name, at)) }
 }
@@ -38,7 +39,7 @@ const SUBSCRIBE: Spec = Spec {
     lab: Lab::Runs,
     build: |args| {
         let topics = std::iter::from_fn(|| args.text("topic")).collect();
-        Ok(Command::Group(GroupCommand::Subscribe { by: member(args, "by")?, topics }))
+        Ok(Command::Group(GroupCommand::Subscribe { by: take_member(args, "by")?, topics }))
     },
 };
 
@@ -48,7 +49,7 @@ const UNSUBSCRIBE: Spec = Spec {
     help: "Gives up its partitions and leaves the group, without a commit.",
     example: "unsubscribe by=worker",
     menu: &[(MenuTarget::Consumer, "Leave its group")],
-    build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: member(args, "by")? })),
+    build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: take_member(args, "by")? })),
     ..SUBSCRIBE
 };
 
@@ -56,10 +57,11 @@ const STOP_POLLING: Spec = Spec {
     name: "stop-polling",
     words: &[Arg { name: "consumer", ..BY }],
     keys: &[],
-    help: "Simulates a busy application. Heartbeats continue until max.poll.interval.ms has passed.",
+    help: "Stops calling poll(), as a busy application would. Heartbeats continue until max.poll.interval.ms has \
+           passed.",
     example: "stop-polling worker",
     menu: &[(MenuTarget::Consumer, "Stop calling poll()")],
-    build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: false })),
+    build: |args| Ok(Command::Group(GroupCommand::Polling { by: take_member(args, "consumer")?, on: false })),
     ..SUBSCRIBE
 };
 
@@ -68,7 +70,7 @@ const RESUME_POLLING: Spec = Spec {
     help: "The application calls poll() again.",
     example: "resume-polling worker",
     menu: &[(MenuTarget::Consumer, "Call poll() again")],
-    build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: true })),
+    build: |args| Ok(Command::Group(GroupCommand::Polling { by: take_member(args, "consumer")?, on: true })),
     ..STOP_POLLING
 };
 
@@ -78,7 +80,8 @@ const GIVEN_OFFSETS: Spec = Spec {
     words: &[GROUP, repeated("offset", Kind::Text, "a partition and its committed offset, such as orders-0@2")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Commits offsets for a group that has no members yet, and waits for that. It comes after `restore`.",
+    help: "Commits offsets for a group that has no members yet, and waits for the commit. If the story has a \
+           `restore` line, put this after it.",
     example: "given offsets billing orders-0@2",
     menu: &[],
     lab: Lab::Refuses("the lab commits offsets only through a consumer or `groups reset-offsets`"),
@@ -159,10 +162,14 @@ const RESET_OFFSETS: Spec = Spec {
         optional(
             "shift-by",
             count(i32::MIN as i64, i32::MAX as i64),
-            "instead of to=: forward by this many records, or back if negative",
+            "instead of to=: moves forward by this many records, or back if negative",
         ),
-        optional("by-duration", Kind::Duration, "instead of to=: to the first record that is at most this old"),
-        optional("execute", Kind::Bool, "true commits them and waits for that; default: a dry run"),
+        optional("by-duration", Kind::Duration, "instead of to=: moves to the first record that is at most this old"),
+        optional(
+            "execute",
+            Kind::Bool,
+            "if true, commits the new offsets and waits for the commit; default: a dry run",
+        ),
     ],
     help: "Moves the group's committed offsets. As with kafka-consumer-groups --reset-offsets, the group must have no \
            members.",
@@ -173,6 +180,7 @@ const RESET_OFFSETS: Spec = Spec {
 };
 
 fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
+    // Each entry is a topic with one partition, or with `None` for all. `orders-0` is tried as a topic's name first.
     let mut scope = Vec::new();
     if let Some((Value::Text(list), at)) = args.take("of") {
         for name in list.split(',').map(str::trim) {

@@ -1,4 +1,4 @@
-//! How the page presents a story: its beginning, captions, where their steps stop, and pace.
+//! How the page presents a story: where it begins, its captions, where playback stops for each, and its pace.
 
 use super::arguments::{run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab, Pace};
@@ -99,8 +99,8 @@ const SHOW_UNTIL: Spec = Spec {
     words: &[required("subject", Kind::Subject, "")],
     keys: &[],
     extra: Extra::Facts,
-    help: "Lets the step of the preceding caption play on until the facts hold, so that the picture shows what it says. \
-           It only watches the lines that follow, and fails if the next caption comes first.",
+    help: "Keeps playing under the preceding caption until the facts hold, so that the picture matches the caption. \
+           It lets no time pass itself; the lines after it do. It fails if the next caption comes first.",
     example: "show until b2.orders-0 role=leader",
     menu: &[],
     lab: Lab::Runs,
@@ -116,7 +116,8 @@ const SHOW_FOR: Spec = Spec {
     words: &[required("time", Kind::Duration, "")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Like `show until`, for a length of model time. The step can stop while a message is on its way.",
+    help: "Like `show until`, but keeps playing for a length of model time. Playback can stop while a message is in \
+           flight.",
     example: "show for 150us",
     menu: &[],
     lab: Lab::Runs,

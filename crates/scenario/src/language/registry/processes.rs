@@ -78,7 +78,8 @@ const ROLL: Spec = Spec {
         WAIT,
     ],
     extra: Extra::Nothing,
-    help: "Stops, starts, and waits until it is back. Several brokers or controllers are restarted one after another.",
+    help: "Stops a process, starts it again, and waits until it is back. Several brokers or controllers are restarted \
+           one after another.",
     example: "roll b1 b2 b3",
     menu: &[
         (MenuTarget::Broker, "Restart (controlled)"),
@@ -144,7 +145,7 @@ const POWER_LOSS: Spec = Spec {
     words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Crashes and loses unflushed records.",
+    help: "Crashes the process and discards the records that it has not flushed to disk.",
     example: "power-loss b1 b2",
     menu: &[
         (MenuTarget::Broker, "Power loss"),
@@ -161,7 +162,7 @@ const LOSE_DISK: Spec = Spec {
     words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Crashes and wipes the disk.",
+    help: "Crashes the process and wipes its disk.",
     example: "lose-disk b3",
     menu: &[(MenuTarget::Broker, "Wipe its disk"), (MenuTarget::Controller, "Wipe its disk")],
     lab: Lab::Runs,

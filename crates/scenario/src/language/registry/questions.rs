@@ -16,13 +16,14 @@ const ASK: Spec = Spec {
     words: &[required("id", Kind::Name, ""), required("question", Kind::Text, "")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Pauses the page for a prediction. Its answers follow.",
+    help: "Pauses playback and asks the viewer for a prediction. The `answer` lines after it are the choices.",
     example: "ask next \"Who leads next?\"",
     menu: &[],
     lab: Lab::Runs,
     build: ask,
 };
 
+/// The error for a command that is not allowed at this point of the story.
 pub(super) fn misplaced(args: &Args<'_>, why: &str) -> StoryError {
     StoryError::new(Code::NotPossible, args.at, format!("use {} here", args.command.name), why)
 }
@@ -31,6 +32,7 @@ fn ask(args: &mut Args<'_>) -> BuildResult {
     if !args.declared.begun || args.declared.lesson.challenge.is_some() {
         return Err(misplaced(args, "a question comes after `begin`, in a story that is no challenge"));
     }
+    // `lesson.answers` counts the answers of the open question, and is `None` while no question is open.
     if args.declared.lesson.answers.replace(0).is_some() {
         return Err(misplaced(args, "the question before it has no `reveal`"));
     }
@@ -89,7 +91,7 @@ fn answer(args: &mut Args<'_>, is_right: bool) -> BuildResult {
 const REVEAL: Spec = Spec {
     name: "reveal",
     words: &[],
-    help: "Ends a question. It fails unless the condition of the right answer holds, and that of no other.",
+    help: "Ends a question. It fails unless the right answer's condition holds and no wrong answer's does.",
     example: "reveal",
     build: |args| match args.declared.lesson.answers.take() {
         Some(_) => Ok(LessonCommand::Reveal.into()),

@@ -1,4 +1,5 @@
-//! The controller quorum: its part of the `cluster` line, aliases, voter changes and kafka-metadata-quorum.
+//! The controller quorum: reads its keys on the `cluster` line, and defines the commands for aliases, adding
+//! controllers, changing voters and describing the quorum.
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::ControllerId;
@@ -16,13 +17,16 @@ use crate::printed::raft::Report;
 
 pub static COMMANDS: &[Spec] = &[ALIAS, ADD_CONTROLLER, ADD_VOTER, REMOVE_VOTER, DESCRIBE_QUORUM];
 
-/// The keys of the `cluster` line that ask for a quorum.
+/// If the `cluster` line has any of these keys, the cluster gets a KRaft quorum instead of the single controller c1.
 pub const KEYS: [&str; 6] =
     ["controllers", "controller-ids", "process.roles", "kraft.version", "active", "quorum-epoch"];
 
+/// Reads the quorum's voters, first leader and options from the `cluster` line. `brokers` are the ids on that line.
 #[inline(never)]
 pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> {
+    // With combined roles, each controller runs in the same process as the broker with its id.
     let combined = args.text("process.roles").is_some_and(|roles| roles.contains("broker"));
+    // The voters' ids are those of `controller-ids=`, else those of the first brokers if combined, else 1 onwards.
     let ids: Vec<i32> = match (args.number("controllers"), args.take("controller-ids")) {
         (count, Some((Value::Replicas(ids), at))) => {
             if !count.map_or(1..=limits::CONTROLLERS, |count| count..=count).contains(&(ids.len() as i64)) {
@@ -45,7 +49,7 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
             ));
         }
     };
-    let first_leader = match controller_id(args, "active")? {
+    let first_leader = match take_controller_id(args, "active")? {
         Some((id, at)) if !ids.contains(&id) => {
             return Err(StoryError::new(
                 Code::UnknownNode,
@@ -54,7 +58,7 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
                 format!("the controllers are {}", choices(&ids)),
             ));
         }
-        named => named.map_or(ids[0], |(id, _)| id),
+        active_id => active_id.map_or(ids[0], |(id, _)| id),
     };
     Ok(Setup {
         voters: ids.into_iter().map(ControllerId).collect(),
@@ -65,7 +69,8 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
     })
 }
 
-fn controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, StoryError> {
+/// Takes an optional id, written as `c2` or `2`, with its location. The controller need not exist.
+fn take_controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, StoryError> {
     let Some((Value::Text(text), at)) = args.take(name) else { return Ok(None) };
     match text.trim_start_matches(['c', 'C']).parse() {
         Ok(id @ 0..) => Ok(Some((id, at))),
@@ -73,7 +78,8 @@ fn controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, S
     }
 }
 
-fn quorum<'a>(args: &'a mut Args<'_>) -> Result<&'a mut DeclaredQuorum, StoryError> {
+/// The story's quorum. Fails if the `cluster` line has not asked for one.
+fn require_quorum<'a>(args: &'a mut Args<'_>) -> Result<&'a mut DeclaredQuorum, StoryError> {
     let expected = "it needs a quorum; add controllers=3 to the cluster line";
     args.declared
         .quorum
@@ -83,8 +89,9 @@ fn quorum<'a>(args: &'a mut Args<'_>) -> Result<&'a mut DeclaredQuorum, StoryErr
 
 const CONTROLLER: Arg = required("controller", Kind::Server, "a controller, by id, role or alias");
 
-fn controller(args: &mut Args<'_>) -> Result<NodeName, StoryError> {
-    quorum(args)?;
+/// Takes the `CONTROLLER` argument. Fails if it names a broker, or if there is no quorum.
+fn take_controller(args: &mut Args<'_>) -> Result<NodeName, StoryError> {
+    require_quorum(args)?;
     match unwrap_required(args.node("controller")) {
         broker @ NodeName::Broker(_) => Err(StoryError::new(
             Code::BadValue,
@@ -102,8 +109,9 @@ const ALIAS: Spec = Spec {
     words: &[required("name", Kind::Name, ""), CONTROLLER],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Gives a lasting name to the controller that has a role now. Aliases and roles can stand wherever c1 can. The roles are \
-           `active`, `standby1` to `standby4` (the voters other than the latest leader, by id) and `longest-log`.",
+    help: "Names the controller that currently has a role; it keeps the name when the role moves on. You can write an \
+           alias or a role wherever you can write c1. The roles are `active`, `standby1` to `standby4` (the voters \
+           other than the latest leader, by id) and `longest-log`.",
     example: "alias old active",
     menu: &[],
     lab: Lab::Runs,
@@ -111,11 +119,11 @@ const ALIAS: Spec = Spec {
 };
 
 fn alias(args: &mut Args<'_>) -> BuildResult {
-    let (name, of) = (unwrap_required(args.text("name")), controller(args)?);
+    let (name, of) = (unwrap_required(args.text("name")), take_controller(args)?);
     if args.declared.is_taken(&name) || args.declared.requests.contains(&name) {
         return Err(StoryError::new(Code::NameTaken, args.at, name, "choose another name for the alias"));
     }
-    quorum(args)?.aliases.insert(name.clone());
+    require_quorum(args)?.aliases.insert(name.clone());
     Ok(Command::Quorum(QuorumCommand::Alias { name, of }))
 }
 
@@ -133,16 +141,17 @@ const ADD_CONTROLLER: Spec = Spec {
 };
 
 fn add_controller(args: &mut Args<'_>) -> BuildResult {
-    let (named, at, brokers) = (controller_id(args, "id")?, args.at, args.declared.brokers().to_vec());
-    let quorum = quorum(args)?;
-    let taken = || quorum.controllers.iter().chain(brokers.iter().filter(|_| quorum.combined));
-    let (id, at) = named.unwrap_or((taken().max().map_or(1, |highest| highest.saturating_add(1)), at));
+    let (requested_id, at, brokers) = (take_controller_id(args, "id")?, args.at, args.declared.brokers().to_vec());
+    let quorum = require_quorum(args)?;
+    // With combined roles, brokers and controllers share one range of ids.
+    let taken_ids = || quorum.controllers.iter().chain(brokers.iter().filter(|_| quorum.combined));
+    let (id, at) = requested_id.unwrap_or((taken_ids().max().map_or(1, |highest| highest.saturating_add(1)), at));
     let refusal = |code, expected: &str| Err(StoryError::new(code, at, format!("c{id}"), expected));
     if !quorum.dynamic {
         let cause = "the voters are static; add kraft.version=1 to the cluster line";
         return Err(StoryError::new(Code::NotPossible, at, format!("add c{id}"), cause));
     }
-    if taken().any(|other| *other == id) {
+    if taken_ids().any(|other| *other == id) {
         return refusal(Code::NameTaken, "another node has this id");
     }
     if quorum.controllers.len() as i64 >= limits::CONTROLLERS {
@@ -158,7 +167,7 @@ const ADD_VOTER: Spec = Spec {
     words: &[CONTROLLER],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "Makes a controller that has caught up a voter. It is kafka-metadata-quorum add-controller.",
+    help: "Promotes a caught-up observer to voter, like kafka-metadata-quorum add-controller.",
     example: "add-voter c3",
     menu: &[(MenuTarget::Controller, "Add to the voters")],
     lab: Lab::Runs,
@@ -167,8 +176,8 @@ const ADD_VOTER: Spec = Spec {
 
 const REMOVE_VOTER: Spec = Spec {
     name: "remove-voter",
-    help: "Turns a voter into an observer. As with kafka-metadata-quorum remove-controller, a leader resigns once that \
-           is committed.",
+    help: "Turns a voter into an observer, like kafka-metadata-quorum remove-controller. If it is the leader, it \
+           resigns once the change is committed.",
     example: "remove-voter c3",
     menu: &[(MenuTarget::Controller, "Remove from the voters")],
     build: |args| change_voter(args, false),
@@ -176,7 +185,7 @@ const REMOVE_VOTER: Spec = Spec {
 };
 
 fn change_voter(args: &mut Args<'_>, add: bool) -> BuildResult {
-    let controller = controller(args)?;
+    let controller = take_controller(args)?;
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     Ok(Command::Quorum(QuorumCommand::ChangeVoter { controller, add, name }))
 }
@@ -185,7 +194,7 @@ const DESCRIBE_QUORUM: Spec = Spec {
     name: "describe-quorum",
     group: Group::Checking,
     words: &[optional("report", Kind::Word(&["status", "replication"]), "default: status")],
-    keys: &[optional("human-readable", Kind::Bool, "with replication: times as `12 ms ago`")],
+    keys: &[optional("human-readable", Kind::Bool, "in the replication report, prints times as `12 ms ago`")],
     extra: Extra::Nothing,
     help: "Prints what kafka-metadata-quorum describe prints. If separate controllers share ids with brokers, which Kafka does \
            not allow, c1 is printed as node 3001.",

@@ -42,7 +42,7 @@ const REQUEST_PRODUCE: Spec = Spec {
         RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
-        optional("timeout", Kind::Duration, "how long the broker may park it; default: 30s"),
+        optional("timeout", Kind::Duration, "how long the broker may wait before it answers; default: 30s"),
         optional("producer-id", count(0, i64::MAX), "makes the batch idempotent"),
         optional("producer-epoch", PRODUCER_EPOCH, "needs producer-id; default: 0"),
         optional(
@@ -78,7 +78,7 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
     };
     let timeout = args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64);
     let records = records(args)?;
-    let (numbered, transactional) = numbered(args)?;
+    let (numbered, transactional) = take_producer_fields(args)?;
     let produce = RawRequest::Produce {
         acks,
         timeout,
@@ -88,7 +88,7 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
         timestamp: args.number("timestamp"),
         corrupt: args.bool("corrupt").unwrap_or(false),
     };
-    request(args, produce)
+    request_command(args, produce)
 }
 
 const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
@@ -103,7 +103,7 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
         optional(
             "transaction-version",
             count(0, 2),
-            "with 2 the epoch has to be newer than that of the records; default: 2",
+            "with version 2, producer-epoch must be higher than the epoch of the transaction's records; default: 2",
         ),
         REQUEST_NAME,
     ],
@@ -128,7 +128,7 @@ fn request_write_txn_markers(args: &mut Args<'_>) -> BuildResult {
         },
         transaction_version: args.number("transaction-version").unwrap_or(2) as i16,
     };
-    request(args, write)
+    request_command(args, write)
 }
 
 const REQUEST_FETCH: Spec = Spec {
@@ -140,7 +140,7 @@ const REQUEST_FETCH: Spec = Spec {
         LEADER_EPOCH,
         ISOLATION,
         optional("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
-        optional("wait", Kind::Duration, "how long the broker may park it; default: 0"),
+        optional("wait", Kind::Duration, "how long the broker may wait for records; default: 0"),
         optional(
             "last-fetched-epoch",
             count(0, i32::MAX as i64),
@@ -161,7 +161,7 @@ const REQUEST_FETCH: Spec = Spec {
 fn request_fetch(args: &mut Args<'_>) -> BuildResult {
     let fetch = RawRequest::Fetch {
         offset: unwrap_required(args.number("offset")),
-        epoch: epoch(args),
+        epoch: take_leader_epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
         last_fetched_epoch: args.number("last-fetched-epoch").map(|epoch| epoch as i32),
         rack: args.text("rack"),
@@ -169,7 +169,7 @@ fn request_fetch(args: &mut Args<'_>) -> BuildResult {
         max_wait: args.duration("wait").map_or(0, |micros| (micros / 1_000) as i64),
         min_bytes: args.number("min-bytes").unwrap_or(1),
     };
-    request(args, fetch)
+    request_command(args, fetch)
 }
 
 const REQUEST_DELETE_RECORDS: Spec = Spec {
@@ -194,7 +194,7 @@ fn request_delete_records(args: &mut Args<'_>) -> BuildResult {
         before: args.number("before").unwrap_or(-1),
         timeout: args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64),
     };
-    request(args, delete)
+    request_command(args, delete)
 }
 
 const REQUEST_LIST_OFFSETS: Spec = Spec {
@@ -213,10 +213,10 @@ const REQUEST_LIST_OFFSETS: Spec = Spec {
 fn request_list_offsets(args: &mut Args<'_>) -> BuildResult {
     let list = RawRequest::ListOffsets {
         at: unwrap_required(args.offset_spec("at")),
-        epoch: epoch(args),
+        epoch: take_leader_epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
     };
-    request(args, list)
+    request_command(args, list)
 }
 
 const REQUEST_EPOCH_END: Spec = Spec {
@@ -237,12 +237,14 @@ const REQUEST_EPOCH_END: Spec = Spec {
 };
 
 fn request_epoch_end(args: &mut Args<'_>) -> BuildResult {
-    let question =
-        RawRequest::OffsetForLeaderEpoch { of: unwrap_required(args.number("of")) as i32, epoch: epoch(args) };
-    request(args, question)
+    let question = RawRequest::OffsetForLeaderEpoch {
+        of: unwrap_required(args.number("of")) as i32,
+        epoch: take_leader_epoch(args),
+    };
+    request_command(args, question)
 }
 
-fn request(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
+fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
     let name = args.text("as").unwrap_or_else(|| "answer".into());
     let name = request_name(args, name)?;
     Ok(Command::Request {
@@ -254,7 +256,7 @@ fn request(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
 }
 
 /// A raw batch's producer id, epoch, sequence and transactional flag. All require the producer id.
-fn numbered(args: &mut Args<'_>) -> Result<(Option<ProducerSequence>, bool), StoryError> {
+fn take_producer_fields(args: &mut Args<'_>) -> Result<(Option<ProducerSequence>, bool), StoryError> {
     let id = args.number("producer-id");
     let (epoch, base_sequence) = (args.number("producer-epoch"), args.number("sequence"));
     let transactional = args.bool("transactional");
@@ -263,8 +265,8 @@ fn numbered(args: &mut Args<'_>) -> Result<(Option<ProducerSequence>, bool), Sto
         (base_sequence.is_some(), "sequence"),
         (transactional == Some(true), "transactional"),
     ];
-    let alone = given.iter().find(|(is_given, _)| *is_given && id.is_none());
-    if let Some((_, name)) = alone {
+    let given_without_id = given.iter().find(|(is_given, _)| *is_given && id.is_none());
+    if let Some((_, name)) = given_without_id {
         let expected = "it requires producer-id=";
         return Err(StoryError::new(Code::ConfigConflict, args.at, *name, expected));
     }
@@ -280,6 +282,6 @@ fn producer_id_and_epoch(id: i64, epoch: Option<i64>) -> ProducerIdAndEpoch {
     ProducerIdAndEpoch { id, epoch }
 }
 
-fn epoch(args: &mut Args<'_>) -> Option<i32> {
+fn take_leader_epoch(args: &mut Args<'_>) -> Option<i32> {
     args.number("epoch").map(|epoch| epoch as i32)
 }

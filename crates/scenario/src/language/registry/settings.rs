@@ -27,7 +27,7 @@ const CONFIG_TOPIC: Spec = Spec {
     words: &[required("topic", Kind::Topic, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Changes settings of a topic. They go through the controller; an empty value restores the default.",
+    help: "Changes settings of a topic. The change goes through the controller; an empty value restores the default.",
     example: "config topic orders min.insync.replicas=2",
     menu: &[(MenuTarget::Topic, "Settings")],
     lab: Lab::Runs,
@@ -45,8 +45,8 @@ const CONFIG_CLUSTER: Spec = Spec {
     words: &[],
     keys: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS, DynamicBrokerConfig::SETTINGS]),
-    help: "Changes the defaults for all topics and brokers. They go through the controller; an empty value restores Kafka's \
-           default.",
+    help: "Changes the defaults for all topics and brokers. The change goes through the controller; an empty value \
+           restores Kafka's default.",
     example: "config cluster unclean.leader.election.enable=true",
     menu: &[(MenuTarget::Cluster, "Settings")],
     lab: Lab::Runs,

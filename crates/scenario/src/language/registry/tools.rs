@@ -75,7 +75,7 @@ const DESCRIBE_CONFIGS: Spec = Spec {
         required("type", Kind::Word(&["topics", "brokers", "broker-defaults"]), ""),
         optional("name", Kind::Text, "a topic's name or a broker's number; default: all of the type"),
     ],
-    keys: &[optional("all", Kind::Bool, "true lists unchanged settings too, as far as the model has them")],
+    keys: &[optional("all", Kind::Bool, "if true, also lists the modelled settings that still have their default")],
     extra: Extra::Nothing,
     help: "Prints what kafka-configs --describe prints.",
     example: "describe-configs topics orders",
@@ -209,11 +209,12 @@ const REASSIGN_VERIFY: Spec = Spec {
     words: &[optional(
         "partition",
         Kind::Partition,
-        "instead of a plan: this partition, with the replicas that it is moving to or has",
+        "instead of a plan: checks this partition against the target of its running move, or else its current replicas",
     )],
     keys: &[optional("preserve-throttles", Kind::Bool, "if true, it only prints; default: false")],
     extra: Extra::Plan,
-    help: "Reports on a plan, and clears its throttles if no reassignment is running. It is kafka-reassign-partitions --verify.",
+    help: "Reports on a plan, and clears its throttles if no reassignment is running. It works like \
+           kafka-reassign-partitions --verify.",
     example: "reassign verify orders-0=2,3",
     menu: &[(MenuTarget::Partition, "Verify the move")],
     lab: Lab::Runs,
@@ -226,9 +227,11 @@ fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
     let preserve_throttles = args.bool("preserve-throttles") == Some(true);
     let partition = args.partition("partition");
     let mut plan = if partition.is_some() && args.extra.is_empty() { Vec::new() } else { plan(args)? };
+    // No line has set a throttle, so there is none to clear, and the line only prints.
     if partition.is_none() && !preserve_throttles && !args.declared.has_throttles {
         return Ok(Command::Print(Tool::ReassignmentVerify(plan)));
     }
+    // An empty list of replicas stands for the partition's current target.
     plan.extend(partition.map(|name| (name, Vec::new())));
     Ok(Command::VerifyReassignment { plan, preserve_throttles })
 }
@@ -248,7 +251,8 @@ const PRINT: Spec = Spec {
         optional("max-messages", count(1, limits::RECORDS as i64), "the consumer exits after this many"),
     ],
     extra: Extra::Nothing,
-    help: "Prints what a tool has printed so far: kafka-console-producer, kafka-console-consumer with its formatter, or the tool whose request was answered.",
+    help: "Prints the output so far of Kafka's matching tool: kafka-console-producer for a producer, \
+           kafka-console-consumer for a consumer, or the admin tool for a named request.",
     example: "print reporting print.key=true",
     menu: &[(MenuTarget::Producer, "Show in the console"), (MenuTarget::Consumer, "Show in the console")],
     lab: Lab::Runs,
@@ -259,15 +263,15 @@ fn print(args: &mut Args<'_>) -> BuildResult {
     let Some((Value::Text(name), at)) = args.take("name") else {
         unreachable!("a name is a word");
     };
-    let mut on = |property: &str| args.bool(property);
+    let mut flag = |property: &str| args.bool(property);
     let formatter = Formatter {
-        timestamp: on("print.timestamp").unwrap_or(false),
-        partition: on("print.partition").unwrap_or(false),
-        offset: on("print.offset").unwrap_or(false),
-        epoch: on("print.epoch").unwrap_or(false),
-        headers: on("print.headers").unwrap_or(false),
-        key: on("print.key").unwrap_or(false),
-        value: on("print.value").unwrap_or(true),
+        timestamp: flag("print.timestamp").unwrap_or(false),
+        partition: flag("print.partition").unwrap_or(false),
+        offset: flag("print.offset").unwrap_or(false),
+        epoch: flag("print.epoch").unwrap_or(false),
+        headers: flag("print.headers").unwrap_or(false),
+        key: flag("print.key").unwrap_or(false),
+        value: flag("print.value").unwrap_or(true),
         ..Formatter::default()
     };
     let formatter = Formatter { max_messages: args.number("max-messages").map(|n| n as u64), ..formatter };

@@ -42,6 +42,7 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
     let assignment = args.take("assignment");
     let partitions = args.number("partitions");
     let replication_factor = args.take("replication-factor");
+    // As in Kafka's protocol, -1 asks for the cluster's default number of partitions or replicas.
     let placement = match assignment {
         Some((Value::Assignment(assignment), at)) => {
             if partitions.is_some() || replication_factor.is_some() {
@@ -108,7 +109,7 @@ fn create_partitions(args: &mut Args<'_>) -> BuildResult {
     ask_controller(args, "add partitions", Request::CreatePartitions(request))
 }
 
-/// The request may be refused, so partitions that were declared before stay declared.
+/// Lets later lines name `count` partitions of the topic. It never lowers the number, since the request may be refused.
 fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<(), StoryError> {
     let known = args.declared.topics.get(topic).copied().unwrap_or(0);
     check_partition_limit(args, (count - known).max(0))?;

@@ -74,11 +74,15 @@ const INIT: Spec = Spec {
 const OFFSETS: Spec = Spec {
     name: "transaction offsets",
     keys: &[OF_CONSUMER],
-    help: "Calls sendOffsetsToTransaction() with the positions that a consumer has now. They count for its group if the transaction commits.",
+    help: "Calls sendOffsetsToTransaction() with a consumer's current positions. They become its group's committed \
+           offsets if the transaction commits.",
     example: "transaction offsets payments of=reporting",
     menu: &[],
     build: |args| {
-        Ok(Command::Txn(TxnCommand::Offsets { producer: producer(args)?, consumer: unwrap_required(args.text("of")) }))
+        Ok(Command::Txn(TxnCommand::Offsets {
+            producer: take_transactional_producer(args)?,
+            consumer: unwrap_required(args.text("of")),
+        }))
     },
     ..BEGIN
 };
@@ -86,23 +90,24 @@ const OFFSETS: Spec = Spec {
 const COPY: Spec = Spec {
     name: "transaction copy",
     keys: &[OF_CONSUMER, required("to", Kind::Topic, "")],
-    help: "Begins a read-process-write transaction. It sends what a consumer has read beyond its group's committed \
-           offsets to a topic, and adds the consumer's positions. Commit or abort it next.",
+    help: "Begins a read-process-write transaction. It writes to a topic the records that a consumer has read since \
+           its group's last commit, and adds the consumer's positions to the transaction. Commit or abort it next.",
     example: "transaction copy payments of=reporting to=orders",
     menu: &[(MenuTarget::Producer, "Copy a consumer's records in a transaction")],
     build: |args| {
         let (consumer, to) = (unwrap_required(args.text("of")), unwrap_required(args.text("to")));
-        Ok(Command::Txn(TxnCommand::Copy { producer: producer(args)?, consumer, to }))
+        Ok(Command::Txn(TxnCommand::Copy { producer: take_transactional_producer(args)?, consumer, to }))
     },
     ..BEGIN
 };
 
 fn call(args: &mut Args<'_>, call: TxnCall) -> BuildResult {
-    Ok(Command::Txn(TxnCommand::Call { producer: producer(args)?, call }))
+    Ok(Command::Txn(TxnCommand::Call { producer: take_transactional_producer(args)?, call }))
 }
 
+/// Takes the producer's name. Fails with the Java client's message unless it has a transactional.id.
 /// Source: KafkaProducer.throwIfNoTransactionManager, TransactionManager.ensureTransactional.
-fn producer(args: &mut Args<'_>) -> Result<String, StoryError> {
+fn take_transactional_producer(args: &mut Args<'_>) -> Result<String, StoryError> {
     let name = unwrap_required(args.text("producer"));
     let config = args.declared.producer(&name, args.at)?;
     let thrown = match (&config.transactional_id, config.enable_idempotence) {
@@ -121,7 +126,11 @@ const LIST: Spec = Spec {
     name: "kafka-transactions list",
     group: Group::Checking,
     words: &[],
-    keys: &[optional("duration-filter", Kind::Duration, "only ids whose last transaction began longer ago")],
+    keys: &[optional(
+        "duration-filter",
+        Kind::Duration,
+        "lists only ids whose last transaction began more than this long ago",
+    )],
     extra: Extra::Nothing,
     help: "Prints every transactional.id with its coordinator and state.",
     example: "kafka-transactions list",
