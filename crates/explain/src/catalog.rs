@@ -98,7 +98,7 @@ impl Catalog {
             Arg::Bool(flag) => flag.to_string(),
             Arg::Number(number) => number.to_string(),
             Arg::Text(text) => text.clone(),
-            Arg::List(items) if items.is_empty() => self.words.say("format-empty-list", []),
+            Arg::List(items) if items.is_empty() => self.words.format_message("format-empty-list", []),
             Arg::List(items) => items.iter().map(|item| self.text(item)).collect::<Vec<_>>().join(", "),
             Arg::Message(message) => self.format(message),
         }
@@ -191,7 +191,7 @@ fn clock(micros: i64) -> String {
 struct Words(Bundle);
 
 impl Words {
-    fn say<const N: usize>(&self, id: &str, args: [(&'static str, FluentValue<'_>); N]) -> String {
+    fn format_message<const N: usize>(&self, id: &str, args: [(&'static str, FluentValue<'_>); N]) -> String {
         format(&self.0, id, &args.into_iter().collect())
     }
 
@@ -204,22 +204,26 @@ impl Words {
             tenths => format!("{}.{}", tenths / 10, tenths % 10),
         };
         match micros {
-            ..1000 => self.say("format-microseconds", [("value", micros.into())]),
-            1000..999_950 => self.say("format-milliseconds", [("value", in_units_of(1000).into())]),
-            999_950..119_950_000 => self.say("format-seconds", [("value", in_units_of(1_000_000).into())]),
+            ..1000 => self.format_message("format-microseconds", [("value", micros.into())]),
+            1000..999_950 => self.format_message("format-milliseconds", [("value", in_units_of(1000).into())]),
+            999_950..119_950_000 => self.format_message("format-seconds", [("value", in_units_of(1_000_000).into())]),
             _ => {
                 let seconds = rounded(1_000_000);
-                self.say("format-minutes", [("minutes", (seconds / 60).into()), ("seconds", (seconds % 60).into())])
+                self.format_message(
+                    "format-minutes",
+                    [("minutes", (seconds / 60).into()), ("seconds", (seconds % 60).into())],
+                )
             }
         }
     }
 
     fn offsets(&self, first: i64, count: i64) -> String {
         let last = first + count - 1;
-        self.say("format-offsets", [("first", first.into()), ("last", last.into()), ("count", count.into())])
+        self.format_message("format-offsets", [("first", first.into()), ("last", last.into()), ("count", count.into())])
     }
 
-    /// `value` is the name of a process, or a list of names.
+    /// Turns `b1` into "broker 1" and `c1` into "controller 1"; clients keep their names. `value` is one name or a
+    /// list.
     fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
         let names = list(value).map(<[String]>::to_vec).or_else(|| Some(vec![text(value)?.into()]))?;
         let words = names.into_iter().enumerate().map(|(index, name)| {
@@ -228,17 +232,17 @@ impl Words {
                 Subject::Controller { .. } => "format-controller",
                 _ => return name,
             };
-            let words = self.say(id, [("id", name[1..].into())]);
+            let words = self.format_message(id, [("id", name[1..].into())]);
             if starts_sentence && index == 0 { capitalize(&words) } else { words }
         });
         Some(self.and(&Vec::from_iter(words)))
     }
 
+    /// Joins items as in "a, b and c".
     fn and(&self, items: &[String]) -> String {
         match items {
-            [others @ .., last] if !others.is_empty() => {
-                self.say("format-and", [("others", others.join(", ").into()), ("last", last.as_str().into())])
-            }
+            [others @ .., last] if !others.is_empty() => self
+                .format_message("format-and", [("others", others.join(", ").into()), ("last", last.as_str().into())]),
             _ => items.concat(),
         }
     }

@@ -25,7 +25,7 @@ use crate::message::sentences;
 
 /// The work that each run may take (see `WorkBudget`). A comparison is computed in one piece, so this bounds the wait.
 const WORK_LIMIT: u64 = 100_000;
-/// Further notes are only counted.
+/// The number of notes that a report lists. Further ones are only counted.
 const MAX_NOTES: usize = 12;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -90,7 +90,8 @@ pub fn what_if(text: &str, change: &str) -> WhatIf {
     }
 }
 
-/// A last `run to … steps=` only says how far the page had computed. Without it, a link gives the same comparison.
+/// Plays the first run, and returns it with its text. A trailing `run to … steps=` is dropped: it only says how far the
+/// page had computed, and must not affect the comparison.
 fn play_original(text: &str) -> Result<(String, Runner), Message> {
     let mut lines = Vec::from_iter(text_lines(split_recorded(text).0));
     while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
@@ -126,10 +127,12 @@ fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryErr
     Ok(())
 }
 
+/// Replays the first run with the change, lets both runs end at the same time, and reports how they differ.
 fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfReport, Message> {
     let (changed_text, mut second, mut notes) = replay::replay(&first, change)?;
     let in_use = |setting: Setting| [setting.in_use(&first), setting.in_use(&second)];
     let (values, idempotence) = (in_use(change.setting), in_use(Setting::Idempotence));
+    // The change had no effect: the setting has the same values as before, and they are not the requested one.
     if values[0] == values[1] && values[1] != [change.value.as_str()] {
         return Err(message!("compare-impossible", notes));
     }
@@ -176,7 +179,7 @@ fn cannot_compare(reason: &str) -> Message {
     message!("compare-failed", reason)
 }
 
-/// Without a full stop, which only the messages of Kafka's clients have.
+/// The error's message without its final full stop, which only the messages of Kafka's clients have.
 fn reason(error: &StoryError) -> String {
     error.message().trim_end_matches('.').into()
 }

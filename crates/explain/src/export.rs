@@ -33,6 +33,7 @@ fn events(view: &mut SessionView, from: u64, to: u64) -> (Vec<TimedEvent>, bool)
     (events, is_truncated)
 }
 
+/// A log line, prefixed with its time and partition.
 fn timed(line: &LogLine) -> Message {
     let (time, event) = (line.time, &line.message);
     match &line.partition {
@@ -74,9 +75,9 @@ struct Row {
 /// responses, repeated fetches, Metadata and ApiVersions are drawn only with `routine`.
 pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
     let (events, is_truncated) = events(view, from, to);
-    let most = if routine { LIMIT + 1 } else { SEARCH_LIMIT };
-    let mut traces = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), most);
-    let is_truncated = is_truncated || traces.len() == most;
+    let max_traces = if routine { LIMIT + 1 } else { SEARCH_LIMIT };
+    let mut traces = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), max_traces);
+    let is_truncated = is_truncated || traces.len() == max_traces;
     if !routine {
         drop_repeated_fetches(&mut traces);
     }
@@ -86,8 +87,8 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
 
     let mut rows: Vec<Row> = Vec::new();
     let arrows = traces.iter().take(LIMIT).map(|one| arrow(one, &traces, to));
-    let is_told = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
-    let notes = (0..events.len()).filter(is_told).filter_map(|index| note(&events[index], &actors));
+    let has_own_note = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
+    let notes = (0..events.len()).filter(has_own_note).filter_map(|index| note(&events[index], &actors));
     for row in arrows.chain(notes) {
         rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
     }
@@ -172,6 +173,7 @@ fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
 
 fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTrace], to: u64) -> Row {
     let label = label(message, all);
+    // Mermaid's arrows, each as a pair: solid for a request, dashed for a response.
     let (arrows, text) = match (ended, lost) {
         (None, _) => (["-)", "--)"], message!("export-in-flight", label)),
         (_, true) => (["-x", "--x"], message!("export-undelivered", label)),
@@ -185,7 +187,7 @@ fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTra
     }
 }
 
-/// Of a response, the key of its request. The two differ only in the sign between the processes.
+/// For a response, the key of its request, which has `>` in place of `<`. `None` for a request.
 fn request_key(message: &MessageView) -> Option<String> {
     message.key.contains('<').then(|| message.key.replace('<', ">"))
 }
@@ -227,6 +229,7 @@ fn label(message: &MessageView, all: &[MessageTrace]) -> Message {
 /// The arguments that name the subject of an event's sentence. The first that an event has counts.
 const SUBJECTS: [&str; 8] = ["asker", "broker", "controller", "voter", "node", "producer", "consumer", "client"];
 
+/// The note for an event, over the processes that it concerns. `None` for events that an arrow already shows.
 fn note(happened: &TimedEvent, actors: &[(u64, String)]) -> Option<Row> {
     let line = event::log(std::slice::from_ref(happened)).pop()?;
     let actor = || actors.iter().find(|(position, _)| *position == happened.position).map(|(_, actor)| actor.clone());

@@ -1,4 +1,4 @@
-//! The durability ledger's totals, and the history of one record.
+//! Puts the ledger into words: its totals, and the history of one record.
 
 use serde::Serialize;
 use view::board::ProcessState;
@@ -65,13 +65,14 @@ pub fn summary(counts: &LedgerCounts) -> Message {
     message!("ledger-summary", records = counts.sent, parts)
 }
 
+/// The steps of one record from `send()` until now, and its loss or duplication.
 pub fn history(row: &LedgerRow) -> History {
     let mut steps = vec![sent(row), producer_result(row)];
     for (index, LedgerPlace { broker, offset, epoch, at: time, .. }) in row.places.iter().enumerate() {
         steps.push(message!("history-appended", broker, offset, epoch, at = at(*time), again = index > 0));
     }
     if !row.places.is_empty() {
-        holders(&row.copies, &mut steps);
+        push_holders(&row.copies, &mut steps);
         steps.push(committed(row));
         steps.extend(row.has_expired.then(|| message!("history-expired")));
     } else if row.fate != Fate::Waiting {
@@ -79,7 +80,7 @@ pub fn history(row: &LedgerRow) -> History {
     }
     steps.extend(row.transaction.as_ref().map(|state| message!("history-transaction", state)));
     steps.extend(row.removed.iter().map(|removal| removed(removal, &row.copies)));
-    History { problems: lost(row).into_iter().chain(duplicated(row)).collect(), steps }
+    History { problems: loss_problem(row).into_iter().chain(duplicate_problem(row)).collect(), steps }
 }
 
 fn at(time: i64) -> Message {
@@ -110,7 +111,7 @@ fn producer_result(row: &LedgerRow) -> Message {
     }
 }
 
-fn holders(copies: &[LedgerCopy], steps: &mut Vec<Message>) {
+fn push_holders(copies: &[LedgerCopy], steps: &mut Vec<Message>) {
     let [flushed, cached]: [Vec<Message>; 2] = [true, false].map(|flushed| {
         let copies = copies.iter().filter(|copy| copy.offset.is_some() && copy.flushed == flushed);
         copies
@@ -148,7 +149,7 @@ fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies
     if is_back { message!("history-copied-again", removal) } else { removal }
 }
 
-fn lost(row: &LedgerRow) -> Option<Problem> {
+fn loss_problem(row: &LedgerRow) -> Option<Problem> {
     let lost = row.loss.as_ref()?;
     let belief = match row.told {
         _ if !lost.promised => message!("history-belief-none"),
@@ -161,7 +162,7 @@ fn lost(row: &LedgerRow) -> Option<Problem> {
     })
 }
 
-fn duplicated(row: &LedgerRow) -> Option<Problem> {
+fn duplicate_problem(row: &LedgerRow) -> Option<Problem> {
     let prevention = loss::remedies(row.once_with.as_ref()?, true);
     let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
     let message = match row.told {

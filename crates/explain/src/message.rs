@@ -1,4 +1,4 @@
-//! A sentence before it is put into a language.
+//! `Message`: a sentence as a Fluent id with arguments, not yet formatted in any language.
 
 use std::borrow::Cow;
 

@@ -165,6 +165,7 @@ struct Episode {
 }
 
 impl Episode {
+    /// Records what was copied and appended since the last sample. `backlog` is `None` once the follower has caught up.
     fn sample(&mut self, follower: Follower<'_>, at: SimTime, backlog: Option<u64>) {
         let is_first = at == self.start;
         let [copied, written] = [(0, follower.broker), (1, follower.leader)].map(|(side, broker)| {
@@ -258,7 +259,7 @@ impl Forecast {
         forecast
     }
 
-    /// Returns whether a follower whose broker is up is behind.
+    /// Samples every follower, opening and closing episodes. Returns whether a follower whose broker is up is behind.
     fn sample(&mut self, cluster: &Cluster, at: SimTime) -> bool {
         for key @ (partition, broker) in &Vec::from_iter(self.episodes.keys().copied()) {
             if let Some(episode) = self.episodes.get_mut(key).and_then(|all| all.last_mut()) {
@@ -285,7 +286,7 @@ impl Forecast {
         is_any_behind
     }
 
-    /// An episode begins up to one sample before the first sample that has it.
+    /// The episode that covers `now`. It may have begun up to one sample interval before its `start`.
     fn episode_at(&self, follower: (TopicPartition, BrokerId), now: SimTime) -> Option<&Episode> {
         let mut episodes = self.episodes.get(&follower)?.iter();
         let episode = episodes.find(|episode| !episode.is_over || episode.latest.at >= now)?;

@@ -193,19 +193,19 @@ fn lost_in(world: &World, history: &History) -> Losses {
 /// The positions after `after` whose steps may have a consequence.
 fn notable_steps(history: &History, after: Position) -> Set<Position> {
     use MomentKind::*;
-    let (track, now) = (history.track(), history.position());
+    let (track, current_position) = (history.track(), history.position());
     let [mut elections, mut isr_changes, mut deletions, mut others] = [(); 4].map(|()| Set::new());
     for lane in track.lanes().values() {
         let mut epoch = None;
-        for point in lane.leaders.iter().take_while(|point| point.position <= now) {
+        for point in lane.leaders.iter().take_while(|point| point.position <= current_position) {
             let is_election = epoch.replace(point.leader_epoch) != Some(point.leader_epoch);
             if point.position > after {
                 if is_election { &mut elections } else { &mut isr_changes }.insert(point.position);
             }
         }
     }
-    let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(now + 1).len());
-    let newest = track.moments_up_to(now).rev().take(count.saturating_sub(MOMENTS).min(MOMENTS));
+    let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(current_position + 1).len());
+    let newest = track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS).min(MOMENTS));
     for moment in track.moments_from(after + 1).take(count.min(MOMENTS)).chain(newest) {
         match moment.kind {
             Retention | FollowerRestarted => deletions.insert(moment.position),
@@ -250,7 +250,7 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
                 add(Kind::Created, Some(partition), to.map(NodeId::Broker), None, Reason::None)
             }
             (Some(from), None) => {
-                add(Kind::Leaderless, Some(partition), None, Some(*from), step.departure(*partition, *from))
+                add(Kind::Leaderless, Some(partition), None, Some(*from), step.departure_reason(*partition, *from))
             }
             (_, Some(leader)) if from != to => {
                 add(Kind::Elected, Some(partition), broker(leader), *from, step.election(*partition, *from));
@@ -260,7 +260,7 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
     }
     for (partition, (from, to)) in step.isrs.iter().filter(|(partition, _)| !step.creates(**partition)) {
         for id in from.iter().filter(|id| !to.contains(id)) {
-            add(Kind::LeftIsr, Some(partition), broker(id), None, step.departure(*partition, *id));
+            add(Kind::LeftIsr, Some(partition), broker(id), None, step.departure_reason(*partition, *id));
         }
         for id in to.iter().filter(|id| !from.contains(id)) {
             // A follower that completes a reassignment is elected in the step in which it joins, but has caught up first.
@@ -317,7 +317,7 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
                 add(Kind::CallFailed, None, Some(NodeId::Client(*client)), None, error(exception));
             }
             Change::Completed { client, completion } => {
-                if let Some((kind, partition, name)) = failure(completion) {
+                if let Some((kind, partition, name)) = client_failure(completion) {
                     add(kind, partition, Some(NodeId::Client(*client)), None, error(name));
                 }
             }
@@ -327,7 +327,8 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
     all
 }
 
-fn failure(completion: &Completion) -> Option<(Kind, Option<&TopicPartition>, &'static str)> {
+/// The kind, partition and error name of a client's call that failed.
+fn client_failure(completion: &Completion) -> Option<(Kind, Option<&TopicPartition>, &'static str)> {
     Some(match completion {
         Completion::Sent { partition, outcome: SendOutcome::Failed { error, .. }, .. } => {
             (Kind::SendFailed, partition.as_ref(), send_error(*error))
@@ -401,12 +402,13 @@ impl<'a> StepSummary<'a> {
         }
     }
 
+    /// Why a partition got a new leader. `previous` is the leader before the step.
     fn election(&self, partition: TopicPartition, previous: Option<BrokerId>) -> Reason {
         let stays_in_sync = |id| self.world.cluster.registration(partition).is_some_and(|it| it.isr.contains(&id));
         self.unclean_election(partition).unwrap_or_else(|| match previous {
             None => Reason::Available,
             Some(previous) if stays_in_sync(previous) => Reason::Preferred,
-            Some(previous) => self.departure(partition, previous),
+            Some(previous) => self.departure_reason(partition, previous),
         })
     }
 
@@ -425,10 +427,12 @@ impl<'a> StepSummary<'a> {
 
     /// Why a broker left the ISR or lost the leadership. The controller removes a broker that is unregistered, restarted,
     /// stopping or fenced. Any other leaves because its leader proposed it. Source: ReplicationControlManager.
-    fn departure(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
+    fn departure_reason(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
         let cluster = &self.world.cluster;
-        let known = cluster.metadata().and_then(|image| image.brokers.get(&broker));
-        let (Some(known), Some(record)) = (known, cluster.registration(partition)) else { return Reason::Unregistered };
+        let broker_record = cluster.metadata().and_then(|image| image.brokers.get(&broker));
+        let (Some(broker_record), Some(record)) = (broker_record, cluster.registration(partition)) else {
+            return Reason::Unregistered;
+        };
         let slot = |id| cluster.slot(NodeId::Broker(id));
         let has_expired = |why: &Why| matches!(why, Why::SessionExpired { broker: expired, .. } if *expired == broker);
         let is_stopping = slot(broker)
@@ -440,13 +444,15 @@ impl<'a> StepSummary<'a> {
             Reason::Restarted
         } else if self.observed.step.explained.iter().any(has_expired) {
             Reason::SessionEnded
-        } else if known.in_controlled_shutdown || known.fenced && (is_stopping || self.died_within_session(broker)) {
+        } else if broker_record.in_controlled_shutdown
+            || broker_record.fenced && (is_stopping || self.died_within_session(broker))
+        {
             Reason::ShutsDown
         } else if record.in_lost_directory.contains(&broker) {
             Reason::LostDirectory
         } else if self.unclean_election(partition).is_some() {
             Reason::Unclean
-        } else if known.fenced {
+        } else if broker_record.fenced {
             // A quorum commits the fencing some steps after the session has expired.
             Reason::SessionEnded
         } else {

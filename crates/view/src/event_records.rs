@@ -23,7 +23,7 @@ pub type Mention = (RecordId, Option<Arc<str>>);
 pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
     let in_log = |broker: &BrokerId, partition: &TopicPartition, from: &Offset, to: Offset| {
         let log = after.cluster.log(*broker, *partition)?;
-        stored(*from, to, &|offset| log.batch_at(offset).map(|batch| &**batch))
+        mentions_between(*from, to, &|offset| log.batch_at(offset).map(|batch| &**batch))
     };
     let found = match change {
         Change::Appended { broker, partition, base_offset: from, next_offset: to, .. }
@@ -35,20 +35,20 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
         }
         Change::Truncated { broker, partition, from, to } => {
             let loss = after.truth.losses.iter().rfind(|it| (it.broker, it.partition) == (*broker, *partition));
-            loss.and_then(|loss| stored(*to, *from, &|offset| batch_at(&loss.batches, offset)))
+            loss.and_then(|loss| mentions_between(*to, *from, &|offset| batch_at(&loss.batches, offset)))
         }
         Change::Completed { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
-            stored(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
+            mentions_between(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
         }
         Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
-            pick(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
+            sample_mentions(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
         }
         Change::ProduceSent { first, records, .. } => {
             // A batch has consecutive records only if the producer sends to one partition.
             let nth = |index| RecordId { n: first.n + index, ..*first };
             let batch_of = |index| Some(after.truth.record(nth(index))?.1?.first);
             let is_consecutive = (1..*records).all(|index| batch_of(index).is_some_and(|it| Some(it) == batch_of(0)));
-            pick(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
+            sample_mentions(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
         }
         _ => None,
     };
@@ -65,13 +65,17 @@ pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
 }
 
 /// The mentions of `count` consecutive records: all of them, or only the first and the last.
-fn pick(count: i64, at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
+fn sample_mentions(count: i64, at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
     let stride = if count > MOST_NAMED { count - 1 } else { 1 };
     (0..count).step_by(stride as usize).map(at).collect()
 }
 
-fn stored<'a>(from: Offset, to: Offset, batch_at: &dyn Fn(Offset) -> Option<&'a RecordBatch>) -> Option<Vec<Mention>> {
-    pick(to.0 - from.0, &|index| {
+fn mentions_between<'a>(
+    from: Offset,
+    to: Offset,
+    batch_at: &dyn Fn(Offset) -> Option<&'a RecordBatch>,
+) -> Option<Vec<Mention>> {
+    sample_mentions(to.0 - from.0, &|index| {
         let offset = Offset(from.0 + index);
         record_in(batch_at(offset)?, offset).map(|record| (record.id, record.key()))
     })

@@ -26,10 +26,12 @@ impl LaneIndexes {
         }
     }
 
+    /// The page's index for an index of the track. `None` if the page omits that partition.
     pub fn on_page(&self, index: u32) -> Option<u32> {
         self.omitted.binary_search(&index).err().map(|before| index - before as u32)
     }
 
+    /// The inverse of `on_page`.
     pub fn in_track(&self, index: u32) -> u32 {
         self.omitted.iter().fold(index, |index, gap| index.saturating_add(u32::from(*gap <= index)))
     }

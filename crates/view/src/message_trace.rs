@@ -24,7 +24,7 @@ pub struct MessageTrace {
 
 pub type Filter<'a> = &'a dyn Fn(&MessageView) -> bool;
 
-/// Up to `most` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
+/// Up to `limit` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
 pub fn trace_messages(
     history: &mut History,
     clock: Clock,
@@ -33,7 +33,7 @@ pub fn trace_messages(
     wanted: Filter<'_>,
     limit: usize,
 ) -> Vec<MessageTrace> {
-    let here = history.position();
+    let original_position = history.position();
     history.seek(from);
     let mut before = history.world().cluster.clone();
     let mut interval = Interval::default();
@@ -44,10 +44,11 @@ pub fn trace_messages(
         interval.step(&before, &after, clock, wanted, limit);
         before = after;
     }
-    history.seek(here);
+    history.seek(original_position);
     interval.list
 }
 
+/// Collects the traces while the interval is replayed.
 #[derive(Default)]
 struct Interval {
     list: Vec<MessageTrace>,
@@ -56,6 +57,7 @@ struct Interval {
 }
 
 impl Interval {
+    /// Starts a trace for each wanted message, up to the limit.
     fn begin(&mut self, messages: Vec<MessageView>, wanted: Filter<'_>, limit: usize) {
         for message in messages {
             if self.list.len() < limit && wanted(&message) {
@@ -67,26 +69,29 @@ impl Interval {
 
     /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
     fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, limit: usize) {
-        let mut earlier = before.network.links();
+        let mut links_before = before.network.links();
         let (viewport, visible) = (Viewport::default(), VisiblePartitions::everything());
         let messages_on = |cluster, link| messages_on(cluster, clock, link, &viewport, &visible);
         for link in after.network.links() {
-            let old = earlier.next();
+            let old = links_before.next();
             if old.is_some_and(|old| std::ptr::eq(old, link)) {
                 continue;
             }
-            let gone = old.map_or_else(Vec::new, |old| messages_on(before, old));
-            let there = messages_on(after, link);
-            for message in &gone {
-                if there.iter().all(|other| other.key != message.key) {
+            let messages_before = old.map_or_else(Vec::new, |old| messages_on(before, old));
+            let messages_after = messages_on(after, link);
+            for message in &messages_before {
+                if messages_after.iter().all(|other| other.key != message.key) {
                     self.end(message, before, after, clock);
                 }
             }
-            let sent = there.into_iter().filter(|message| gone.iter().all(|other| other.key != message.key));
+            let sent = messages_after
+                .into_iter()
+                .filter(|message| messages_before.iter().all(|other| other.key != message.key));
             self.begin(sent.collect(), wanted, limit);
         }
     }
 
+    /// Ends the trace of a message that is no longer in flight, and decides whether it was delivered.
     fn end(&mut self, message: &MessageView, before: &Cluster, after: &Cluster, clock: Clock) {
         let Some(index) = self.in_flight.remove(&message.key) else {
             return;

@@ -41,6 +41,7 @@ fn capacity_metrics(cluster: &Cluster, id: BrokerId, slot: &Slot) -> Option<Vec<
     let mut all = Vec::from_iter(sides.into_iter().filter_map(|(side, mbean)| {
         Some(MetricView { mbean, name: "byte-rate", value: broker.quota(side, cluster.now)?.measured as i64 })
     }));
+    // The numbers by which Kafka's `BrokerState` reports these states.
     let value = match broker.lifecycle.state {
         BrokerState::Starting => 1,
         BrokerState::Recovery => 2,

@@ -207,6 +207,8 @@ impl BoardReader<'_> {
         self.visible.partitions.iter().map(view).collect()
     }
 
+    /// One replica. `record` is the controller's metadata, `end` the offset that `behind` is measured from, and
+    /// `records` how many of the newest records to include.
     fn replica(
         &self,
         id: TopicPartition,
@@ -216,24 +218,24 @@ impl BoardReader<'_> {
         records: usize,
     ) -> ReplicaView {
         let slot = self.cluster.slot(NodeId::Broker(broker));
-        let held = slot.and_then(as_broker).and_then(|broker| broker.partitions.get(&id)).map(AsRef::as_ref);
+        let hosted = slot.and_then(as_broker).and_then(|broker| broker.partitions.get(&id)).map(AsRef::as_ref);
         let empty = Log::default();
         let log = self.cluster.log(broker, id).unwrap_or(&empty);
-        let leading = self.leading(id, record);
-        let known = leading.and_then(|leader| leader.replica(broker));
+        let leading = self.leader_state(id, record);
+        let leaders_view = leading.and_then(|leader| leader.replica(broker));
         let diverges_at = self.diverges_at(id, record, broker, log);
         let leader = record.leader.and_then(|leader| as_broker(self.cluster.slot(NodeId::Broker(leader))?));
         let caught_up = leader.and_then(|leader| leader.remote_replica(id, broker)?.last_caught_up);
         ReplicaView {
             broker: broker.0,
-            standing: standing(record, held, broker),
+            standing: standing(record, hosted, broker),
             named: record.leader == Some(broker),
-            role: match held.map(|partition| &partition.role) {
+            role: match hosted.map(|partition| &partition.role) {
                 Some(Role::Leader(_)) => ReplicaRole::Leader,
                 Some(Role::Follower(_)) => ReplicaRole::Follower,
                 None => ReplicaRole::Offline,
             },
-            leader_epoch: held.map_or(-1, |partition| partition.leader_epoch.0),
+            leader_epoch: hosted.map_or(-1, |partition| partition.leader_epoch.0),
             membership: membership(record, leading, broker),
             in_elr: record.elr.contains(&broker),
             adding: record.adding_replicas.contains(&broker),
@@ -241,8 +243,8 @@ impl BoardReader<'_> {
             preferred: record.preferred_leader() == Some(broker),
             log_start_offset: log.log_start_offset().0,
             log_end_offset: log.log_end_offset().0,
-            high_watermark: held.map(|partition| partition.high_watermark.0),
-            last_stable_offset: held.map(|partition| partition.last_stable_offset(log).0),
+            high_watermark: hosted.map(|partition| partition.high_watermark.0),
+            last_stable_offset: hosted.map(|partition| partition.last_stable_offset(log).0),
             behind: (end.0 - log.log_end_offset().0).max(0),
             flushed: log.recovery_point().0,
             all_flushed: log.recovery_point() >= log.log_end_offset(),
@@ -250,22 +252,22 @@ impl BoardReader<'_> {
             cut: None,
             log_bytes: None,
             backlog: None,
-            records: self.newest_records(log, held, diverges_at, records),
+            records: self.newest_records(log, hosted, diverges_at, records),
             epochs: log
                 .epochs
                 .entries()
                 .iter()
                 .map(|entry| EpochView { epoch: entry.epoch.0, start_offset: entry.start_offset.0 })
                 .collect(),
-            leader_knows: known.map(|replica| replica.log_end_offset.0),
-            counts: known.is_some() && self.counts(id, record, broker),
+            leader_knows: leaders_view.map(|replica| replica.log_end_offset.0),
+            counts: leaders_view.is_some() && self.counts_for_high_watermark(id, record, broker),
             caught_up_at: caught_up.map(|at| self.clock.time(at)),
             behind_since: caught_up
-                .filter(|_| known.is_some_and(|replica| replica.log_end_offset < end))
+                .filter(|_| leaders_view.is_some_and(|replica| replica.log_end_offset < end))
                 .map(|at| self.clock.time(at)),
-            lag_ends: known.and_then(|replica| self.lag_ends(id, record, replica)),
-            holder: held
-                .filter(|held| held.as_leader().is_some() && held.last_stable_offset(log) < held.high_watermark)
+            lag_ends: leaders_view.and_then(|replica| self.lag_ends(id, record, replica)),
+            holder: hosted
+                .filter(|hosted| hosted.as_leader().is_some() && hosted.last_stable_offset(log) < hosted.high_watermark)
                 .and_then(|_| txn::holder(self.cluster, broker, id)),
         }
     }
@@ -296,13 +298,18 @@ impl BoardReader<'_> {
     }
 
     /// The leader's state, if the broker that the controller elected already acts as leader.
-    fn leading(&self, id: TopicPartition, record: &PartitionRegistration) -> Option<&Leader> {
+    fn leader_state(&self, id: TopicPartition, record: &PartitionRegistration) -> Option<&Leader> {
         let slot = self.cluster.slots.get(&NodeId::Broker(record.leader?))?;
         as_broker(slot)?.partitions.get(&id)?.as_leader()
     }
 
     /// Whether the leader's high watermark waits for a follower.
-    fn counts(&self, id: TopicPartition, record: &PartitionRegistration, follower: BrokerId) -> bool {
+    fn counts_for_high_watermark(
+        &self,
+        id: TopicPartition,
+        record: &PartitionRegistration,
+        follower: BrokerId,
+    ) -> bool {
         let slot = record.leader.and_then(|leader| self.cluster.slot(NodeId::Broker(leader)));
         let leads = slot.and_then(|slot| Some((as_broker(slot)?, slot)));
         leads.is_some_and(|(broker, slot)| {
@@ -313,7 +320,7 @@ impl BoardReader<'_> {
     fn newest_records(
         &self,
         log: &Log,
-        held: Option<&Partition>,
+        hosted: Option<&Partition>,
         diverges_at: Option<i64>,
         count: usize,
     ) -> Vec<RecordView> {
@@ -328,7 +335,7 @@ impl BoardReader<'_> {
             .map(|(batch, n)| self.record(log, &batch, n))
             .filter(|record| record.offset >= from.0)
             .map(|record| RecordView {
-                committed: held.map(|held| record.offset < held.high_watermark.0),
+                committed: hosted.map(|hosted| record.offset < hosted.high_watermark.0),
                 flushed: record.offset < log.recovery_point().0,
                 diverges: diverges_at.is_some_and(|first| record.offset >= first),
                 ..record
@@ -445,8 +452,8 @@ impl BoardReader<'_> {
             let id = name::find_partition(self.image?, &name)?;
             self.image?.partitions.get(&id)?.leader
         };
-        let asks = consumer.reads_from(partition, self.cluster.now);
-        asks.or_else(on_record).map(|broker| broker.0)
+        let chosen_by_consumer = consumer.reads_from(partition, self.cluster.now);
+        chosen_by_consumer.or_else(on_record).map(|broker| broker.0)
     }
 
     fn parked(&self) -> Vec<ParkedView> {
@@ -567,11 +574,12 @@ fn client_state(slot: &Slot) -> Option<ProcessState> {
     Some(process_state(slot, ProcessState::Running)).filter(|state| *state != ProcessState::Running)
 }
 
-fn standing(record: &PartitionRegistration, held: Option<&Partition>, broker: BrokerId) -> RoleStatus {
-    let Some(held) = held else { return RoleStatus::Offline };
-    let named = record.leader == Some(broker);
-    let in_epoch = held.leader_epoch == record.leader_epoch;
-    match (&held.role, named, in_epoch) {
+/// Compares a replica's own role and epoch with the controller's metadata.
+fn standing(record: &PartitionRegistration, hosted: Option<&Partition>, broker: BrokerId) -> RoleStatus {
+    let Some(hosted) = hosted else { return RoleStatus::Offline };
+    let is_elected = record.leader == Some(broker);
+    let in_epoch = hosted.leader_epoch == record.leader_epoch;
+    match (&hosted.role, is_elected, in_epoch) {
         (Role::Leader(_), true, true) => RoleStatus::Leads,
         (Role::Leader(_), ..) => RoleStatus::BelievesToLead,
         (Role::Follower(_), true, _) => RoleStatus::Unaware,

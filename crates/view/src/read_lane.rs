@@ -90,6 +90,7 @@ fn since_begin<T>(points: &[T], time: impl Fn(&T) -> i64) -> &[T] {
     &points[begun.saturating_sub(1)..]
 }
 
+/// Orders states from best to worst: a smaller ISR is worse, and no leader is the worst.
 fn severity(point: &LeaderPoint) -> (bool, i32) {
     (point.leader.is_none(), -(point.isr.len() as i32))
 }
@@ -159,7 +160,7 @@ fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -
     let (begin, per_mark) = (clock.time(clock.begin), columns.per_mark.max(1) as usize);
     let mut marks: Vec<ClientMark> = Vec::new();
     // For each kind and partition: the index of its latest mark, and that mark's group of columns.
-    let mut open: Vec<(usize, usize)> = Vec::new();
+    let mut latest_marks: Vec<(usize, usize)> = Vec::new();
     for mark in track.clients().marks() {
         let time = clock.time(mark.at);
         let partition = mark.partition.as_ref().map(index_of);
@@ -168,21 +169,21 @@ fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -
         }
         let partition = partition.flatten();
         let bin = columns.of(time, mark.position).column / per_mark;
-        let same = |(index, _): &(usize, usize)| {
+        let is_same_kind = |(index, _): &(usize, usize)| {
             let known = &marks[*index];
             known.partition == partition && known.sign == mark.activity.name()
         };
-        let before = open.iter().position(same);
+        let before = latest_marks.iter().position(is_same_kind);
         if let Some(n) = before {
-            let (index, last) = open[n];
+            let (index, last) = latest_marks[n];
             if last == bin {
                 marks[index].count += mark.count;
                 marks[index].records += mark.records;
                 continue;
             }
-            open.swap_remove(n);
+            latest_marks.swap_remove(n);
         }
-        open.push((marks.len(), bin));
+        latest_marks.push((marks.len(), bin));
         marks.push(ClientMark {
             sign: mark.activity.name().to_string(),
             partition,

@@ -130,20 +130,20 @@ impl<'a> LedgerReader<'a> {
         batches: &'a [Cow<'_, BatchTruth>],
     ) -> impl Iterator<Item = Entry<'a>> {
         let of_batch = |batch: &'a BatchTruth| {
-            let again = !batch.copies.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
-            (batch, self.facts.fate(batch), again)
+            let is_repeated = !batch.copies.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
+            (batch, self.facts.fate(batch), is_repeated)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
-        let outside = self.facts.fate_outside_a_batch(client);
+        let unbatched_fate = self.facts.fate_outside_a_batch(client);
         sender.records.iter().zip(0..).map(move |(record, n)| {
             let known = record.batch.and_then(|place| batches.get(place as usize));
             Entry {
                 id: RecordId { producer: client, n },
                 sent_at: record.sent_at,
                 batch: known.map(|(batch, ..)| *batch),
-                fate: known.map_or(outside, |(_, fate, _)| *fate),
+                fate: known.map_or(unbatched_fate, |(_, fate, _)| *fate),
                 transaction: known.and_then(|(batch, ..)| self.facts.transaction(batch)),
-                is_duplicated: known.is_some_and(|(.., again)| *again),
+                is_duplicated: known.is_some_and(|(.., is_repeated)| *is_repeated),
             }
         })
     }
@@ -154,19 +154,19 @@ impl<'a> LedgerReader<'a> {
         let text = text.cloned().unwrap_or_default();
         let index_in_batch = batch.map_or(0, |batch| i64::from(id.n.saturating_sub(batch.first.n)));
         let partition = batch.and_then(|batch| batch.partition);
-        let written = |text: &Option<Arc<str>>| text.as_deref().map(String::from);
+        let owned = |text: &Option<Arc<str>>| text.as_deref().map(String::from);
         LedgerRow {
             producer: name::node(self.cluster, NodeId::Client(id.producer)),
             n: id.n,
             name: self.names.of(id),
-            key: written(&text.key),
-            value: written(&text.value),
-            topic: written(&text.topic),
+            key: owned(&text.key),
+            value: owned(&text.value),
+            topic: owned(&text.topic),
             partition: partition.map(|partition| name::partition(self.image, partition)),
             acks: facts::acks(world, id.producer, batch).map_or_else(String::new, acks),
             sent_at: self.clock.time(entry.sent_at),
             attempts: batch.map_or(0, |batch| batch.attempts),
-            told: self.told(batch.and_then(|batch| batch.result), entry.sent_at, index_in_batch),
+            told: self.producer_result(batch.and_then(|batch| batch.result), entry.sent_at, index_in_batch),
             fate: fate(entry.fate),
             transaction: entry.transaction.map(|outcome| outcome.name().into()),
             places: batch.map_or_else(Vec::new, |batch| self.places(batch, index_in_batch)),
@@ -197,7 +197,7 @@ impl<'a> LedgerReader<'a> {
         fate == FactFate::Committed || to_log_end && fate == FactFate::Uncommitted
     }
 
-    fn told(&self, told: Option<FinalResult>, sent_at: SimTime, index_in_batch: i64) -> ProducerResult {
+    fn producer_result(&self, told: Option<FinalResult>, sent_at: SimTime, index_in_batch: i64) -> ProducerResult {
         let Some(told) = told else { return ProducerResult::Nothing };
         let (at, after) = (self.clock.time(told.at), told.at.since(sent_at).0 as i64);
         match told.outcome {
@@ -217,14 +217,14 @@ impl<'a> LedgerReader<'a> {
     }
 
     fn places(&self, batch: &'a BatchTruth, index_in_batch: i64) -> Vec<LedgerPlace> {
-        let here: Vec<_> = self.facts.appends_at_leader(batch).map(|(place, _)| *place).collect();
+        let at_leader: Vec<_> = self.facts.appends_at_leader(batch).map(|(place, _)| *place).collect();
         appends(batch)
             .map(|place| LedgerPlace {
                 offset: place.base_offset.0 + index_in_batch,
                 epoch: place.epoch.0,
                 broker: place.broker.0,
                 at: self.clock.time(place.at),
-                holds: here.contains(place),
+                holds: at_leader.contains(place),
             })
             .collect()
     }

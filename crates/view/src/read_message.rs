@@ -29,7 +29,7 @@ use crate::time::Clock;
 use crate::viewport::{Viewport, VisiblePartitions};
 
 /// How many records of a message are named.
-const NAMED: usize = 3;
+const MAX_NAMED_RECORDS: usize = 3;
 
 /// The requested messages in flight, by link; requests before responses, oldest first.
 pub fn messages(
@@ -60,6 +60,7 @@ pub fn messages_on(
     views
 }
 
+/// `None` if the packet is no message, or the viewport hides it. The selected message is never hidden.
 fn message(
     cluster: &Cluster,
     clock: Clock,
@@ -257,7 +258,7 @@ impl PartCollector<'_> {
                 for (partition, batch) in &produce.batches {
                     self.add(*partition, |part| {
                         part.records = batch.records.len() as u32;
-                        part.first_records = batch.records.iter().take(NAMED).cloned().collect();
+                        part.first_records = batch.records.iter().take(MAX_NAMED_RECORDS).cloned().collect();
                     });
                 }
             }
@@ -283,7 +284,7 @@ impl PartCollector<'_> {
                         part.base_offset = answer.records.first().map(|batch| batch.base_offset.0);
                         part.records = answer.records.iter().map(|batch| batch.records.len() as u32).sum();
                         let carried = answer.records.iter().flat_map(|batch| batch.records.iter());
-                        part.first_records = carried.take(NAMED).cloned().collect();
+                        part.first_records = carried.take(MAX_NAMED_RECORDS).cloned().collect();
                         part.leader_epoch = answer.records.last().map(|batch| batch.leader_epoch.0);
                         part.high_watermark = known(answer.high_watermark);
                         part.error = error_name(answer.error);
@@ -392,6 +393,7 @@ pub fn response_fields(image: Option<&MetadataImage>, response: &Response) -> Ve
     fields.list
 }
 
+/// Collects up to `limit` fields of one message. The submodules add the methods for further APIs.
 struct Fields<'a> {
     list: Vec<FieldView>,
     image: Option<&'a MetadataImage>,

@@ -87,6 +87,7 @@ fn without_aliases(line: &str, quorum: &Quorum) -> String {
     Vec::from_iter(words).join(" ")
 }
 
+/// Four numbers for each moment: its position, its time, the index of its kind, and the index of its partition or -1.
 fn moments(session: &Session, from: u64, clock: Clock, indexes: &LaneIndexes) -> Vec<i64> {
     let moments = session.history().track().moments_from(from);
     moments
@@ -102,8 +103,8 @@ fn violations(session: &Session, from: u64, image: Option<&MetadataImage>, clock
     let track = session.history().track();
     let found = track.violations().iter().filter(|(at, _)| *at >= from);
     let time = |position: u64| {
-        let here = track.moments_from(position).next();
-        here.map_or(0, |moment| clock.time(moment.at))
+        let first_moment = track.moments_from(position).next();
+        first_moment.map_or(0, |moment| clock.time(moment.at))
     };
     found
         .map(|(position, violation)| FindingMark {

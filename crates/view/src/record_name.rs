@@ -1,4 +1,4 @@
-//! What a record is called on the stage and in captions: its key, or a letter if it has none.
+//! Names records for the stage and captions. A name is the key, or a letter if the record has none.
 //!
 //! Letters are given in the order of the acts that send, so a record keeps its name whatever happens later.
 
@@ -18,7 +18,7 @@ use crate::name::find_partition;
 use crate::record_status::record_at;
 
 /// The maximum number of a key's characters in a name.
-const LONGEST: usize = 24;
+const MAX_KEY_CHARS: usize = 24;
 
 /// The records of one act.
 #[derive(Debug)]
@@ -175,10 +175,11 @@ impl<'a> Names<'a> {
     }
 }
 
-/// A long key loses its middle, because keys that begin alike are told apart by their ends.
+/// The name for a key, or `None` if it is blank. A long key loses its middle, because keys often differ only at the
+/// end.
 fn from_key(key: &str) -> Option<String> {
     let starts = || key.char_indices().map(|(at, _)| at);
-    match (starts().nth(LONGEST / 2), starts().nth_back(LONGEST / 2 - 1)) {
+    match (starts().nth(MAX_KEY_CHARS / 2), starts().nth_back(MAX_KEY_CHARS / 2 - 1)) {
         _ if key.trim().is_empty() => None,
         (Some(head), Some(tail)) if head < tail => Some(format!("{}…{}", &key[..head], &key[tail..])),
         _ => Some(key.into()),

@@ -112,10 +112,11 @@ fn lost_records(lost: &[Cow<'_, BatchTruth>], partition: TopicPartition) -> Vec<
     all.split_off(all.len().saturating_sub(LISTED))
 }
 
+/// The appends of a batch that this log still has.
 fn places_in<'a>(log: &'a Log, batch: &'a BatchTruth) -> impl Iterator<Item = &'a Append> {
     appends(batch).filter(|place| {
-        let there = log.batch_at(place.base_offset);
-        there.is_some_and(|there| there.records[0].id == batch.first && there.leader_epoch == place.epoch)
+        let stored = log.batch_at(place.base_offset);
+        stored.is_some_and(|stored| stored.records[0].id == batch.first && stored.leader_epoch == place.epoch)
     })
 }
 
@@ -132,9 +133,9 @@ impl<'a> StatusReader<'a> {
         if batch.attempts < 2 {
             return None;
         }
-        let mut here = places_in(log, batch);
-        let first = here.next()?.base_offset;
-        if here.next().is_some() {
+        let mut places = places_in(log, batch);
+        let first = places.next()?.base_offset;
+        if places.next().is_some() {
             return Some(RecordMark::Duplicate);
         }
         let sender = self.world.truth.senders.get(&batch.first.producer)?;
@@ -155,12 +156,14 @@ impl<'a> StatusReader<'a> {
         (loss.to == log.log_end_offset()).then(|| views.collect())
     }
 
+    /// The mark of a record in one replica's log.
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
         let batch = self.world.truth.record(id)?.1?;
         let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
         if is_lost { Some(RecordMark::Lost) } else { self.retry_mark(log, &batch) }
     }
 
+    /// The mark of a batch in its producer's list.
     fn mark(&self, batch: &BatchTruth) -> Option<RecordMark> {
         match self.ledger.fate(batch) {
             Fate::Lost => Some(RecordMark::Lost),
@@ -189,6 +192,7 @@ impl<'a> StatusReader<'a> {
         }
     }
 
+    /// A producer's newest records and its older marked ones, oldest first.
     fn sent_records(
         &self,
         producer: ClientId,
@@ -242,12 +246,12 @@ impl<'a> StatusReader<'a> {
     fn read(&self, consumer: ClientId, partition: TopicPartition, name: &str, lost: &[LostRecord]) -> Vec<ReadView> {
         let Some(runs) = self.world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
         let newest = runs.iter().rev().flat_map(|run| (run.from.0..run.next.0).rev().map(|at| (Offset(at), run.epoch)));
-        let mut given = Vec::from_iter(newest.take(SEARCHED_READS).filter_map(|(offset, epoch)| {
+        let mut delivered = Vec::from_iter(newest.take(SEARCHED_READS).filter_map(|(offset, epoch)| {
             let (batch, record) = record_at(self.world, partition, offset, epoch)?;
             let is_skipped = self.world.truth.has_skipped(consumer, partition, batch.base_offset);
             (record.id != RecordId::CONTROL && !is_skipped).then_some((record.id, offset, epoch))
         }));
-        given.reverse();
+        delivered.reverse();
         let view = |(id, offset, epoch): LostRecord, mark| ReadView {
             name: self.names.of(id),
             partition: name.into(),
@@ -256,8 +260,8 @@ impl<'a> StatusReader<'a> {
             mark,
         };
         let mut all = Vec::new();
-        for (index, one) in given.iter().enumerate() {
-            let (id, earlier) = (one.0, &given[..index]);
+        for (index, one) in delivered.iter().enumerate() {
+            let (id, earlier) = (one.0, &delivered[..index]);
             let mark = if lost.iter().any(|lost| lost.0 == id) {
                 Some(RecordMark::Lost)
             } else if earlier.iter().any(|other| other.0 == id) {
@@ -267,11 +271,11 @@ impl<'a> StatusReader<'a> {
                     |other: &LostRecord| other.0.producer == id.producer && other.0.n > id.n && other.1 < one.1;
                 earlier.iter().any(is_overtaken).then_some(RecordMark::Reordered)
             };
-            if mark.is_some() || index + LISTED >= given.len() {
+            if mark.is_some() || index + LISTED >= delivered.len() {
                 all.push(view(*one, mark));
             }
         }
-        for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| given.iter().all(|it| it.0 != lost.0)) {
+        for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| delivered.iter().all(|it| it.0 != lost.0)) {
             let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
             let mark = match covering.clone().any(|run| run.epoch == epoch) {
                 true => RecordMark::Lost,

@@ -199,34 +199,34 @@ impl SessionView {
         let moments = self.session.history().track().moments_up_to(position).rev();
         let mut positions: Vec<(u64, i64)> = Vec::new();
         for moment in moments.take_while(|moment| moment.position > begin) {
-            let here = (moment.position, self.clock.time(moment.at));
-            let is_whole = positions.last().is_some_and(|(_, time)| *time != here.1);
-            if positions.len() >= STEPS_PER_READ && is_whole {
+            let step = (moment.position, self.clock.time(moment.at));
+            let is_new_instant = positions.last().is_some_and(|(_, time)| *time != step.1);
+            if positions.len() >= STEPS_PER_READ && is_new_instant {
                 break;
             }
-            if positions.last() != Some(&here) {
-                positions.push(here);
+            if positions.last() != Some(&step) {
+                positions.push(step);
             }
         }
         let mut happened: Vec<TimedEvent> = Vec::new();
-        let cut = |happened: &[TimedEvent]| happened.get(count.wrapping_sub(1)).map(|last| last.time);
+        let cutoff_time = |happened: &[TimedEvent]| happened.get(count.wrapping_sub(1)).map(|last| last.time);
         // Almost every moment yields an event, so read as many steps at once as events are still needed.
         while let Some((_, next)) = positions.first().copied().filter(|_| count > 0) {
-            let wanted = match cut(&happened) {
+            let wanted = match cutoff_time(&happened) {
                 None => count - happened.len(),
                 Some(time) if time == next => positions.iter().take_while(|(_, at)| *at == time).count(),
                 Some(_) => break,
             };
-            let some = positions.drain(..positions.len().min(wanted));
-            let some: Vec<(u64, i64)> = some.collect();
-            self.read_events(some.iter().map(|(position, _)| *position));
-            for (position, _) in some {
+            let chunk = positions.drain(..positions.len().min(wanted));
+            let chunk: Vec<(u64, i64)> = chunk.collect();
+            self.read_events(chunk.iter().map(|(position, _)| *position));
+            for (position, _) in chunk {
                 happened.extend(self.event_cache.get(&position).into_iter().flatten().rev().cloned());
             }
         }
-        if let Some(time) = cut(&happened) {
-            let whole = happened.iter().skip(count).take_while(|one| one.time == time).count();
-            happened.truncate(count + whole);
+        if let Some(time) = cutoff_time(&happened) {
+            let simultaneous = happened.iter().skip(count).take_while(|one| one.time == time).count();
+            happened.truncate(count + simultaneous);
         }
         happened.reverse();
         happened
@@ -273,12 +273,13 @@ impl SessionView {
             }
             drop(names);
             let found = self.session.history().track().violations().iter();
-            let here: Vec<Violation> =
+            let step_violations: Vec<Violation> =
                 found.filter(|(at, _)| *at == position).map(|(_, violation)| violation.clone()).collect();
-            if !here.is_empty() {
+            if !step_violations.is_empty() {
                 let after = self.session.history_mut().world_at(position);
                 list.extend(
-                    here.iter()
+                    step_violations
+                        .iter()
                         .map(|violation| happened(violation_event(violation, &after), MUST_HOLD.name, Vec::new())),
                 );
             }
@@ -397,12 +398,12 @@ impl SessionView {
 
     /// Extends the run with `play`, and keeps the current position.
     fn extend_run(&mut self, until: u64, play: impl FnOnce(&mut Session) -> StoryMark) -> RunExtension {
-        let here = self.session.history().position();
+        let original_position = self.session.history().position();
         let end = play(&mut self.session);
         let due = self.session.history().world().cluster.next_due_at();
         let idle_to = due.map_or(until, |due| due.0.saturating_sub(1).min(until));
         let over = due.is_none_or(|due| due.0 > limits::MODEL_TIME) || end.position >= limits::STEPS;
-        self.session.history_mut().seek(here);
+        self.session.history_mut().seek(original_position);
         RunExtension { end: mark(end, self.clock), time: self.clock.time(SimTime(idle_to.max(end.time))), over }
     }
 
@@ -416,7 +417,7 @@ impl SessionView {
         self.session.user_actions()
     }
 
-    /// Up to `most` messages that are in flight at `from` or sent by `to`. Routine ones are included only with `idle`.
+    /// Up to `limit` messages that are in flight at `from` or sent by `to`. Routine ones are included only with `idle`.
     pub fn trace_messages(&mut self, from: u64, to: u64, idle: bool, limit: usize) -> Vec<MessageTrace> {
         self.trace_messages_where(from, to, &|message| idle || !message.idle, limit)
     }

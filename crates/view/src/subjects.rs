@@ -1,4 +1,5 @@
-//! What a caption is about, which the stage highlights or brings into view.
+//! Finds what a caption is about, so that the stage can highlight it or bring it into view. A sign is a detail of the
+//! stage, such as the ISR or the high watermark.
 
 use replication::base::config::ProcessConfig;
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
@@ -62,8 +63,9 @@ pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
             Sign::Epochs if cluster.quorum.is_some() => &["leader epoch"],
             _ => patterns,
         };
+        // The signs declared before `Controller` count only in the headline.
         let text = if (sign as u8) < Sign::Controller as u8 { &headline } else { &all };
-        if patterns.iter().any(|pattern| has(text, pattern)) {
+        if patterns.iter().any(|pattern| matches_pattern(text, pattern)) {
             subjects.signs.push(sign.name());
         }
     }
@@ -107,7 +109,7 @@ fn spaced(text: &str) -> String {
 }
 
 /// Whether a text matches a pattern of `KEYWORDS`.
-fn has(text: &str, pattern: &str) -> bool {
+fn matches_pattern(text: &str, pattern: &str) -> bool {
     match pattern.strip_prefix('<') {
         Some(start) => spaced(text).contains(&format!(" {}", start.replace('>', " "))),
         None => text.contains(pattern),

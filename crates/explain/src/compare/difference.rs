@@ -14,7 +14,7 @@ use crate::{Arg, Message, event};
 
 /// In µs. The second applies if the first finds nothing: the runs may still differ in how long something takes.
 const TOLERANCES: [i64; 2] = [1_000_000, 10_000];
-/// The events that are read of each run.
+/// The number of events that are read from each run.
 const MAX_EVENTS: usize = 10_000;
 /// The arguments of an event's message that identify it.
 const COMPARED: &str =
@@ -46,21 +46,23 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
     let shift = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
     let tolerances = if shift < TOLERANCES[1] { &TOLERANCES[..] } else { &TOLERANCES[..1] };
     let (tolerance, until) = (tolerances[tolerances.len() - 1], (horizon < i64::MAX).then_some(horizon.max(0)));
-    tolerances.iter().find_map(|tolerance| find(&entries, horizon, *tolerance)).unwrap_or_else(|| Difference {
-        time: None,
-        partition: entries[0].first().and_then(|entry| partition_of(&entry.identity)),
-        summary: message!("compare-no-difference", until, tolerance),
-        events: Vec::new(),
+    tolerances.iter().find_map(|tolerance| first_unmatched(&entries, horizon, *tolerance)).unwrap_or_else(|| {
+        Difference {
+            time: None,
+            partition: entries[0].first().and_then(|entry| partition_of(&entry.identity)),
+            summary: message!("compare-no-difference", until, tolerance),
+            events: Vec::new(),
+        }
     })
 }
 
 /// The earliest event before `horizon` that has no counterpart in the other run within `tolerance`.
-fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Difference> {
+fn first_unmatched(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Difference> {
     let unmatched = |side: usize| {
         let known = entries[side].iter().take_while(move |entry| entry.happened.time < horizon);
         known.filter(move |entry| !has_counterpart(entry, &entries[1 - side], tolerance))
     };
-    // An election changes the ISR in the same step, and says more.
+    // Among simultaneous events, prefer an election: it explains more than the ISR change of the same step.
     let order = |(_, event): &(usize, &TimedEvent)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
     let firsts = (0..2).flat_map(|side| unmatched(side).take(2).map(move |entry| (side, &entry.happened)));
     let (side, first) = firsts.min_by_key(order)?;
@@ -84,6 +86,7 @@ fn find(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> Option<Diffe
     Some(Difference { time: Some(first.time), partition, summary, events })
 }
 
+/// `None` for an event that is not compared: one without consequences, or one in an internal topic.
 fn entry(happened: TimedEvent) -> Option<Entry> {
     use Event::*;
     let has_consequences = match &happened.event {

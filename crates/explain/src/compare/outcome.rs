@@ -158,7 +158,8 @@ fn is_success(result: Told) -> bool {
     matches!(result, Told::Acknowledged { .. })
 }
 
-/// By the controller's records: a crashed leader counts as leading until its session ends.
+/// The largest total time (µs) that one partition had no leader since `begin`, and whether it still has none. This
+/// follows the controller's metadata, in which a crashed leader leads until its session ends.
 fn leaderless(history: &History, begin: u64) -> (u64, bool) {
     let cluster = &history.world().cluster;
     let mut longest = (0, false);

@@ -23,13 +23,15 @@ use crate::Message;
 
 /// All times are in µs.
 const SECOND: u64 = 1_000_000;
+/// How far the end of a wait may be from its time in the first run.
 const SLACK: u64 = SECOND / 4;
 /// The set-up is not shown, so it may take this much longer.
 const SET_UP_SLACK: u64 = 15 * SECOND;
-/// After a user's last act: a follower that has fallen behind leaves the ISR within 45 s.
+/// How long both runs go on after a user's last act. A follower that has fallen behind leaves the ISR within 45 s.
 const TAIL: u64 = 50 * SECOND;
 /// A producer gives up after `delivery.timeout.ms`, 120 s by default.
 const LONGEST_TAIL: u64 = 130 * SECOND;
+/// The work budget of each run for the time after the last line.
 const TAIL_WORK: u64 = 30_000;
 
 /// Plays the first run's lines on a second cluster, and collects those that work.
@@ -79,19 +81,19 @@ impl<'a> Replay<'a> {
         match &done.line.command {
             Command::Begin => {
                 self.shift = self.now().wrapping_sub(done.to.time);
-                self.attempt("begin", u64::MAX)
+                self.try_line("begin", u64::MAX)
             }
             Command::Cluster(_) => {
-                self.attempt(&done.line.text, u64::MAX)?;
+                self.try_line(&done.line.text, u64::MAX)?;
                 match setting {
                     Setting::Rule(rule) if value == "off" => {
-                        self.attempt(&format!("rule {} off", rule.name()), u64::MAX)
+                        self.try_line(&format!("rule {} off", rule.name()), u64::MAX)
                     }
                     _ => Ok(()),
                 }
             }
             Command::Rule { rule, .. } if *setting == Setting::Rule(*rule) => {
-                if !self.is_set_up() {
+                if !self.is_in_set_up() {
                     self.note(message!("compare-note-overridden", line = done.line.text));
                 }
                 Ok(())
@@ -103,9 +105,9 @@ impl<'a> Replay<'a> {
 
     /// Lets as much time pass as the line took in the first run.
     fn wait(&mut self, done: &ExecutedLine) -> Result<(), StoryError> {
-        let due = self.own_time(done.to.time);
+        let due = self.in_second_run(done.to.time);
         let deadline = match done.line.command {
-            Command::RunUntil { .. } | Command::Settle { .. } if self.is_set_up() => due + SET_UP_SLACK,
+            Command::RunUntil { .. } | Command::Settle { .. } if self.is_in_set_up() => due + SET_UP_SLACK,
             Command::RunUntil { .. } | Command::Settle { .. } => due + SLACK,
             // A short pause counts from the event before it. A long one brings the two clocks together again.
             Command::Run(time) if time < 2 * SLACK => due + SLACK,
@@ -113,17 +115,19 @@ impl<'a> Replay<'a> {
             _ if done.to.time > done.from.time => return self.run_to(due),
             _ => return Ok(()),
         };
-        let is_kept = self.attempt(&done.line.text, deadline).is_ok();
+        let is_kept = self.try_line(&done.line.text, deadline).is_ok();
         if !is_kept || self.now() + SLACK < due {
             return self.run_to(due);
         }
         // The rest of the set-up counts from here, so that the followers' long polls are in the same phase at `begin`.
-        if self.is_set_up() {
+        if self.is_in_set_up() {
             self.shift = self.now().wrapping_sub(done.to.time);
         }
         Ok(())
     }
 
+    /// Plays the counterpart of an act. An act that would undo the change, or is impossible now, is left out with a
+    /// note.
     fn act(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
         let (line, Change { setting, value }) = (&done.line.text, self.rewriter.change);
         if *setting == Setting::UncleanElection && value == "false" && elects_uncleanly(&done.line) {
@@ -138,10 +142,10 @@ impl<'a> Replay<'a> {
             self.note(message!("compare-note-no-answer", line));
             return Ok(());
         }
-        let delay = self.now().saturating_sub(self.own_time(done.from.time));
+        let delay = self.now().saturating_sub(self.in_second_run(done.from.time));
         let changes_producers = matches!(setting, Setting::Acks | Setting::Idempotence);
         let texts = with_explicit_producer(&done.line).filter(|_| changes_producers);
-        if texts.is_some() && self.is_set_up() {
+        if texts.is_some() && self.is_in_set_up() {
             self.keep_order_of_sends(&done.line);
         }
         for text in texts.unwrap_or_else(|| vec![line.clone()]) {
@@ -149,7 +153,7 @@ impl<'a> Replay<'a> {
                 Ok(()) => {}
                 Err(error) if exceeds_limit(&error) => return Err(error),
                 // Without its topic or its given state, the rest of the story would mean nothing.
-                Err(error) if self.is_set_up() && matches!(done.line.command, Command::Restore { .. }) => {
+                Err(error) if self.is_in_set_up() && matches!(done.line.command, Command::Restore { .. }) => {
                     return Err(error);
                 }
                 Err(error) => {
@@ -158,14 +162,14 @@ impl<'a> Replay<'a> {
                 }
             }
         }
-        if !self.is_set_up() {
+        if !self.is_in_set_up() {
             self.played.push((done, self.runner.executed.len() - 1));
             if delay > SLACK {
                 self.note(message!("compare-note-late", line, delay));
             }
         }
         // An act such as `roll` takes time, and may be over sooner here.
-        let due = self.own_time(done.to.time);
+        let due = self.in_second_run(done.to.time);
         if self.now() + SLACK < due { self.run_to(due) } else { Ok(()) }
     }
 
@@ -173,13 +177,14 @@ impl<'a> Replay<'a> {
     fn act_as_changed(&mut self, text: &str) -> Result<(), StoryError> {
         let Some(parsed) = line(1, text, &mut self.declared.clone())? else { return Ok(()) };
         let Some(changed) = self.rewriter.rewrite(&parsed, self.declared.brokers()) else {
-            return self.attempt(text, u64::MAX);
+            return self.try_line(text, u64::MAX);
         };
-        match self.attempt(&changed, u64::MAX) {
-            Ok(()) if self.is_set_up() || !matches!(parsed.command, Command::Admin(_) | Command::Configure { .. }) => {}
+        match self.try_line(&changed, u64::MAX) {
+            Ok(())
+                if self.is_in_set_up() || !matches!(parsed.command, Command::Admin(_) | Command::Configure { .. }) => {}
             Ok(()) => self.note(message!("compare-note-rewritten", line = text, changed)),
             Err(error) => {
-                self.attempt(text, u64::MAX)?;
+                self.try_line(text, u64::MAX)?;
                 self.note(message!("compare-note-unchanged", line = text, reason = reason(&error)));
             }
         }
@@ -194,7 +199,7 @@ impl<'a> Replay<'a> {
         let (cluster, name) = (&self.runner.history.world().cluster, &previous.from.name);
         if let Some(client) = cluster.client_named(name).filter(|_| *name != next.from.name) {
             let wait = format!("run until {name} acknowledged={}", cluster.sent_by(client));
-            _ = self.attempt(&wait, self.now() + SLACK);
+            _ = self.try_line(&wait, self.now() + SLACK);
         }
     }
 
@@ -229,7 +234,7 @@ impl<'a> Replay<'a> {
     }
 
     /// Plays a line and adds it to the story. If it fails or ends after `deadline`, the run stays as it was.
-    fn attempt(&mut self, text: &str, deadline: u64) -> Result<(), StoryError> {
+    fn try_line(&mut self, text: &str, deadline: u64) -> Result<(), StoryError> {
         let mut declared = self.declared.clone();
         let Some(mut line) = line(1, text, &mut declared)? else { return Ok(()) };
         let (before, lines_done) = (self.runner.mark(), self.runner.executed.len());
@@ -254,12 +259,12 @@ impl<'a> Replay<'a> {
         if time <= self.now() {
             Ok(())
         } else {
-            self.attempt(&run_to_line(time - self.runner.context.begin_time), u64::MAX)
+            self.try_line(&run_to_line(time - self.runner.context.begin_time), u64::MAX)
         }
     }
 
     /// A time of the first run on the clock of the second.
-    fn own_time(&self, time: u64) -> u64 {
+    fn in_second_run(&self, time: u64) -> u64 {
         time.wrapping_add(self.shift)
     }
 
@@ -267,7 +272,8 @@ impl<'a> Replay<'a> {
         self.runner.mark().time
     }
 
-    fn is_set_up(&self) -> bool {
+    /// Whether the second run is still in the set-up, the part of the story before `begin`.
+    fn is_in_set_up(&self) -> bool {
         self.first.begin.is_some() && self.runner.begin.is_none()
     }
 
@@ -323,6 +329,7 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
     run_to_line(end)
 }
 
+/// Whether the outcome may still change: a send, a session expiry, a leader change or a log recovery is pending.
 fn is_undecided(run: &Runner) -> bool {
     use NotSettled::*;
     let pending = settled(run.history.world()).err().unwrap_or_default();

@@ -92,7 +92,7 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
         }
         replicas[..copies.min(replicas.len())].join(",")
     };
-    let before = words.get("replicas").unwrap_or_default().to_string();
+    let old_replicas = words.get("replicas").unwrap_or_default().to_string();
     let is_plan = words.begin_with(&["reassign", "plan"]) || words.begin_with(&["reassign", "verify"]);
     for word in &mut words.0 {
         let Some(key) = word.key.as_deref().filter(|key| !is_internal(key)) else { continue };
@@ -101,12 +101,12 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
         }
     }
     // In a `given partition`, a removed replica leaves every other list, and an added one is in sync.
-    let after = words.get("replicas").unwrap_or_default().to_string();
+    let new_replicas = words.get("replicas").unwrap_or_default().to_string();
     let has = |list: &str, id: &str| list.split(',').any(|known| known == id);
     for key in ["leader", "isr", "elr", "last-known-elr", "adding", "removing"] {
         let Some(list) = words.get(key).filter(|list| !matches!(*list, "" | "none")) else { continue };
-        let added = after.split(',').filter(|id| key == "isr" && !has(&before, id));
-        let kept = Vec::from_iter(list.split(',').filter(|id| has(&after, id)).chain(added)).join(",");
+        let added = new_replicas.split(',').filter(|id| key == "isr" && !has(&old_replicas, id));
+        let kept = Vec::from_iter(list.split(',').filter(|id| has(&new_replicas, id)).chain(added)).join(",");
         words.set(key, &kept);
     }
 }
@@ -190,7 +190,7 @@ impl Words {
         }
     }
 
-    /// Only if the line has the key.
+    /// Like `set`, but only if the line already has the key.
     fn replace(&mut self, key: &str, value: &str) {
         if self.get(key).is_some_and(|old| old != value) {
             self.set(key, value);

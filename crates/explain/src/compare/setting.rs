@@ -76,7 +76,7 @@ impl Setting {
         words.iter().map(|word| word.to_string()).collect()
     }
 
-    /// `None` if the run has nothing that the setting applies to.
+    /// The setting with the values that the user may choose. `None` if the run has nothing that it applies to.
     pub fn offer(self, run: &Runner) -> Option<WhatIfSetting> {
         let in_use = self.in_use(run);
         let brokers = run.executed.iter().find_map(|done| match &done.line.command {
@@ -123,7 +123,7 @@ impl Setting {
             // Only a request to the controller or a `rule` line changes these, so the state before each is enough.
             let may_change =
                 |done: &&ExecutedLine| matches!(done.line.command, Command::Admin(_) | Command::Rule { .. });
-            let changes = shown(run).filter(may_change).map(|done| done.from.position);
+            let changes = lines_after_begin(run).filter(may_change).map(|done| done.from.position);
             for position in changes.chain([history.end()]) {
                 let cluster = history.world_at(position).cluster;
                 if let Setting::Rule(rule) = self {
@@ -149,7 +149,7 @@ impl Setting {
 }
 
 /// The lines after `begin`.
-fn shown(run: &Runner) -> impl Iterator<Item = &ExecutedLine> {
+fn lines_after_begin(run: &Runner) -> impl Iterator<Item = &ExecutedLine> {
     let begin = run.executed.iter().position(|done| matches!(done.line.command, Command::Begin));
     run.executed[begin.unwrap_or(0)..].iter()
 }

@@ -16,7 +16,8 @@ pub fn has_own_event(line: &Line) -> bool {
     matches!(main_command(line), Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
 }
 
-/// The sentence is chosen by the command's name. `name` is what it acts on, and `value` its main argument.
+/// The log line for an act. The command's name selects a variant of the message `event-acted`, in which `$name` is what
+/// the command acts on and `$value` its main argument.
 pub fn describe(line: &Line, processes: &[String]) -> Message {
     if let Some(tool) = &line.tool {
         return message!("event-tool-run", program = tool.program());

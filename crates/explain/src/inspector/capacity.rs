@@ -1,4 +1,4 @@
-//! The fields about bandwidth, disk space and backlogs, which are present only where a run uses these.
+//! The inspector's fields about bandwidth, disk space and backlogs, which are present only where a run uses these.
 
 use replication::base::config::{FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
 use view::board::{BacklogView, BrokerView, MessageView, Outlook, ReplicaView, ResourceView};

@@ -1,4 +1,4 @@
-//! Producers, consumers and groups.
+//! The inspector's fields for producers, consumers and groups.
 
 use view::board::{ConsumerView, GroupView, ProducerView, TransactionView};
 

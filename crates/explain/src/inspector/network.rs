@@ -1,4 +1,4 @@
-//! Messages in flight, parked requests and connections.
+//! The inspector's fields for messages in flight, parked requests and connections.
 
 use view::board::{Board, FieldView, LinkState, LinkView, MessageKind, MessageView, ParkedKind, ParkedView};
 

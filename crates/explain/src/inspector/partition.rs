@@ -1,4 +1,4 @@
-//! Partitions, replicas and records.
+//! The inspector's fields for partitions, replicas and records.
 
 use view::board::{IsrMembership, PartitionView, RecordNature, RecordView, ReplicaRole, ReplicaView};
 

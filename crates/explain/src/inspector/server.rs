@@ -1,4 +1,4 @@
-//! Brokers and controllers.
+//! The inspector's fields for brokers and controllers.
 
 use view::board::{
     Board, BrokerView, ControllerView, MetadataBatchView, MetadataChange, PartitionView, ProcessState,

@@ -71,7 +71,8 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
     caption
 }
 
-/// The tool sets the throttles before it asks for the move, and gives up if a broker does not answer (KAFKA-13392).
+/// The caption of a throttled reassignment that never started. The tool sets the throttles before it asks for the move,
+/// and gives up if a broker does not answer (KAFKA-13392).
 fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
     let (act, history) = (situation.act, situation.session.history());
     let Command::Admin(AdminRequest { throttle: Some(_), request: Request::AlterPartitionReassignments(plan), .. }) =
@@ -109,7 +110,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
     (!unanswered.is_empty()).then(|| Caption::new(Rank::Refused, message!("narration-throttle-not-set"), text, &[]))
 }
 
-/// The controller accepts or refuses each partition of a reassignment by itself.
+/// Whether the controller accepted at least one partition of a reassignment. It decides on each separately.
 fn has_changed_a_move(response: &Response) -> bool {
     let Response::AlterPartitionReassignments(response) = response else { return false };
     response.partitions.iter().any(|(_, error, _)| !error.is_error())
@@ -119,13 +120,14 @@ fn refused(text: Message) -> Caption {
     Caption::new(Rank::Refused, message!("narration-request-refused"), text, &[])
 }
 
+/// The caption of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     // A headline names a rack as a whole.
     let (nodes, targets) = (&situation.processes, rack::targets(situation, false));
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
-    let (headline, of_broker, signs): (_, _, &[_]) = match command {
+    let (headline, broker_text, signs): (_, _, &[_]) = match command {
         Command::Crash(_) => {
             (message!("narration-crash", nodes = targets), message!("narration-crash-text", nodes), &[Controller])
         }
@@ -177,7 +179,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         _ => return None,
     };
     Some(match (is_broker, is_client) {
-        (true, _) => caption_of(headline, of_broker).with_signs(signs),
+        (true, _) => caption_of(headline, broker_text).with_signs(signs),
         (_, true) => caption_of(headline, message!("narration-client-text")),
         _ => caption_of(headline, message!("narration-controller-text")).with_signs(&[Controller]),
     })
@@ -286,7 +288,7 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     })
 }
 
-/// `done`: the controller has accepted the request.
+/// The caption of an administrator's request. `done` is true once the controller has accepted it.
 fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Option<Caption> {
     Some(match request {
         Request::CreateTopics(request) => {
@@ -377,6 +379,7 @@ pub fn setting(name: &str, value: &str) -> Message {
     message!("narration-setting", name, value, is_default = value.is_empty())
 }
 
+/// The caption of any act that the other `of_` functions do not cover.
 fn of_cluster(situation: &Situation<'_>) -> Caption {
     let node = rack::targets(situation, matches!(situation.command(), Command::HoldReplica { .. }));
     match situation.command() {

@@ -1,4 +1,4 @@
-//! A proposed caption, and how important it is.
+//! `Caption`, a candidate for what the narration shows, and `Rank`, which decides among the candidates.
 
 use scenario::language::sign::Sign;
 use view::subjects::Subjects;
@@ -46,6 +46,7 @@ pub struct Caption {
     /// Never empty.
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
+    /// What the stage highlights. Its signs are details of the stage, such as the ISR or the high watermark.
     pub subjects: Subjects,
     pub partition: Option<String>,
     /// It describes a long wait, which the page fast-forwards.
@@ -82,6 +83,7 @@ impl Caption {
         self
     }
 
+    /// Marks the caption as describing a long wait.
     pub fn waiting(self) -> Caption {
         Caption { waits: true, ..self }
     }

@@ -11,9 +11,9 @@ use super::record::last_name;
 use super::situation::Situation;
 use crate::Message;
 
-const MOST_SENTENCES: usize = 30;
+const MAX_SENTENCES: usize = 30;
 /// Further partitions of one sentence are counted.
-const MOST_NAMED: usize = 6;
+const MAX_NAMED_PARTITIONS: usize = 6;
 
 pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
@@ -25,7 +25,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
         };
         match groups.iter().position(|(first, _)| is_alike(first)) {
             Some(index) => _ = one.partition.map(|partition| groups[index].1.insert(partition)),
-            None if groups.len() < MOST_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
+            None if groups.len() < MAX_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
             None => unlisted += 1,
         }
     }
@@ -40,12 +40,12 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
 /// One sentence for each partition and cause.
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
     let mut groups: Vec<(_, String, u32)> = Vec::new();
-    let new = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
-    if new.is_empty() {
+    let newly_lost = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
+    if newly_lost.is_empty() {
         return Vec::new();
     }
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
-    for (batch, _) in new.into_iter().rev() {
+    for (batch, _) in newly_lost.into_iter().rev() {
         let key = (batch.partition, ledger.explain_loss(batch).cause);
         match groups.iter_mut().find(|(known, ..)| *known == key) {
             Some((_, _, records)) => *records += batch.records,
@@ -61,11 +61,12 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
 }
 
 fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
-    let names = Vec::from_iter(partitions.iter().take(MOST_NAMED).map(|id| situation.partition_name(*id)));
+    let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));
     let other = change.other.map(|broker| broker.0);
     let (mut limit, mut first, mut count) = (0, 0, 0);
+    // `why` selects a variant of the Fluent message. For a refusal it is the name of the error.
     let why = match &change.reason {
         Reason::None => "none",
         Reason::SessionEnded => "session-ended",

@@ -1,4 +1,4 @@
-//! What a group does after an act on one of its members.
+//! The caption that says what a consumer group does after an act on one of its members.
 
 use replication::base::coordinator::OFFSETS_TOPIC;
 use scenario::language::command::Command;
@@ -27,6 +27,7 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         caption.subjects.topics.push(OFFSETS_TOPIC.into());
         return Some(caption);
     };
+    // Why the member is silent, as a variant of the message. A consumer has a `state` only while it is not running.
     let silence = match situation.board.consumers.iter().find(|consumer| consumer.node == *node)?.state {
         Some(ProcessState::Down) => Some("down"),
         Some(_) => Some("paused"),

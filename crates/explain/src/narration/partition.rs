@@ -30,10 +30,10 @@ pub fn caption(situation: &Situation<'_>, partition: &PartitionView) -> Option<C
 
 /// Chooses the caption by the partition's most important change: no leader, a dead leader, an election, or the ISR.
 fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
-    let named = Vec::from_iter(partition.replicas.iter().filter(|replica| situation.names_broker(replica.broker)));
+    let targeted = Vec::from_iter(partition.replicas.iter().filter(|replica| situation.names_broker(replica.broker)));
     let (is_crash, is_start) = match situation.command() {
-        Command::Crash(_) => (!named.is_empty(), false),
-        Command::Start(_) => (false, !named.is_empty()),
+        Command::Crash(_) => (!targeted.is_empty(), false),
+        Command::Start(_) => (false, !targeted.is_empty()),
         _ => (false, false),
     };
     let has = |kind| !situation.since(kind, partition).is_empty();
@@ -50,13 +50,14 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     if has(Kind::Elected) {
         return Some(elected(situation, partition, leader));
     }
-    let started = named.iter().find(|replica| !partition.isr.contains(&replica.broker)).or(named.first());
+    let started = targeted.iter().find(|replica| !partition.isr.contains(&replica.broker)).or(targeted.first());
     match started.filter(|_| is_start) {
         Some(replica) => restarted_replica(situation, partition, replica, leader.broker),
-        None => membership(situation, partition, leader, &named),
+        None => membership(situation, partition, leader, &targeted),
     }
 }
 
+/// The caption of a partition without a leader, which names the brokers that the controller waits for.
 fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     let PartitionView { isr, elr, last_known_elr, .. } = partition;
     // Without the ELR feature, the last member stays in the ISR.
@@ -144,41 +145,43 @@ pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Me
     (!brokers.is_empty()).then(|| message!("narration-lagged", brokers, limit))
 }
 
-/// The caption for ISR changes under an unchanged leader.
+/// The caption for ISR changes under an unchanged leader. `targeted` are the replicas on the brokers that the act
+/// names.
 fn membership(
     situation: &Situation<'_>,
     partition: &PartitionView,
     leader: &ReplicaView,
-    named: &[&ReplicaView],
+    targeted: &[&ReplicaView],
 ) -> Option<Caption> {
-    let is_in = |broker: &i32| partition.isr.contains(broker);
-    let brokers = Vec::from_iter(named.iter().map(|it| it.broker).filter(|it| is_in(it) && situation.is_down(*it)));
+    let is_in_isr = |broker: &i32| partition.isr.contains(broker);
+    let brokers =
+        Vec::from_iter(targeted.iter().map(|it| it.broker).filter(|it| is_in_isr(it) && situation.is_down(*it)));
     if !brokers.is_empty() {
         let (headline, text) = (message!("narration-unnoticed", brokers), message!("narration-unnoticed-why"));
         return Some(Caption::new(Rank::Unnoticed, headline, text, &[Isr, Controller]).waiting());
     }
     // Only current replicas count, so that one that was reassigned away is not reported as a failure.
-    let moved = |kind, is_in_now| {
+    let moved_brokers = |kind, is_in_now| {
         let since = situation.since(kind, partition);
         let replicas = partition.replicas.iter().map(|replica| replica.broker);
         Vec::from_iter(
-            replicas.filter(|it| is_in(it) == is_in_now && since.iter().any(|one| broker_of(one) == Some(*it))),
+            replicas.filter(|it| is_in_isr(it) == is_in_now && since.iter().any(|one| broker_of(one) == Some(*it))),
         )
     };
-    let rest = |otherwise| match partition.under_min_isr {
+    let text_or = |otherwise| match partition.under_min_isr {
         true => under_min_isr_sentence(partition),
         false => record::progress_sentence(situation, partition).unwrap_or(otherwise),
     };
-    let mut brokers = moved(Kind::LeftIsr, false);
+    let mut brokers = moved_brokers(Kind::LeftIsr, false);
     if !brokers.is_empty() {
         sort(&mut brokers);
         let rank = if partition.under_min_isr { Rank::UnderMinIsr } else { Rank::LeftIsr };
-        let text = rest(message!("narration-writing-goes-on"));
+        let text = text_or(message!("narration-writing-goes-on"));
         let caption = Caption::new(rank, message!("narration-left-isr", brokers), text, &[Isr]);
         return Some(caption.preceded_by(lagged(situation, partition)));
     }
-    let brokers = moved(Kind::JoinedIsr, true);
-    let could_lead = |replica: &ReplicaView| is_in(&replica.broker) && !situation.is_down(replica.broker);
+    let brokers = moved_brokers(Kind::JoinedIsr, true);
+    let could_lead = |replica: &ReplicaView| is_in_isr(&replica.broker) && !situation.is_down(replica.broker);
     let (headline, text) = match partition.replicas.iter().all(could_lead) {
         _ if brokers.is_empty() => return None,
         true => (message!("narration-all-in-sync"), message!("narration-any-could-lead")),
@@ -186,7 +189,7 @@ fn membership(
             (message!("narration-joined-isr", brokers), message!("narration-keeps-leading", leader = leader.broker))
         }
     };
-    Some(Caption::new(Rank::JoinedIsr, headline, rest(text), &[Isr]))
+    Some(Caption::new(Rank::JoinedIsr, headline, text_or(text), &[Isr]))
 }
 
 /// The caption for a replica whose broker the act has started.
@@ -212,17 +215,17 @@ fn restarted_replica(
             message!("narration-back-with-tail", broker, alone = is_only_copy(situation, partition, broker, offset));
         return Some(Caption::new(Rank::BackWithTail, headline, message!("narration-logs-part", leader, offset), &[]));
     }
-    let cut = situation.since(Kind::Truncated, partition).into_iter().find_map(|one| match one.reason {
+    let truncated_at = situation.since(Kind::Truncated, partition).into_iter().find_map(|one| match one.reason {
         Reason::Removed { cause: LossCause::Truncation, first, .. } if broker_of(one) == Some(broker) => Some(first),
         _ => None,
     });
-    let alone = cut.is_some_and(|offset| is_only_copy(situation, partition, broker, offset));
+    let alone = truncated_at.is_some_and(|offset| is_only_copy(situation, partition, broker, offset));
     Some(if partition.isr.contains(&broker) {
         let text = record::progress_sentence(situation, partition)
             .unwrap_or_else(|| message!("narration-keeps-leading", leader));
         Caption::new(Rank::BackInSync, message!("narration-back-in-sync", broker), text, &[Isr])
-            .preceded_by(cut.map(|_| message!("narration-tail-gone", alone)))
-    } else if cut.is_some() {
+            .preceded_by(truncated_at.map(|_| message!("narration-tail-gone", alone)))
+    } else if truncated_at.is_some() {
         let headline = message!("narration-cuts-tail", broker, alone);
         Caption::new(Rank::BackWithTail, headline, message!("narration-leader-decides"), &[])
     } else {

@@ -19,7 +19,7 @@ pub fn targets(situation: &Situation<'_>, starts_sentence: bool) -> Vec<Arg> {
     with_racks(situation, &situation.processes, starts_sentence)
 }
 
-/// The same for any list of processes.
+/// Like `targets`, for any list of processes.
 pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_sentence: bool) -> Vec<Arg> {
     let (mut all, mut others) = (Vec::new(), processes.to_vec());
     for rack in named_racks(situation) {
@@ -71,8 +71,8 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     };
     let brokers = Vec::from_iter(situation.board.brokers.iter().filter(is_hit).map(|broker| broker.id));
     let partitions = image.partitions.iter().filter(|(id, registration)| {
-        let is_own = image.topic_name(id.topic).is_some_and(|topic| !is_internal(topic));
-        is_own && registration.replicas.iter().all(|replica| brokers.contains(&replica.0))
+        let is_user_topic = image.topic_name(id.topic).is_some_and(|topic| !is_internal(topic));
+        is_user_topic && registration.replicas.iter().all(|replica| brokers.contains(&replica.0))
     });
     let partitions = partitions.count();
     caption.text.push(message!("narration-rack-replicas", brokers, partitions));

@@ -1,4 +1,4 @@
-//! What the controllers of a quorum do after an act.
+//! The caption that says what the controller quorum does after an act.
 
 use scenario::language::command::{Command, Group};
 use view::board::{MetadataChange, ProcessState, QuorumView};
@@ -8,6 +8,7 @@ use super::caption::{Caption, Rank};
 use super::situation::Situation;
 use crate::{Message, Subject};
 
+/// Tells that there is no active controller, or which one is active. `None` if the act does not concern the quorum.
 pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption> {
     let QuorumView { state, majority, voters, .. } = *quorum;
     let controllers = &situation.board.controllers;

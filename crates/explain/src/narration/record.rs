@@ -55,6 +55,8 @@ pub struct SentRecord {
 }
 
 impl SentRecord {
+    /// The last record of the last `produce` among `acts`. `None` if that act has not handed a record to its producer
+    /// yet.
     pub fn last_of(view: &SessionView, acts: &[&ExecutedLine]) -> Option<SentRecord> {
         let (act, produce) = acts.iter().rev().find_map(|act| match &act.line.command {
             Command::Produce(produce) => Some((act, produce)),
@@ -155,23 +157,24 @@ pub fn last_name(situation: &Situation<'_>, batch: &BatchTruth) -> String {
     Names::new(situation.session.history()).of(RecordId { n: batch.first.n + batch.records - 1, ..batch.first })
 }
 
-/// The records lost since the act in the partition of the latest loss. Deleting a topic is told as what it is.
+/// The caption for the records lost since the act, in the partition of the latest loss. `None` if their topic was
+/// deleted, which has its own caption.
 pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let new = situation.losses.batches.iter().filter(|(_, is_new)| *is_new).map(|(batch, _)| batch);
     let batch = new.clone().max_by_key(|batch| batch.sent_at)?;
     let records: u32 = new.filter(|other| other.partition == batch.partition).map(|batch| batch.records).sum();
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
     let lost = ledger.explain_loss(batch);
-    let had_it =
+    let past_holders =
         ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
-    let had_it: Vec<BrokerId> = had_it.collect();
+    let past_holders: Vec<BrokerId> = past_holders.collect();
     // A replica that a reassignment has deleted leaves no trace of what it had.
     let record = batch.partition.and_then(|id| ledger.registration(id));
-    let is_sole =
-        |broker| record.is_some_and(|it| it.replicas.contains(&broker)) && had_it.iter().all(|it| *it == broker);
+    let is_only_holder =
+        |broker| record.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker);
     let text = match lost.cause {
         Cause::TopicDeleted => return None,
-        Cause::NotCopied { appended_by, .. } if is_sole(appended_by) => {
+        Cause::NotCopied { appended_by, .. } if is_only_holder(appended_by) => {
             message!("narration-only-it-had", broker = appended_by.0)
         }
         cause => crate::loss::cause(&read_ledger::cause(cause)),
@@ -294,7 +297,7 @@ fn of_fate(
     }
 }
 
-/// The leader has the record, and has not committed it.
+/// The caption of a record that the leader has but has not committed. It names the first reason that applies.
 fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
     let headline = message!("narration-holders", brokers = record.holders, name = record.name);
     let caption_of = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);

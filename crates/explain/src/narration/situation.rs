@@ -17,7 +17,7 @@ use view::viewport::Viewport;
 
 use super::record::SentRecord;
 
-/// Of a large cluster, the partitions that are considered for the caption for each reason.
+/// How many partitions `relevant_partitions` picks by each of its three criteria.
 const CANDIDATES: usize = 4;
 
 /// Who reads the narration, which decides whose acts are narrated.

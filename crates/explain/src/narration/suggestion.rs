@@ -63,7 +63,8 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     let is_lost = |world: &World, _: &Step| {
         world.cluster.acting_leader(id).is_some() && Ledger::new(world, track).fate(batch) == Fate::Lost
     };
-    let suggestion = line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
+    let suggestion =
+        suggest_line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
     // Playback waits only once, and that is kept for the lesson about acks=1.
     Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
 }
@@ -79,21 +80,22 @@ pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
         let is_refused =
             |_: &World, step: &Step, _| step.explained.iter().any(|why| matches!(why, Why::NotEnoughReplicas { .. }));
         let is_due = leads && partition.under_min_isr && matches!(situation.command(), Command::Crash(_));
-        is_due.then(|| send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
+        is_due.then(|| suggest_send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
     };
     // A follower that is cut off or slow falls behind only when there is something to copy.
     let lag = || {
         let is_appended =
             |world: &World, _: &Step, record| batch_of(world, record).is_some_and(|it| it.append.is_some());
         let is_due = leads && matches!(situation.command(), Command::Cut(_) | Command::Slow { .. });
-        is_due.then(|| send(situation, message!("narration-try-send-to-copy"), partition, "all", &is_appended))?
+        is_due
+            .then(|| suggest_send(situation, message!("narration-try-send-to-copy"), partition, "all", &is_appended))?
     };
     restore_majority(situation)
         .or_else(|| commit_transaction(situation, partition))
         .or_else(refusal)
         .or_else(lag)
-        .or_else(|| restart(situation, partition, id))
-        .or_else(|| leads.then(|| lesson(situation, partition, id))?)
+        .or_else(|| suggest_restart(situation, partition, id))
+        .or_else(|| leads.then(|| next_lesson(situation, partition, id))?)
 }
 
 fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
@@ -102,7 +104,9 @@ fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
     let down = Vec::from_iter(down.map(|controller| controller.node.clone()));
     // The majority has to last: a pending request to remove a voter can end it again.
     let until = situation.cluster().now.0 + TRIAL_TIME * 3 / 4;
-    start(situation, &down, &|world, _| world.cluster.now.0 >= until && world.cluster.working_controller().is_some())
+    suggest_start(situation, &down, &|world, _| {
+        world.cluster.now.0 >= until && world.cluster.working_controller().is_some()
+    })
 }
 
 fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> Option<Suggestion> {
@@ -115,12 +119,12 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
     };
     let is_open = transaction.state == Some("in-transaction");
     is_open.then(|| {
-        line(situation, message!("narration-try-commit"), format!("transaction commit {writer}"), &is_committed)
+        suggest_line(situation, message!("narration-try-commit"), format!("transaction commit {writer}"), &is_committed)
     })?
 }
 
 /// Starts brokers that are down, so that they are active and the partition has a leader.
-fn restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
+fn suggest_restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
     // A broker that halted would halt again at its next append, unless it has been given room.
     let has_room = |broker: &BrokerView| broker.disk.as_ref().is_none_or(|disk| disk.used < disk.capacity / 2);
     let is_full = |id| situation.board.brokers.iter().any(|it| it.id == id && it.halted.is_some() && !has_room(it));
@@ -135,22 +139,28 @@ fn restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartit
     }
     let was_down =
         Vec::from_iter(partition.assigned.iter().filter(|it| situation.is_down(**it)).map(|it| BrokerId(*it)));
-    start(situation, &down, &|world, _| {
+    suggest_start(situation, &down, &|world, _| {
         let is_back = |broker: &BrokerId| world.cluster.replica(*broker, id).is_some();
         world.cluster.acting_leader(id).is_some() && was_down.iter().any(is_back)
     })
 }
 
-/// The first process that reaches the goal alone, or else the fewest from the front of the list that reach it together.
-fn start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> Option<Suggestion> {
+/// Suggests starting the first process that reaches the goal alone, or else the shortest prefix of `down` that does.
+fn suggest_start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> Option<Suggestion> {
     let mut choices = down.chunks(1).chain((2..=down.len()).map(|count| &down[..count]));
     choices.find_map(|names| {
-        line(situation, message!("narration-try-start", nodes = names), format!("start {}", names.join(" ")), goal)
+        suggest_line(
+            situation,
+            message!("narration-try-start", nodes = names),
+            format!("start {}", names.join(" ")),
+            goal,
+        )
     })
 }
 
-/// The next thing that the user has not seen yet.
-fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
+/// Suggests the first of these that the user has not seen yet: a send, a failover, a lost record, an ISR of one. After
+/// those it points to the stories.
+fn next_lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
     let did = |test: fn(&Command) -> bool| situation.acts.iter().any(|act| test(&act.line.command));
     let name = situation.needs_naming(&partition.name).then_some(&partition.name);
     let leader = BrokerId(partition.leader?);
@@ -158,12 +168,13 @@ fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartiti
     if !did(|command| matches!(command, Command::Produce(_))) {
         let is_safe =
             |world: &World, _: &Step, record| batch_of(world, record).is_some_and(|it| it.committed.is_some());
-        found = send(situation, message!("narration-try-send"), partition, "all", &is_safe);
+        found = suggest_send(situation, message!("narration-try-send"), partition, "all", &is_safe);
     }
     if found.is_none() && !did(|command| matches!(command, Command::Crash(_))) {
         let has_failed_over =
             |world: &World, _: &Step| world.cluster.acting_leader(id).is_some_and(|(new, _)| new != leader);
-        found = line(situation, message!("narration-try-crash", name), format!("crash {leader}"), &has_failed_over);
+        found =
+            suggest_line(situation, message!("narration-try-crash", name), format!("crash {leader}"), &has_failed_over);
     }
     if found.is_none() && situation.losses.batches.is_empty() {
         let is_at_risk = |world: &World, _: &Step, record| {
@@ -171,14 +182,14 @@ fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartiti
                 |batch: BatchTruth| batch.result.is_some() && batch.committed.is_none() && batch.append.is_some();
             batch_of(world, record).is_some_and(is_acknowledged)
         };
-        found = send(situation, message!("narration-try-risk"), partition, "1", &is_at_risk);
+        found = suggest_send(situation, message!("narration-try-risk"), partition, "1", &is_at_risk);
     }
     let followers = Vec::from_iter(partition.assigned.iter().filter(|it| **it != leader.0).map(|it| format!("b{it}")));
     let are_in_sync = followers.len() > 1 && !partition.under_replicated;
     if found.is_none() && are_in_sync && !did(|command| matches!(command, Command::Crash(all) if all.len() > 1)) {
         let is_alone = |world: &World, _: &Step| world.cluster.registration(id).is_some_and(|it| it.isr == [leader]);
         let crash = format!("crash {}", followers.join(" "));
-        found = line(situation, message!("narration-try-crash-followers", name), crash, &is_alone);
+        found = suggest_line(situation, message!("narration-try-crash-followers", name), crash, &is_alone);
     }
     found
         .or_else(|| Some(Suggestion { words: message!("narration-try-story"), action: Action::Stories, pauses: false }))
@@ -189,16 +200,16 @@ fn batch_of(world: &World, record: RecordId) -> Option<BatchTruth> {
 }
 
 /// Suggests a story line, if it reaches the goal on a clone.
-fn line(situation: &Situation<'_>, words: Message, line: String, goal: Goal<'_>) -> Option<Suggestion> {
-    reaches(world_after(situation, &line)?, goal).then_some(Suggestion {
+fn suggest_line(situation: &Situation<'_>, words: Message, line: String, goal: Goal<'_>) -> Option<Suggestion> {
+    reaches_goal(world_after(situation, &line)?, goal).then_some(Suggestion {
         words,
         action: Action::Line { line },
         pauses: false,
     })
 }
 
-/// The goal is also given the record that was sent.
-fn send(
+/// Suggests sending one record, if that reaches the goal on a clone. `goal` also gets the id of that record.
+fn suggest_send(
     situation: &Situation<'_>,
     words: Message,
     partition: &PartitionView,
@@ -206,8 +217,8 @@ fn send(
     goal: &dyn Fn(&World, &Step, RecordId) -> bool,
 ) -> Option<Suggestion> {
     // The producer that the page's Send button uses.
-    let mut plain = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
-    let from = plain.clone().find(|producer| producer.acks == acks).or_else(|| plain.next());
+    let mut usable = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
+    let from = usable.clone().find(|producer| producer.acks == acks).or_else(|| usable.next());
     let from = from.map_or(String::new(), |producer| format!(" from={}", producer.node));
     let world = world_after(
         situation,
@@ -218,7 +229,7 @@ fn send(
         world.truth.senders.iter().find(|(id, _)| world.cluster.sent_by(**id) > before.sent_by(**id))?;
     let record = RecordId { producer: *producer, n: before.sent_by(*producer) };
     let action = Action::Send { partition: partition.name.clone(), acks };
-    reaches(world, &|world, step| goal(world, step, record)).then_some(Suggestion { words, action, pauses: false })
+    reaches_goal(world, &|world, step| goal(world, step, record)).then_some(Suggestion { words, action, pauses: false })
 }
 
 /// The world right after a line that is run now. `None` if the line is not possible.
@@ -228,7 +239,7 @@ fn world_after(situation: &Situation<'_>, line: &str) -> Option<World> {
 }
 
 /// Runs a clone until it reaches the goal or a limit.
-fn reaches(mut world: World, goal: Goal<'_>) -> bool {
+fn reaches_goal(mut world: World, goal: Goal<'_>) -> bool {
     let until = world.cluster.now.0 + TRIAL_TIME;
     for _ in 0..TRIAL_STEPS {
         if world.cluster.next_due_at().is_none_or(|due| due.0 > until) {

@@ -1,4 +1,4 @@
-//! What a transaction does after an act on its producer.
+//! The caption that gives a transaction's state after an act on its producer.
 
 use replication::message::txn::TxnCall;
 use scenario::language::command::Command;
@@ -28,6 +28,7 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     // The coordinator never hears of an empty transaction, and still has the outcome of the one before.
     let has_called =
         |wanted: TxnCall| matches!(situation.command(), Txn(TxnCommand::Call { call, .. }) if *call == wanted);
+    // `producer.state` is present only while the process is down or paused.
     let (headline, text) = match (producer.state, &transaction.exception, transaction.state.unwrap_or_default()) {
         (Some(state), ..) => (
             message!("narration-txn-stopped", node, down = state == ProcessState::Down),

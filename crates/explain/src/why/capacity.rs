@@ -1,4 +1,4 @@
-//! Why copying is slow, a move does not finish, a broker has halted or is recovering, and what retention deletes.
+//! Messages for the answers about slow copying, unfinished moves, halted or recovering brokers, and retention.
 
 use view::board::{BottleneckKind, Outlook};
 use view::capacity_fact::{CapacityFact, ResourceUser};

@@ -1,4 +1,4 @@
-//! One message for each kind of cause.
+//! Turns each fact in the answer to a "why?" into a message.
 
 use view::board::{LinkState, ProcessState};
 use view::why::{Because, CountedAs, ElectionReason, LossKind, NotElectedReason, ProducerFaultView, ReplicaPosition};

@@ -1,4 +1,4 @@
-//! Why a consumer group lags, rebalances or cannot commit.
+//! Messages that say why a consumer group lags, rebalances or cannot commit.
 
 use view::group_fact::GroupFact;
 

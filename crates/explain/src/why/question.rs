@@ -32,7 +32,8 @@ pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQue
         .collect()
 }
 
-/// A question about an offset is answered for the leader's record there, which a diverged copy does not have.
+/// The name of the selected record. The leader's record at that offset is preferred, because the answer is about that
+/// one.
 fn name_at_offset(board: &Board, selection: &Selection) -> Option<String> {
     let Selection::Record { partition, broker, offset } = selection else { return None };
     let record_on = |broker| {
@@ -163,6 +164,7 @@ fn about_record(board: &Board, partition: &str, broker: i32, offset: i64, all: &
     all.push(high_watermark(partition));
 }
 
+/// The most relevant comes first: the backlog if there is one, then membership for a follower, or else leadership.
 fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
     let leader = board.partitions.iter().find(|found| found.name == partition).and_then(|found| found.leader);
     let mut all = vec![leadership(partition), membership(partition, broker), high_watermark(partition)];
@@ -186,6 +188,7 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
         all.push(Question::LastStableOffset { partition: name.into() });
     }
     all.push(high_watermark(name));
+    // Without a leader, the question about leadership comes before the one about the high watermark.
     all.insert(all.len() - usize::from(partition.leader.is_none()), leadership(name));
     all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
     if partition.replicas.iter().any(|replica| replica.log_bytes.is_some()) {

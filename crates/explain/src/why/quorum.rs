@@ -1,4 +1,4 @@
-//! Why the controller quorum can or cannot decide.
+//! Messages that say why the controller quorum can or cannot decide.
 
 use view::raft_fact::QuorumFact;
 

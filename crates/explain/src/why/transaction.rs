@@ -1,4 +1,4 @@
-//! Why a transaction waits, or holds back the last stable offset.
+//! Messages that say why a transaction waits, or holds back the last stable offset.
 
 use view::txn_fact::TxnFact;
 

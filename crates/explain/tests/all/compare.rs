@@ -1,4 +1,4 @@
-//! *What if …?* The expected outcomes follow from Kafka's documentation of each setting.
+//! Tests of the What-if comparison. The expected outcomes follow from Kafka's documentation of each setting.
 
 use explain::compare::{WhatIfReport, what_if};
 use explain::{Catalog, Message};
@@ -49,8 +49,8 @@ fn run_alone(text: &str) -> (u64, LedgerCounts) {
     (view.outcome_digest(), view.ledger(0).counts)
 }
 
-/// Writes the story twice, with each of `variants` for `?`. In both directions the comparison must come out as these two do
-/// when they run alone.
+/// Makes two stories by replacing `?` with each of `variants`. Changing either into the other must give the same
+/// outcome as running that other story alone. Returns the report for the change from the first to the second.
 fn check(story: &str, variants: [&str; 2], changes: [&str; 2], expected: [&str; 2]) -> WhatIfReport {
     let stories = variants.map(|variant| story.replace('?', variant));
     let [_, forwards] = [[1, 0], [0, 1]].map(|order| {
@@ -98,7 +98,7 @@ begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
 }
 
 #[test]
-fn a_single_copy_goes_with_its_disk() {
+fn a_single_copy_is_lost_with_its_disk() {
     let story = "cluster brokers=3\ntopic t assignment=?\nproducer app
 begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2\nrun 15s";
     let lost = "Record D is lost, although its send succeeded.";

@@ -6,7 +6,8 @@ use simulation::history::History;
 use crate::board::{Board, ProcessState};
 use crate::name;
 
-/// The cluster does not remember how a process ended, so this looks at the acts up to the board's position.
+/// Removes the clients that are down, unless their last end was a crash. The cluster does not remember how a process
+/// ended, so this looks at the acts up to the board's position.
 pub fn remove_closed_clients(board: &mut Board, history: &History) {
     let was_closed = |node: &str, state| {
         let acts = history.choices().iter().rev().filter(|(at, _)| **at < board.position);

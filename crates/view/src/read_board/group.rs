@@ -82,6 +82,7 @@ fn offset(cluster: &Cluster, summary: &GroupSummary, partition: &NamedPartition)
     }
 }
 
+/// A short label for a record of `__consumer_offsets`.
 #[inline(never)]
 pub(super) fn gist(record: &GroupRecord) -> String {
     match &record.entry {

@@ -29,8 +29,8 @@ fn rack(board: &Board, name: &String) -> RackView {
     let isolated = !outside.is_empty() && is_split(board, &sides);
     let mut cuts = board.links.iter().filter(|link| link.state == LinkState::Cut);
     let has_cut = cuts.any(|link| sides[0].contains(&link.from) || sides[0].contains(&link.to));
-    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    let target = format!("rack={}", if is_plain { name.clone() } else { in_quotes(name) });
+    let needs_no_quotes = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    let target = format!("rack={}", if needs_no_quotes { name.clone() } else { in_quotes(name) });
     let controls = [
         ("crash", state != RackState::Down),
         ("start", state != RackState::Up),

@@ -32,7 +32,7 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
     let (disk, client) = (cluster.raft_disk(node)?, cluster.raft(node));
     let role = client.map(|client| &client.role);
     let high_watermark = client.map(|client| client.high_watermark).filter(|known| *known > 0);
-    let common = disk.log.common_end(committed);
+    let common_end_offset = disk.log.common_end(committed);
     let up_to_idle = disk.log.batches_from(0).take_while(|batch| batch.base_offset < disk.log.idle_from);
     let changes: Vec<_> = up_to_idle.filter(|batch| !batch.is_idle()).collect();
     let batches = changes.iter().zip(0..).skip(changes.len().saturating_sub(NEWEST_BATCHES)).map(|(batch, index)| {
@@ -45,7 +45,7 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
             change,
             subject,
             committed: high_watermark.map(|known| batch.end_offset() <= known),
-            diverges: batch.base_offset >= common && common < committed.end_offset(),
+            diverges: batch.base_offset >= common_end_offset && common_end_offset < committed.end_offset(),
         }
     });
     Some(QuorumMemberView {
@@ -61,7 +61,7 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
             _ => 0,
         },
         high_watermark,
-        uncommitted: (disk.log.end_offset() - common) as u32,
+        uncommitted: (disk.log.end_offset() - common_end_offset) as u32,
         batches: batches.collect(),
     })
 }
@@ -73,6 +73,7 @@ fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String)
     changes.min_by_key(|(change, _)| *change as u8).unwrap_or((MetadataChange::Config, String::new()))
 }
 
+/// The kind of a metadata record, and the topic, process or ISR that it names.
 fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange, String)> {
     use MetadataChange::*;
     let named = |id: &BrokerId| name::node(cluster, NodeId::Broker(*id));

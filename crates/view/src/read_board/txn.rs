@@ -29,6 +29,7 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
     }
 }
 
+/// The open transaction that holds back a replica's last stable offset.
 #[inline(never)]
 pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
     let holder = txn::holder(cluster, broker, partition)?;
@@ -46,6 +47,7 @@ pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartit
     })
 }
 
+/// A batch's part in a transaction: a marker, or records that are open, committed or aborted.
 #[inline(never)]
 pub(super) fn nature(log: &Log, batch: &RecordBatch) -> Option<RecordNature> {
     Some(match batch.control.map(|marker| marker.result) {
@@ -59,6 +61,7 @@ pub(super) fn nature(log: &Log, batch: &RecordBatch) -> Option<RecordNature> {
     })
 }
 
+/// A short label for a record of `__transaction_state`.
 #[inline(never)]
 pub(super) fn gist(state: TxnState) -> String {
     String::from(match state {

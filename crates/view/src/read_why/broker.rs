@@ -37,7 +37,7 @@ impl WhyContext<'_> {
             return chain;
         }
         let mut chain = Chain::new();
-        if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_ends(id)) {
+        if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_expiry_time(id)) {
             chain.push(
                 Because::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.time_until(ends) }
                     .into(),
@@ -57,6 +57,7 @@ impl WhyContext<'_> {
         state.is_some_and(|state| state.metadata_offset >= 0)
     }
 
+    /// Why a fenced broker has not been unfenced yet.
     fn stays_fenced(self, id: BrokerId, registration: &BrokerRegistration) -> Chain {
         let down = self.slot(id).filter(|slot| slot.process.is_none());
         if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
@@ -69,10 +70,10 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         let mut chain = Chain::new();
-        let former = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
-        if former {
+        let is_of_former_process = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
+        if is_of_former_process {
             // The registration belongs to the broker's previous process.
-            if let Some(ends) = self.session_ends(id).filter(|ends| *ends >= self.now()) {
+            if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
                 let ends_in = self.time_until(ends);
                 chain.push(Because::OldSession { broker: id.0, ends_in }.into());
             }
@@ -99,8 +100,8 @@ impl WhyContext<'_> {
         if let Some(obstacle) = self.process_obstacle(node) {
             return one(obstacle);
         }
-        if let Some(lacks) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
-            return lacks;
+        if let Some(no_controller) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
+            return no_controller;
         }
         let Some(connection) = self.to_controller(id, Purpose::Heartbeat) else {
             return Chain::new();
@@ -115,6 +116,7 @@ impl WhyContext<'_> {
         chain
     }
 
+    /// Whether a broker's heartbeats cannot reach the controller.
     fn is_cut_off(self, id: BrokerId) -> bool {
         let blocked = self
             .to_controller(id, Purpose::Heartbeat)
@@ -129,15 +131,15 @@ impl WhyContext<'_> {
     /// The fault that blocks a connection in either direction, if any.
     pub(super) fn connection_fault(self, Connection { from, to, purpose }: Connection) -> Option<Because> {
         let purpose = Some(purpose);
-        let there = self.link_fault(Path { from, to, purpose });
-        there.or_else(|| self.link_fault(Path { from: to, to: from, purpose }))
+        let outbound = self.link_fault(Path { from, to, purpose });
+        outbound.or_else(|| self.link_fault(Path { from: to, to: from, purpose }))
     }
 
     fn last_contact(self, id: BrokerId, registration: &BrokerRegistration) -> Option<SimTime> {
         self.controller()?.0.sessions().last_contact(id, registration.broker_epoch)
     }
 
-    fn session_ends(self, id: BrokerId) -> Option<SimTime> {
+    fn session_expiry_time(self, id: BrokerId) -> Option<SimTime> {
         let registration = self.image.brokers.get(&id)?;
         let (_, slot) = self.controller()?;
         Some(self.last_contact(id, registration)? + slot.config.controller().session_timeout)
@@ -156,7 +158,7 @@ impl WhyContext<'_> {
         }
         Some(Because::SessionEnds {
             broker: id.0,
-            ends_in: self.time_until(self.session_ends(id)?),
+            ends_in: self.time_until(self.session_expiry_time(id)?),
             every: slot.config.controller().session_check_interval().0 as i64,
         })
     }
@@ -185,8 +187,8 @@ impl WhyContext<'_> {
             chain.push(obstacle.into());
             return chain;
         }
-        if let Some(lacks) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
-            return [chain, lacks].concat();
+        if let Some(no_controller) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
+            return [chain, no_controller].concat();
         }
         let Some(connection) = self.to_controller(id, Purpose::Metadata) else {
             return chain;

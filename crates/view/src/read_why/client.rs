@@ -52,8 +52,8 @@ impl WhyContext<'_> {
         limit: i32,
     ) -> Chain {
         let node = self.node_name(NodeId::Client(pending_requests.client));
-        let to = |known: &[(BrokerId, CorrelationId)]| {
-            let found = known.iter().find(|(to, _)| *to == broker);
+        let explain_request_among = |known: &[(BrokerId, CorrelationId)]| {
+            let found = known.iter().find(|(explain_request_among, _)| *explain_request_among == broker);
             found.map_or(Chain::new(), |(_, correlation)| self.to_broker(pending_requests.client, broker, *correlation))
         };
         match because {
@@ -62,27 +62,28 @@ impl WhyContext<'_> {
                 chain.extend(self.metadata_request(pending_requests));
                 chain
             }
-            NodeNotReady::Connecting => to(&pending_requests.connecting),
+            NodeNotReady::Connecting => explain_request_among(&pending_requests.connecting),
             NodeNotReady::InFlightLimit => {
                 let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit });
-                chain.extend(to(&pending_requests.oldest));
+                chain.extend(explain_request_among(&pending_requests.oldest));
                 chain
             }
             NodeNotReady::ReconnectBackoff | NodeNotReady::NotConnected => self.reconnects(pending_requests, broker),
         }
     }
 
+    /// Why a client is not connected to a broker, and when it tries again.
     fn reconnects(self, pending_requests: &PendingRequests, broker: BrokerId) -> Chain {
         let client = NodeId::Client(pending_requests.client);
         let obstacle = self
             .process_obstacle(client_connection(pending_requests.client, broker).to)
             .or_else(|| self.recovery(broker));
-        let again = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
+        let retry = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
             node: self.node_name(client),
             setting: "reconnect.backoff.ms".to_string(),
             ends_in,
         });
-        obstacle.into_iter().chain(again).map(Into::into).collect()
+        obstacle.into_iter().chain(retry).map(Into::into).collect()
     }
 
     /// What a client's metadata update waits for.
@@ -109,6 +110,7 @@ impl WhyContext<'_> {
         soonest.min().map_or(Chain::new(), |(_, broker)| self.reconnects(pending_requests, broker))
     }
 
+    /// Explains what delays the response to a client's request.
     fn to_broker(self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {
         self.request(client_connection(client, broker), correlation)
     }

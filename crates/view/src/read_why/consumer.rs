@@ -19,6 +19,7 @@ use crate::why::Because;
 const IN_FLIGHT: i32 = 100;
 
 impl<'a> WhyContext<'a> {
+    /// What a consumer waits for, with one branch for each assigned partition.
     pub(super) fn consumer_waits(self, client: ClientId) -> Option<Chain> {
         let node = NodeId::Client(client);
         if let Some(obstacle) = self.process_obstacle(node) {
@@ -51,6 +52,7 @@ impl<'a> WhyContext<'a> {
         }
     }
 
+    /// What a consumer waits for before it gets more records of one partition.
     pub(super) fn partition_waits(
         self,
         client: ClientId,
@@ -111,15 +113,15 @@ impl<'a> WhyContext<'a> {
 
     /// The state of the request that resets or validates a position: in flight or backing off.
     fn position_request(self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
-        let again = id.and_then(|id| self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id)));
-        if let Some(ends_in) = again {
+        let backoff = id.and_then(|id| self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id)));
+        if let Some(ends_in) = backoff {
             return one(Because::TriesAgain {
                 node: self.node_name(NodeId::Client(client)),
                 setting: "retry.backoff.ms".to_string(),
                 ends_in,
             });
         }
-        let asks = |asked: &_| {
+        let is_about_partition = |asked: &_| {
             let mut partitions = match asked {
                 RequestKind::Application(ConsumerRequest::ListOffsets(list)) => {
                     list.iter().map(|one| one.id).collect::<Vec<_>>()
@@ -131,7 +133,7 @@ impl<'a> WhyContext<'a> {
             partitions.any(|asked| Some(asked) == id)
         };
         let mut requests = consumer.client().connections().iter().flat_map(|(broker, connection)| {
-            let of_partition = connection.in_flight.iter().filter(|request| asks(&request.kind));
+            let of_partition = connection.in_flight.iter().filter(|request| is_about_partition(&request.kind));
             of_partition.map(|request| (*broker, request.correlation))
         });
         requests
@@ -171,7 +173,7 @@ impl<'a> WhyContext<'a> {
             return Some(one(obstacle));
         }
         let (process, config) = self.consumer(client)?;
-        let name = process.assigned().keys().find(|name| self.partition_named(&named(name)) == Some(id));
+        let name = process.assigned().keys().find(|name| self.partition_named(&partition_label(name)) == Some(id));
         let Some(name) = name else {
             return Some(one(Because::NotAssigned { consumer, partition: self.partition_name(id) }));
         };
@@ -179,15 +181,16 @@ impl<'a> WhyContext<'a> {
         let position = position.map(|position| position.offset.0);
         if let Some(position) = position.filter(|position| *position > offset) {
             let reads = self.truth.reads.get(&(client, id));
-            let read =
-                reads.is_some_and(|reads| reads.iter().any(|read| read.from.0 <= offset && offset < read.next.0));
-            if read
+            let has_read = reads.is_some_and(|reads| {
+                reads.iter().any(|has_read| has_read.from.0 <= offset && offset < has_read.next.0)
+            });
+            if has_read
                 && self.truth.txn.is_some()
                 && let Some(left_out) = self.left_out(client, id, offset)
             {
                 return Some(left_out);
             }
-            return Some(one(if read {
+            return Some(one(if has_read {
                 Because::ConsumerHasRead { consumer, offset, position }
             } else {
                 Because::ConsumerPassedOver { consumer, offset, position }
@@ -216,6 +219,6 @@ impl<'a> WhyContext<'a> {
     }
 }
 
-fn named(name: &NamedPartition) -> String {
+fn partition_label(name: &NamedPartition) -> String {
     format!("{}-{}", name.topic, name.partition)
 }

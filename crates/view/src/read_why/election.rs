@@ -30,12 +30,12 @@ pub(super) fn leadership(history: &mut History, cache: &mut LookupCache, partiti
     Some(WhyContext::of(world, image).leadership(id, first_term.zip(ground)))
 }
 
-/// The term in which the current leader was first elected, and the previous leader.
+/// The term (one leader epoch) in which the current leader was first elected, and the previous leader.
 fn first_term_of_leader(truth: &GroundTruth, id: TopicPartition) -> Option<(Leadership, Option<BrokerId>)> {
     let terms = &truth.partitions.get(&id)?.leaderships;
     let leader = terms.last()?.leader?;
-    let same = terms.iter().rev().take_while(|term| term.leader == Some(leader)).count();
-    let first = terms.len() - same;
+    let own_terms = terms.iter().rev().take_while(|term| term.leader == Some(leader)).count();
+    let first = terms.len() - own_terms;
     let before = terms[..first].iter().rev().find_map(|term| term.leader);
     Some((terms[first], before))
 }
@@ -236,7 +236,7 @@ impl WhyContext<'_> {
                 NotElected::NotInIsr | NotElected::InElrButIsrNotEmpty | NotElected::LastKnownButElrNotEmpty
             )
         };
-        let way_out = match leader {
+        let next_election = match leader {
             Some(broker) if ground != ElectionGround::Unclean => Some(self.awaits_election(broker)),
             _ => (leader.is_some() || others.iter().any(is_active)).then(|| self.unclean(id)),
         };
@@ -249,7 +249,7 @@ impl WhyContext<'_> {
             });
             branches.push(candidate);
         }
-        branches.extend(way_out);
+        branches.extend(next_election);
         branch(chain, branches)
     }
 

@@ -22,20 +22,20 @@ impl WhyContext<'_> {
         let Some((broker, slot)) = self.broker(follower) else {
             return Chain::new();
         };
-        let theirs = self.broker(leader).and_then(|(leader, _)| leader.partitions.get(&id));
-        let epoch = theirs.map_or(-1, |held| held.leader_epoch.0);
+        let at_leader = self.broker(leader).and_then(|(leader, _)| leader.partitions.get(&id));
+        let epoch = at_leader.map_or(-1, |held| held.leader_epoch.0);
         let partition = self.partition_name(id);
-        let own = broker.partitions.get(&id);
-        if own.is_none_or(|held| held.leader() != Some(leader) || held.leader_epoch.0 != epoch) {
+        let at_follower = broker.partitions.get(&id);
+        if at_follower.is_none_or(|held| held.leader() != Some(leader) || held.leader_epoch.0 != epoch) {
             let acts = Because::ActsInEpoch {
                 broker: follower.0,
                 partition,
-                epoch: own.map_or(-1, |held| held.leader_epoch.0),
+                epoch: at_follower.map_or(-1, |held| held.leader_epoch.0),
                 on_record: epoch,
             };
             // The broker with the older epoch, follower or deposed leader, waits for metadata.
-            let late = if own.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
-            return std::iter::once(acts.into()).chain(self.metadata(late)).collect();
+            let outdated = if at_follower.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
+            return std::iter::once(acts.into()).chain(self.metadata(outdated)).collect();
         }
         if slot.disk.held_back.contains(&id) {
             return one(Because::ReplicaHeldBack { broker: follower.0, partition });
@@ -70,13 +70,13 @@ impl WhyContext<'_> {
             return std::iter::once(without.into()).chain(request).collect();
         };
         // The fetch covers several partitions, so name the one that the question is about.
-        let named = |mut cause: Cause| {
+        let name_partition = |mut cause: Cause| {
             if let Because::FetchParked { partition: of, fetch_offset, .. } = &mut cause.because {
                 (*of, *fetch_offset) = (partition.clone(), asked_for.0);
             }
             cause
         };
-        request.into_iter().map(named).collect()
+        request.into_iter().map(name_partition).collect()
     }
 
     /// Whether a chain ends in normal progress, such as a message in flight, and not in an obstacle.
@@ -145,13 +145,13 @@ impl WhyContext<'_> {
     }
 
     /// The high watermark after `follower` has left the ISR, along with any other stalled member that leaves before
-    /// `by`. Also returns whether the ISR is then under min ISR.
+    /// `deadline`. Also returns whether the ISR is then under min ISR.
     fn high_watermark_without(
         self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         follower: BrokerId,
-        by: SimTime,
+        deadline: SimTime,
     ) -> (Option<i64>, bool) {
         let held = leader.partitions.get(&id);
         let Some((held, leading)) = held.and_then(|held| Some((held, held.as_leader()?))) else {
@@ -159,13 +159,13 @@ impl WhyContext<'_> {
         };
         let leaves = |other: BrokerId| {
             let lag = self.lag_end(id, (leader, slot), other);
-            let late = lag.is_some_and(|(_, checked)| checked <= by) || self.is_fenced_by(other, by);
-            late && !self.is_making_progress(&self.fetching(id, leader.id, other))
+            let is_late = lag.is_some_and(|(_, checked)| checked <= deadline) || self.is_fenced_by(other, deadline);
+            is_late && !self.is_making_progress(&self.fetching(id, leader.id, other))
         };
         let isr = leading.isr_state.isr();
         let stays = |other: &BrokerId| *other != follower && (*other == leader.id || !leaves(*other));
-        let left = isr.iter().filter(|member| stays(member)).count() as i32;
-        if left < held.effective_min_insync_replicas(leading) {
+        let remaining = isr.iter().filter(|member| stays(member)).count() as i32;
+        if remaining < held.effective_min_insync_replicas(leading) {
             return (None, true);
         }
         let counts = |other: BrokerId| leader.high_watermark_waits_for(&slot.disk, id, other, self.now(), &slot.config);

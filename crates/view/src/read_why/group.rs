@@ -19,11 +19,13 @@ fn fact(fact: GroupFact) -> Chain {
     one(Because::Group { fact })
 }
 
+/// A fact, followed by the chain that explains it.
 fn then(first: GroupFact, rest: Option<Chain>) -> Chain {
     [fact(first), rest.unwrap_or_default()].concat()
 }
 
 impl WhyContext<'_> {
+    /// A group's lag in one partition, and why it remains.
     #[inline(never)]
     pub(super) fn group_lag(self, group: &str, id: TopicPartition) -> Option<Chain> {
         let summary = self.cluster.group(group)?;
@@ -94,25 +96,27 @@ impl WhyContext<'_> {
         ))
     }
 
+    /// The commit that a consumer has under way, or when its next one is due.
     fn next_commit(self, client: ClientId) -> Option<Chain> {
         let (process, config) = self.consumer(client)?;
-        let (own, consumer) = (process.group()?, client.label(self.cluster));
-        if own.is_committing() || (config.enable_auto_commit && own.coordinator.is_none()) {
+        let (group_state, consumer) = (process.group()?, client.label(self.cluster));
+        if group_state.is_committing() || (config.enable_auto_commit && group_state.coordinator.is_none()) {
             return Some(then(GroupFact::Committing { consumer }, self.coordinator_connection(client)));
         }
         Some(fact(GroupFact::NextCommit {
             consumer,
-            due_in: config.enable_auto_commit.then(|| self.time_until(own.next_auto_commit)),
+            due_in: config.enable_auto_commit.then(|| self.time_until(group_state.next_auto_commit)),
         }))
     }
 
+    /// The result of a consumer's last commit, and what follows from it.
     #[inline(never)]
     pub(super) fn last_commit(self, client: ClientId) -> Option<Chain> {
         if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
             return Some(one(obstacle));
         }
-        let (own, consumer) = (self.cluster.consumer(client)?.group()?, client.label(self.cluster));
-        match own.last_commit.filter(|_| !own.is_committing()) {
+        let (group_state, consumer) = (self.cluster.consumer(client)?.group()?, client.label(self.cluster));
+        match group_state.last_commit.filter(|_| !group_state.is_committing()) {
             None => self.next_commit(client),
             Some(Ok(())) => Some(then(
                 GroupFact::Committed { consumer },
@@ -122,7 +126,7 @@ impl WhyContext<'_> {
                 let rest = if failure.error.is_retriable() {
                     self.coordinator_connection(client)
                 } else {
-                    self.rebalance(&own.name)
+                    self.rebalance(&group_state.name)
                 };
                 Some(then(
                     GroupFact::CommitFailed {
@@ -136,6 +140,7 @@ impl WhyContext<'_> {
         }
     }
 
+    /// A group's state and the cause of its last rebalance, with a branch for each member that it waits for.
     #[inline(never)]
     pub(super) fn rebalance(self, name: &str) -> Option<Chain> {
         self.cluster.group(name)?;
@@ -175,6 +180,7 @@ impl WhyContext<'_> {
         Some(branch(head, branches))
     }
 
+    /// The request that a rebalance needs from a member, and what delays it. `None` if it needs none.
     fn awaited_member(self, name: &str, group: &Group, id: MemberId) -> Option<Chain> {
         let (api, to_give_up) = match &group.membership {
             Membership::Classic(group) if group.parked.contains_key(&id) => return None,
@@ -214,18 +220,21 @@ impl WhyContext<'_> {
         Some([head, rest].concat())
     }
 
+    /// What keeps a consumer's application from polling, if anything.
     fn application_obstacle(self, client: ClientId) -> Option<Chain> {
         if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
             return Some(one(obstacle));
         }
         let (process, config) = self.consumer(client)?;
-        let (own, consumer) = (process.group()?, client.label(self.cluster));
-        if let Some(exception) = &own.error {
+        let (group_state, consumer) = (process.group()?, client.label(self.cluster));
+        if let Some(exception) = &group_state.error {
             return Some(fact(GroupFact::Throws { consumer, exception: exception.to_string() }));
         }
-        let leaves_in =
-            own.last_poll.filter(|_| own.is_member()).map(|last| self.time_until(last + config.max_poll_interval));
-        (!own.polling).then(|| fact(GroupFact::NotPolling { consumer, leaves_in }))
+        let leaves_in = group_state
+            .last_poll
+            .filter(|_| group_state.is_member())
+            .map(|last| self.time_until(last + config.max_poll_interval));
+        (!group_state.polling).then(|| fact(GroupFact::NotPolling { consumer, leaves_in }))
     }
 
     /// Why a consumer with a group has no partition, or does not fetch one that it has.
@@ -233,36 +242,40 @@ impl WhyContext<'_> {
     pub(super) fn member_waits(self, client: ClientId) -> Option<Chain> {
         self.application_obstacle(client).or_else(|| {
             let process = self.cluster.consumer(client)?;
-            let (own, consumer) = (process.group()?, client.label(self.cluster));
-            let group = self.cluster.group(&own.name)?;
+            let (group_state, consumer) = (process.group()?, client.label(self.cluster));
+            let group = self.cluster.group(&group_state.name)?;
             let pending = process.assigned().keys().find_map(|name| group.pending.get(name));
-            let rest = match own.phase {
-                _ if own.is_committing() => return self.next_commit(client),
+            let rest = match group_state.phase {
+                _ if group_state.is_committing() => return self.next_commit(client),
                 Phase::Stable if process.assigned().is_empty() => {
                     let is_spare = group.state == Some(GroupState::Stable)
-                        && group.members.iter().any(|member| Some(member.id) == own.member && member.target.is_empty());
+                        && group
+                            .members
+                            .iter()
+                            .any(|member| Some(member.id) == group_state.member && member.target.is_empty());
                     return if is_spare {
                         Some(fact(GroupFact::Spare { consumer }))
                     } else {
-                        self.rebalance(&own.name)
+                        self.rebalance(&group_state.name)
                     };
                 }
                 Phase::Joining | Phase::Syncing if group.state.is_some_and(GroupState::is_rebalancing) => {
-                    self.rebalance(&own.name)
+                    self.rebalance(&group_state.name)
                 }
                 _ => pending.map(|pending| fact(GroupFact::PendingInTransaction { offset: pending.offset.0 })),
             };
             Some(then(
-                GroupFact::NotFetching { consumer, phase: own.phase_name().into() },
+                GroupFact::NotFetching { consumer, phase: group_state.phase_name().into() },
                 rest.or_else(|| self.coordinator_connection(client)),
             ))
         })
     }
 
+    /// What delays a consumer's requests to its coordinator, if anything.
     fn coordinator_connection(self, client: ClientId) -> Option<Chain> {
-        let own = self.cluster.consumer(client)?.group()?;
-        self.offsets_log_obstacle(&own.name).or_else(|| {
-            let Some(coordinator) = own.coordinator else {
+        let group_state = self.cluster.consumer(client)?.group()?;
+        self.offsets_log_obstacle(&group_state.name).or_else(|| {
+            let Some(coordinator) = group_state.coordinator else {
                 return Some(fact(GroupFact::SeeksCoordinator { consumer: client.label(self.cluster) }));
             };
             let connection = connection_to(client, coordinator_node(coordinator));

@@ -20,6 +20,8 @@ struct ActingLeader<'a> {
 }
 
 impl<'a> WhyContext<'a> {
+    /// Why a replica is in or out of the ISR. Here "on record" means in the controller's metadata, from which the
+    /// leader's own ISR may differ.
     pub(super) fn membership(self, id: TopicPartition, replica: BrokerId) -> Chain {
         let partition = self.partition_name(id);
         let Some(record) = self.image.partitions.get(&id) else {
@@ -106,6 +108,7 @@ impl<'a> WhyContext<'a> {
         chain
     }
 
+    /// Why a member is still in the ISR, and when it will leave if it makes no progress.
     fn why_in_isr(self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
         let limit = acting.slot.config.broker().replica_lag_time_max.micros();
         let leader = (acting.broker, acting.slot);
@@ -145,7 +148,7 @@ impl<'a> WhyContext<'a> {
             let fetching = self.fetching(id, leader, replica);
             return branch(joins, vec![fetching]);
         };
-        let lacks = match because {
+        let unmet_condition = match because {
             NotInSync::BelowHighWatermark { log_end_offset, high_watermark } => Because::NeedsHighWatermark {
                 broker: replica.0,
                 log_end_offset: log_end_offset.0,
@@ -167,9 +170,11 @@ impl<'a> WhyContext<'a> {
                 return self.not_active(leader, replica);
             }
         };
-        std::iter::once(lacks.into()).chain(self.fetching(id, leader, replica)).collect()
+        std::iter::once(unmet_condition.into()).chain(self.fetching(id, leader, replica)).collect()
     }
 
+    /// The leader considers the replica inactive. Either the leader's metadata is behind, or the replica's session
+    /// explains it.
     fn not_active(self, leader: BrokerId, replica: BrokerId) -> Chain {
         if self.image.is_active(replica) { self.metadata(leader) } else { self.session(replica) }
     }
@@ -181,10 +186,10 @@ impl<'a> WhyContext<'a> {
         let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
         let refused = refused.map(|error| error.name().to_string());
         let mut chain = one(Because::ProposalPending { partition: self.partition_name(id), leader: leader.0, refused });
-        if let Some(lacks) =
+        if let Some(no_controller) =
             self.with_quorum().filter(|_| queued).and_then(|context| context.missing_controller(leader))
         {
-            return [chain, lacks].concat();
+            return [chain, no_controller].concat();
         }
         let connection = Connection {
             from: NodeId::Broker(leader),

@@ -84,6 +84,7 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
 
 /// Adds retention's last deletion to an answer about retention, or about a record that retention has deleted.
 fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -> Option<()> {
+    // `index` is where the deletion goes in the chain. The offset -1 is below every log start offset.
     let (partition, offset, index) = match (question, &chain.first()?.because) {
         (Question::Retention { partition }, _) => (partition, -1, 0),
         (_, Because::RecordDeleted { partition, offset, .. }) => (partition, *offset, 1),
@@ -211,6 +212,7 @@ impl<'a> WhyContext<'a> {
         self.cluster.deciding_controller().map(NodeId::Controller)
     }
 
+    /// `Some(self)` if the cluster has a controller quorum.
     fn with_quorum(self) -> Option<Self> {
         self.cluster.quorum.is_some().then_some(self)
     }
@@ -261,6 +263,7 @@ fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
     chain
 }
 
+/// A chain of a single fact.
 fn one(because: Because) -> Chain {
     vec![because.into()]
 }

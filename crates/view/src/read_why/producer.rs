@@ -15,7 +15,7 @@ use super::client::{PendingRequests, client_connection};
 use super::{Chain, WhyContext, branch, one};
 use crate::why::Because;
 
-/// A Produce request without an answer.
+/// A Produce request without an answer: its broker, its correlation id, when it was sent, and its batches.
 type InFlight<'a> = (BrokerId, CorrelationId, SimTime, &'a [ProducerBatch]);
 
 impl<'a> WhyContext<'a> {
@@ -32,7 +32,7 @@ impl<'a> WhyContext<'a> {
         waits.or_else(|| Some(one(Because::NothingWaits { node: self.node_name(node) })))
     }
 
-    /// `None` if the producer has no record without a result.
+    /// What a producer's records wait for, with a branch for each queue and request. `None` if all have a result.
     fn records_wait(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
         let node = NodeId::Client(client);
         let queued: Vec<&ProducerBatch> =

@@ -47,6 +47,8 @@ impl WhyContext<'_> {
         )
     }
 
+    /// A controller's Raft role. Unless it is in touch with a working active controller, also what blocks it and when
+    /// it times out.
     #[inline(never)]
     pub(super) fn quorum_member(self, id: ControllerId) -> Option<Chain> {
         let (cluster, member) = (self.cluster, NodeId::Controller(id));
@@ -73,11 +75,11 @@ impl WhyContext<'_> {
         if cluster.voter_keys().iter().any(|voter| voter.id == id && !cluster.has_its_disk(voter)) {
             chain.extend(fact(QuorumFact::OnAnotherDisk { node: id.to_string() }));
         }
-        let is_well = matches!(client.role, Role::Leader(_) | Role::Follower { .. })
+        let is_healthy = matches!(client.role, Role::Leader(_) | Role::Follower { .. })
             && cluster.working_controller().is_some_and(|active| {
                 leader == Some(active) && cluster.can_talk(member, NodeId::Controller(active), Purpose::Metadata)
             });
-        if is_well {
+        if is_healthy {
             return Some(chain);
         }
         if let records @ 1.. = cluster.uncommitted(id).len() as u32 {

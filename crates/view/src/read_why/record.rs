@@ -60,11 +60,13 @@ impl<'a> WhyContext<'a> {
     /// The replicas that have the leader's record at this offset. Without a leader, those that have any record there.
     fn stored_on(self, id: TopicPartition, offset: i64) -> Because {
         let epoch_in = |log: &Log| log.batch_at(Offset(offset)).map(|batch| batch.leader_epoch);
-        let leaders = self.leader(id).and_then(|leader| self.cluster.log(leader, id)).and_then(epoch_in);
+        let leaders_epoch = self.leader(id).and_then(|leader| self.cluster.log(leader, id)).and_then(epoch_in);
         let logs = self.cluster.logs(id);
         // An offset and a leader epoch identify a record.
-        let same = |log: &Log| epoch_in(log).is_some_and(|epoch| leaders.is_none_or(|leaders| leaders == epoch));
-        let holding = logs.iter().filter(|(_, log)| same(log));
+        let has_record = |log: &Log| {
+            epoch_in(log).is_some_and(|epoch| leaders_epoch.is_none_or(|leaders_epoch| leaders_epoch == epoch))
+        };
+        let holding = logs.iter().filter(|(_, log)| has_record(log));
         let holders: Vec<(BrokerId, bool)> =
             holding.map(|(broker, log)| (*broker, log.recovery_point().0 > offset)).collect();
         self.holders_fact(id, offset, &holders)
@@ -83,7 +85,11 @@ impl<'a> WhyContext<'a> {
         }
     }
 
-    fn sent(self, producer: &str, n: u32) -> Option<(RecordId, RecordTruth, Option<std::borrow::Cow<'a, BatchTruth>>)> {
+    fn sent_record(
+        self,
+        producer: &str,
+        n: u32,
+    ) -> Option<(RecordId, RecordTruth, Option<std::borrow::Cow<'a, BatchTruth>>)> {
         let id = RecordId { producer: self.client(producer)?, n };
         let (record, batch) = self.truth.record(id)?;
         Some((id, record, batch))
@@ -91,7 +97,7 @@ impl<'a> WhyContext<'a> {
 
     /// The result of a producer's `n`th record, or why there is none yet.
     pub(super) fn acknowledgement(self, ledger: &Ledger<'_>, producer: &str, n: u32) -> Option<Chain> {
-        let (id, record, batch) = self.sent(producer, n)?;
+        let (id, record, batch) = self.sent_record(producer, n)?;
         let batch = batch.as_deref();
         let producer = producer.to_string();
         let acks = batch.and_then(|batch| batch.acks);
@@ -140,6 +146,7 @@ impl<'a> WhyContext<'a> {
         })
     }
 
+    /// Why a record has no result yet, by where it is in its producer.
     fn pending_result(self, id: RecordId) -> Option<Chain> {
         let client = id.producer;
         if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
@@ -183,8 +190,8 @@ impl<'a> WhyContext<'a> {
             .holders(batch)
             .map(|(broker, log, place)| (broker, log.recovery_point() > place.base_offset))
             .collect();
-        let lies = self.holders_fact(partition, offset, &holders);
-        vec![stored.into(), lies.into()]
+        let location = self.holders_fact(partition, offset, &holders);
+        vec![stored.into(), location.into()]
     }
 }
 
@@ -201,7 +208,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let world = history.world();
     let image = world.cluster.metadata()?;
     let context = WhyContext::of(world, image);
-    let (id, _, batch) = context.sent(producer, n)?;
+    let (id, _, batch) = context.sent_record(producer, n)?;
     let batch = batch.as_deref();
     let ledger = Ledger::new(world, history.track());
     let fate = match batch {
@@ -214,8 +221,8 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     };
     let Some(batch) = batch.filter(|_| fate == Fate::Lost) else {
         if let (Fate::Undecided, Some(partition)) = (fate, batch.and_then(|batch| batch.partition)) {
-            let lies = chain.pop();
-            return Some(branch(chain, vec![lies.into_iter().collect(), context.no_leader(partition)]));
+            let location = chain.pop();
+            return Some(branch(chain, vec![location.into_iter().collect(), context.no_leader(partition)]));
         }
         return Some(chain);
     };

@@ -30,9 +30,9 @@ pub(super) fn refusal(history: &mut History, cache: &mut LookupCache, question: 
         Question::Refusal { position } => *position,
         _ => refusals(history).next().unwrap_or(0),
     };
-    if let Some((asked, then, chain)) = &cache.refusal
+    if let Some((asked, cached_newest, chain)) = &cache.refusal
         && asked == question
-        && *then == newest
+        && *cached_newest == newest
     {
         return Some(chain.clone());
     }
@@ -47,7 +47,7 @@ pub(super) fn refusal(history: &mut History, cache: &mut LookupCache, question: 
 
 /// The positions of refusals up to the current position, newest first.
 fn refusals(history: &History) -> impl Iterator<Item = Position> {
-    let here = history.position();
+    let current_position = history.position();
     let is_refusal = |kind| {
         matches!(
             kind,
@@ -55,7 +55,7 @@ fn refusals(history: &History) -> impl Iterator<Item = Position> {
         )
     };
     let moments = history.track().moments().rev();
-    let refusals = moments.filter(move |moment| moment.position <= here && is_refusal(moment.kind));
+    let refusals = moments.filter(move |moment| moment.position <= current_position && is_refusal(moment.kind));
     refusals.map(|moment| moment.position)
 }
 
@@ -69,8 +69,8 @@ fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
     }
     let among_last = refusals(history).nth(SEARCHED_REFUSALS).map(|_| SEARCHED_REFUSALS as u32);
     let cluster = &history.world().cluster;
-    let there = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
-    there.then(|| one(Because::NoneRefused { node: node.to_string(), among_last }))
+    let exists = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
+    exists.then(|| one(Because::NoneRefused { node: node.to_string(), among_last }))
 }
 
 /// Explains the refusal in the step that led to a position. With `node`, only a request of that process counts.
@@ -79,8 +79,8 @@ fn refusal_at(history: &mut History, position: Position, node: Option<&str>) -> 
     let image = world.cluster.metadata()?;
     let context = WhyContext::of(&world, image);
     let of_node = |change: &&Change| {
-        let asked = context.refused_sender(change);
-        asked.is_some_and(|asked| node.is_none_or(|node| context.node_name(asked) == node))
+        let sender = context.refused_sender(change);
+        sender.is_some_and(|sender| node.is_none_or(|node| context.node_name(sender) == node))
     };
     let change = observed.changes.iter().find(of_node)?;
     let sent_epoch = epoch_in_fetch(&history.world_at(position - 1).cluster, change);
@@ -135,6 +135,8 @@ impl WhyContext<'_> {
         }
     }
 
+    /// The refusal that `change` reports, followed by the cause of its error. `sent_epoch` is the leader epoch in a
+    /// refused Fetch.
     fn refused(
         self,
         ledger: &Ledger<'_>,
@@ -154,7 +156,7 @@ impl WhyContext<'_> {
                     return Some([chain, unverified].concat());
                 }
                 chain.extend(match error {
-                    ErrorCode::NotEnoughReplicas => self.not_enough(observed, *partition),
+                    ErrorCode::NotEnoughReplicas => self.not_enough_replicas(observed, *partition),
                     ErrorCode::RequestTimedOut => self.produce_timed_out(*broker, *partition, base_offset.0),
                     ErrorCode::OutOfOrderSequenceNumber
                     | ErrorCode::InvalidProducerEpoch
@@ -195,7 +197,7 @@ impl WhyContext<'_> {
         }
     }
 
-    fn not_enough(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
+    fn not_enough_replicas(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
         let recorded = observed.step.explained.iter().find_map(|why| match why {
             Why::NotEnoughReplicas { partition, isr, min_insync_replicas } if *partition == id => {
                 Some((isr, *min_insync_replicas))
@@ -269,7 +271,7 @@ impl WhyContext<'_> {
         });
         chain.extend(match from.broker() {
             // Either the follower's or the other broker's metadata is behind.
-            Some(follower) => self.behind(follower, broker, id),
+            Some(follower) => self.outdated_metadata(follower, broker, id),
             None => {
                 let record = self.image.partitions.get(&id);
                 one(Because::AsksForMetadata {
@@ -292,7 +294,7 @@ impl WhyContext<'_> {
         });
         match from.broker() {
             Some(_) if caught_up => {}
-            Some(follower) => chain.extend(self.behind(follower, broker, id)),
+            Some(follower) => chain.extend(self.outdated_metadata(follower, broker, id)),
             None => {
                 let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
                 chain.extend(one(Because::AsksForMetadata { node: self.node_name(from), leader }));
@@ -302,7 +304,7 @@ impl WhyContext<'_> {
     }
 
     /// Explains the metadata of whichever broker has the older leader epoch.
-    fn behind(self, follower: BrokerId, leader: BrokerId, id: TopicPartition) -> Chain {
+    fn outdated_metadata(self, follower: BrokerId, leader: BrokerId, id: TopicPartition) -> Chain {
         let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
         self.metadata(if epoch_of(follower) > epoch_of(leader) { leader } else { follower })
     }

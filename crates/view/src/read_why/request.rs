@@ -28,11 +28,11 @@ impl WhyContext<'_> {
     /// Explains what delays the response to a request.
     pub(super) fn request(self, connection: Connection, correlation: CorrelationId) -> Chain {
         let link = self.cluster.network.find(connection).map(|id| self.cluster.network.link(id));
-        let travels = link.and_then(|link| {
+        let in_flight = link.and_then(|link| {
             let answer = self.message_in_flight(link, Direction::Response, correlation);
             answer.or_else(|| self.message_in_flight(link, Direction::Request, correlation))
         });
-        travels.unwrap_or_else(|| self.at_server(connection, correlation))
+        in_flight.unwrap_or_else(|| self.at_server(connection, correlation))
     }
 
     /// The oldest request of a connection whose answer has not arrived.
@@ -78,7 +78,7 @@ impl WhyContext<'_> {
         } else if lane.in_socket {
             chain.push(Because::WaitsInSocket { api, node: self.node_name(receiver) }.into());
             chain.extend(self.process_obstacle(receiver).map(Into::into));
-        } else if let Some(busy_with) = busy(link, direction) {
+        } else if let Some(busy_with) = blocking_request(link, direction) {
             chain.push(
                 Because::AnswersOneAtATime {
                     node: self.node_name(receiver),
@@ -112,7 +112,7 @@ impl WhyContext<'_> {
         Some(chain)
     }
 
-    /// The receiver has read the request and not answered it.
+    /// Explains a request that the receiver has read and not answered yet.
     fn at_server(self, connection: Connection, correlation: CorrelationId) -> Chain {
         if let Some(obstacle) = self.process_obstacle(connection.to) {
             let gives_up = self.request_timeout(connection, correlation);
@@ -121,18 +121,19 @@ impl WhyContext<'_> {
         if let Some(waits) = self.with_quorum().and_then(|context| context.deferred_answer(connection, correlation)) {
             return waits;
         }
-        let is_it = |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
+        let is_this_request =
+            |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
         let broker = connection.to.broker().and_then(|id| self.broker(id));
         if let Some((broker, _)) = broker {
             if broker.txn.is_some()
-                && let Some(held) = self.held_for_transaction(broker, &is_it)
+                && let Some(held) = self.held_for_transaction(broker, &is_this_request)
             {
                 return held;
             }
-            if let Some((key, _)) = broker.produces.iter().find(|(_, produce)| is_it(&produce.requester)) {
+            if let Some((key, _)) = broker.produces.iter().find(|(_, produce)| is_this_request(&produce.requester)) {
                 return self.parked_produce(broker.id, key);
             }
-            if let Some((key, _)) = broker.fetches.iter().find(|(_, fetch)| is_it(&fetch.requester)) {
+            if let Some((key, _)) = broker.fetches.iter().find(|(_, fetch)| is_this_request(&fetch.requester)) {
                 return self.parked_fetch(broker.id, key);
             }
         }
@@ -152,6 +153,7 @@ impl WhyContext<'_> {
         })
     }
 
+    /// What a Produce in the purgatory waits for, with a branch for each partition.
     fn parked_produce(self, broker: BrokerId, key: u64) -> Chain {
         let Some((process, _)) = self.broker(broker) else {
             return Chain::new();
@@ -181,6 +183,8 @@ impl WhyContext<'_> {
         self.asked(api, parked.requester, parked.since, waits)
     }
 
+    /// What a Fetch in the purgatory waits for. A follower's fetch gets one reason, and a consumer's a branch for each
+    /// partition.
     fn parked_fetch(self, broker: BrokerId, key: u64) -> Chain {
         let Some((process, slot)) = self.broker(broker) else {
             return Chain::new();
@@ -259,6 +263,7 @@ impl WhyContext<'_> {
         }
     }
 
+    /// The fact that a request was sent, followed by what it waits for.
     fn asked(self, api: &str, requester: Requester, since: SimTime, waits: Vec<Chain>) -> Chain {
         let head = one(Because::Asked {
             api: api.to_string(),
@@ -334,7 +339,7 @@ impl WhyContext<'_> {
 }
 
 /// The request that the receiver must answer before it reads the next one on this connection.
-fn busy(link: &Link, direction: Direction) -> Option<CorrelationId> {
+fn blocking_request(link: &Link, direction: Direction) -> Option<CorrelationId> {
     let mut read = link.unanswered.iter().filter(|asked| asked.delivered);
     let busy = direction == Direction::Request && link.is_muted();
     read.next().filter(|_| busy).map(|asked| asked.correlation)

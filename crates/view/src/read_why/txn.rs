@@ -25,6 +25,7 @@ fn fact(fact: TxnFact) -> Chain {
     one(Because::Transaction { fact })
 }
 
+/// A fact, followed by the chain that explains it.
 fn then(first: TxnFact, rest: Chain) -> Chain {
     [fact(first), rest].concat()
 }
@@ -108,6 +109,7 @@ impl WhyContext<'_> {
         )
     }
 
+    /// Why a decided transaction's marker is not in a partition yet.
     fn marker_waits(self, known: TxnDescription<'_>, id: TopicPartition) -> Chain {
         let under_way = || {
             let (broker, _) = self.broker(known.coordinator)?;
@@ -152,7 +154,7 @@ impl WhyContext<'_> {
         ))
     }
 
-    /// `records` is what the producer's records wait for, if it has any.
+    /// What a transactional producer waits for. `records` explains its pending records, if it has any.
     #[inline(never)]
     pub(super) fn transaction_waits(
         self,
@@ -181,6 +183,7 @@ impl WhyContext<'_> {
         }
     }
 
+    /// What delays a transactional producer's next request to a coordinator.
     fn coordinator_request(self, client: ClientId, process: &Producer, session: &TxnSession) -> Chain {
         let (node, (kind, key)) = (NodeId::Client(client), session.next_coordinator_key());
         let earlier_markers = || {
@@ -207,9 +210,13 @@ impl WhyContext<'_> {
 
     /// A request that a broker holds for a verification, or for a write to `__transaction_state`.
     #[inline(never)]
-    pub(super) fn held_for_transaction(self, broker: &Broker, is_it: &dyn Fn(&Requester) -> bool) -> Option<Chain> {
+    pub(super) fn held_for_transaction(
+        self,
+        broker: &Broker,
+        is_this_request: &dyn Fn(&Requester) -> bool,
+    ) -> Option<Chain> {
         let state = broker.txn.as_ref()?;
-        if let Some(held) = state.unverified.values().find(|held| is_it(&held.requester)) {
+        if let Some(held) = state.unverified.values().find(|held| is_this_request(&held.requester)) {
             let asked = held
                 .sent
                 .map(|(to, correlation)| self.request(broker.to_broker(to, Purpose::TxnVerification), correlation));
@@ -219,7 +226,8 @@ impl WhyContext<'_> {
             };
             return Some(then(waits, asked.unwrap_or_default()));
         }
-        let write = state.writes.values().find(|write| write.asked.as_ref().is_some_and(|(by, _)| is_it(by)))?;
+        let write =
+            state.writes.values().find(|write| write.asked.as_ref().is_some_and(|(by, _)| is_this_request(by)))?;
         let (id, state) = (write.key.partition, write.metadata.state.name().into());
         let waits = TxnFact::StateNotReplicated { coordinator: broker.id.0, state, partition: self.partition_name(id) };
         Some(then(waits, self.high_watermark_of(id, broker.id, None)))

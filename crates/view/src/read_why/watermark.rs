@@ -66,12 +66,14 @@ impl WhyContext<'_> {
         }
     }
 
+    /// Explains a high watermark below the log end, `end`. `counted` are the followers that it waits for, and each of
+    /// the `blockers` among them gets a branch.
     fn held_back(
         self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         high_watermark: Offset,
-        (counted, by): (Counted, Counted),
+        (counted, blockers): (Counted, Counted),
         end: Offset,
     ) -> Chain {
         let partition = self.partition_name(id);
@@ -88,7 +90,7 @@ impl WhyContext<'_> {
         } else {
             Because::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }
         };
-        let holders = by.iter().map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
+        let holders = blockers.iter().map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
         branch(one(head), holders.collect())
     }
 
@@ -141,7 +143,7 @@ impl WhyContext<'_> {
     /// Explains one replica's own high watermark, and how a follower will learn a newer one.
     pub(super) fn replica_high_watermark(self, id: TopicPartition, broker: BrokerId) -> Chain {
         let leader = self.leader(id);
-        let (Some(own), Some(leader)) = (hosted_partition(self.cluster, broker, id), leader) else {
+        let (Some(replica), Some(leader)) = (hosted_partition(self.cluster, broker, id), leader) else {
             return match (self.process_obstacle(NodeId::Broker(broker)), leader) {
                 (Some(obstacle), _) => one(obstacle),
                 (None, None) => self.no_leader(id),
@@ -152,7 +154,7 @@ impl WhyContext<'_> {
             return self.high_watermark_of(id, broker, None);
         }
         let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
-        let (partition, high_watermark) = (self.partition_name(id), own.high_watermark.0);
+        let (partition, high_watermark) = (self.partition_name(id), replica.high_watermark.0);
         if high_watermark >= leaders.0 {
             return one(Because::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
         }

@@ -112,7 +112,7 @@ fn a_session_ends_its_whole_length_after_the_last_heartbeat() {
 }
 
 #[test]
-fn a_member_of_the_isr_that_is_behind_has_until_its_lag_time_is_over() {
+fn a_lagging_isr_member_shows_when_its_lag_time_ends() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm-up acks=1\nsettle\nbegin\ncut b3-b1:fetch\nrun 100ms\nproduce t k acks=1\nrun 5s\n";
     let (mut session, end) = at_end(story);
     let board = session.board(end, &Viewport::default());
@@ -175,7 +175,7 @@ fn idle_messages_are_left_out_unless_asked_for_and_a_new_high_watermark_is_not_i
 
 /// Broker 3 is cut off. The high watermark waits for it while it is in the ISR, and not afterwards.
 #[test]
-fn a_board_says_what_the_isr_lacks_and_whom_the_high_watermark_waits_for() {
+fn a_board_shows_isr_health_and_which_followers_the_high_watermark_waits_for() {
     let story = "cluster brokers=3 replica.lag.time.max.ms=2000\ntopic t assignment=1,2,3 min.insync.replicas=3\n\
                  topic small assignment=1,2 min.insync.replicas=3\nproduce t one acks=1\nsettle\nbegin\n\
                  cut b3-b1\nproduce t two acks=1\nrun 1s\nlabel lagging\nrun 5s\nlabel out\n";

@@ -34,7 +34,7 @@ fn a_window_of_the_log_keeps_simultaneous_events_together() {
         happened.iter().filter(acted).count()
     };
     assert_eq!(acts(&all), 4);
-    let mut parted = 0;
+    let mut extended_windows = 0;
     for count in 1..=all.len() {
         let window = session.latest_events(end, count);
         assert!(window.len() >= count && all.ends_with(&window), "{count}");
@@ -42,9 +42,9 @@ fn a_window_of_the_log_keeps_simultaneous_events_together() {
         let first = &all[all.len() - window.len()..][0];
         let before = all.len() - window.len();
         assert!(before == 0 || all[before - 1].time != first.time, "{count}");
-        parted += usize::from(window.len() > count);
+        extended_windows += usize::from(window.len() > count);
     }
-    assert!(parted >= 3, "{parted}");
+    assert!(extended_windows >= 3, "{extended_windows}");
     assert_eq!(session.latest_events(end, 0).len(), 0);
 }
 

@@ -33,7 +33,7 @@ fn of_key<'a>(ledger: &'a Ledger, key: &str) -> &'a LedgerRow {
 }
 
 /// Each alternative as one string, such as `acks=all min.insync.replicas=2`.
-fn written(ways: &[Vec<SettingValue>]) -> Vec<String> {
+fn as_text(ways: &[Vec<SettingValue>]) -> Vec<String> {
     let setting = |setting: &SettingValue| match &setting.value {
         Some(value) => format!("{}={value}", setting.name),
         None => setting.name.clone(),
@@ -42,7 +42,7 @@ fn written(ways: &[Vec<SettingValue>]) -> Vec<String> {
 }
 
 fn kept_with(row: &LedgerRow) -> Vec<String> {
-    written(&row.loss.as_ref().expect("it is lost").kept_with)
+    as_text(&row.loss.as_ref().expect("it is lost").kept_with)
 }
 
 fn cause(row: &LedgerRow) -> &LossCause {
@@ -112,7 +112,7 @@ fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_electio
 }
 
 #[test]
-fn what_one_power_loss_takes_is_not_lost_while_an_eligible_replica_holds_it() {
+fn a_power_loss_loses_no_record_that_an_eligible_replica_holds() {
     let mut session = shipped("power_loss_of_the_last_replica");
 
     let start = at_caption(&mut session, "start");
@@ -130,7 +130,7 @@ fn what_one_power_loss_takes_is_not_lost_while_an_eligible_replica_holds_it() {
 }
 
 #[test]
-fn a_lost_answer_leaves_a_record_that_its_producer_calls_failed_and_another_twice() {
+fn a_lost_answer_gives_a_stored_failure_or_with_a_retry_a_duplicate() {
     let end = at_end(&mut shipped("response_lost_record_kept"));
     let of = |producer: &str, n: u32| {
         let row = end.rows.iter().find(|row| (row.producer.as_str(), row.n) == (producer, n));
@@ -143,12 +143,12 @@ fn a_lost_answer_leaves_a_record_that_its_producer_calls_failed_and_another_twic
     let offsets: Vec<i64> = again.places.iter().filter(|place| place.holds).map(|place| place.offset).collect();
     assert_eq!((offsets, again.attempts), (vec![4, 5], 2));
     assert!(matches!(again.told, ProducerResult::Acknowledged { offset: 5, .. }));
-    assert_eq!(written(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
+    assert_eq!(as_text(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
     assert_eq!(end.counts.duplicated, 1);
 }
 
 #[test]
-fn with_acks_0_nobody_tells_the_producer_and_a_follower_turns_its_record_away() {
+fn an_acks_0_record_sent_to_a_follower_is_lost_unnoticed() {
     let mut session = shipped("acks_0_producer_never_knows");
     let sent = at_caption(&mut session, "sent-wrong");
     let row = of_key(&sent, "r2");
@@ -201,7 +201,7 @@ fn without_a_rule_of_kafka_a_committed_record_is_lost_and_the_rule_is_named() {
 }
 
 #[test]
-fn each_acks_has_its_price_in_time_and_in_bytes() {
+fn costs_give_the_latency_per_acks_and_the_bytes_per_broker() {
     let end = at_end(&mut shipped("acks_0_1_and_all_wait_for_different_things"));
     let waited: Vec<(&str, u32)> = end.costs.waited.iter().map(|w| (w.acks.as_str(), w.records)).collect();
     assert_eq!(waited, [("0", 1), ("1", 1), ("all", 1)], "what came before the begin does not count");
@@ -248,6 +248,7 @@ fn check(
     row
 }
 
+/// A story with topic `t` and producer `p` with these settings, one settled record, and then the lines of `then`.
 fn cluster(topic: &str, producer: &str, then: &str) -> String {
     format!("cluster brokers=3\ntopic t {topic}\nproducer p {producer}\nproduce t k0 from=p\nsettle\n{then}")
 }
@@ -263,7 +264,7 @@ fn acks_all_would_have_changed_what_a_crash_of_the_leader_does() {
 }
 
 #[test]
-fn a_topic_that_allows_unclean_elections_loses_what_waiting_would_have_kept() {
+fn an_allowed_unclean_election_loses_a_committed_record() {
     let story = |topic: &str, acks: &str| {
         let then =
             "stop b2\nrun 12s\nproduce t k1 from=p\nrun 1s\ncrash b1\nrun 12s\nstart b2\nrun 30s\nstart b1\nrun 30s";
@@ -305,7 +306,7 @@ fn a_power_loss_takes_the_only_copy_unless_it_is_flushed_or_not_the_only_one() {
 }
 
 #[test]
-fn a_power_loss_of_all_at_once_takes_what_no_disk_has() {
+fn a_power_loss_of_all_replicas_loses_unflushed_records() {
     let story = |topic: &str, acks: &str| {
         let then = "produce t k1 from=p\nrun 1s\npower-loss b1\npower-loss b2\npower-loss b3\nrun 12s\nstart b1\nstart b2\nstart b3\nrun 60s";
         cluster(topic, acks, then)
@@ -367,13 +368,13 @@ fn acks_1_would_have_found_out_that_a_request_reached_nobody() {
 }
 
 #[test]
-fn a_record_sent_again_is_there_twice_for_want_of_idempotence_which_asks_for_acks_all() {
+fn a_duplicate_suggests_idempotence_together_with_acks_all() {
     let then = "produce t k1 from=p\nrun until b1.t-0 leo=2\nlose b1>p\nrun 5s";
     for (producer, way) in
         [(WITHOUT_IDEMPOTENCE, "enable.idempotence=true"), ("acks=1", "acks=all enable.idempotence=true")]
     {
         let row = row_of(&cluster("assignment=1,2,3", producer, then), "k1");
-        let ways = row.once_with.as_ref().map(|ways| written(ways));
+        let ways = row.once_with.as_ref().map(|ways| as_text(ways));
         assert_eq!((ways, row.places.len()), (Some(vec![way.to_string()]), 2));
     }
 }
@@ -392,7 +393,7 @@ fn the_newest_records_and_older_lost_ones_have_rows() {
 
 /// At every moment of every story, the ledger agrees with the logs on the board.
 #[test]
-fn what_the_ledger_says_of_every_story_is_in_its_logs() {
+fn the_ledger_agrees_with_the_logs_in_every_story() {
     let (mut lost, mut undecided, mut twice) = (0, 0, 0);
     for story in stories() {
         let mut session = shipped(&story.name);
@@ -421,6 +422,7 @@ fn what_the_ledger_says_of_every_story_is_in_its_logs() {
     assert!(lost > 100 && undecided > 10 && twice > 1, "{lost} {undecided} {twice}");
 }
 
+/// Checks a row's copies and fate against the logs on the board.
 fn check_row(story: &str, board: &Board, row: &LedgerRow) {
     // A deleted topic is on no board, and a broker that is down still has its copy. A new topic may have its name.
     if row.loss.as_ref().is_some_and(|loss| matches!(loss.cause, LossCause::TopicDeleted)) {

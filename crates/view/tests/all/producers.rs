@@ -5,7 +5,7 @@ use view::session_view::{SessionView, story_text};
 use view::why::{Because, ProducerFaultView, Question};
 
 /// A story at its end, with everything that happened in it.
-fn told(name: &str) -> (SessionView, Vec<TimedEvent>) {
+fn events_of_story(name: &str) -> (SessionView, Vec<TimedEvent>) {
     let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
     let end = session.timeline(0).end.position;
     let happened = session.latest_events(end, 10_000);
@@ -14,7 +14,7 @@ fn told(name: &str) -> (SessionView, Vec<TimedEvent>) {
 
 #[test]
 fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
-    let (_, happened) = told("a_retry_after_a_lost_answer_is_recognised");
+    let (_, happened) = events_of_story("a_retry_after_a_lost_answer_is_recognised");
     let copies: Vec<&TimedEvent> =
         happened.iter().filter(|one| matches!(one.event, Event::DuplicateRecognised { .. })).collect();
     let first = Event::DuplicateRecognised {
@@ -34,7 +34,7 @@ fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
 
 #[test]
 fn an_out_of_order_refusal_gives_the_expected_sequence() {
-    let (mut session, happened) = told("a_gap_in_the_sequence_is_refused");
+    let (mut session, happened) = events_of_story("a_gap_in_the_sequence_is_refused");
     let refused = happened
         .iter()
         .find(|one| matches!(&one.event, Event::Refused { error, .. } if error == "OUT_OF_ORDER_SEQUENCE_NUMBER"));
@@ -54,7 +54,7 @@ fn an_out_of_order_refusal_gives_the_expected_sequence() {
 
 #[test]
 fn an_epoch_bump_is_an_event() {
-    let (_, happened) = told("a_batch_given_up_ends_the_epoch_of_its_producer");
+    let (_, happened) = events_of_story("a_batch_given_up_ends_the_epoch_of_its_producer");
     let bumped = Event::ProducerEpochBumped { producer: "order-service".into(), epoch: Some(1) };
     let bumped = happened.iter().find(|one| one.event == bumped);
     assert_eq!(bumped.expect("it is told").rule, "new-producer-epoch");

@@ -1,4 +1,4 @@
-//! A session's queries: Why?, tool output, and abandoned branches.
+//! Queries on a session: "why?", tool output and events, also after an act has changed the run.
 
 use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};
@@ -51,11 +51,11 @@ fn describe_prints_the_state_at_the_current_position() {
 fn an_act_changes_only_its_own_clone_of_the_session() {
     let mut session = open("the_life_of_a_batch");
     let begin = session.timeline(0).begin.position;
-    let told = session.text();
+    let original = session.text();
     let mut kept = session.clone();
     session.act(begin, "crash b3").unwrap();
-    assert_ne!(session.text(), told);
-    assert_eq!(kept.text(), told);
+    assert_ne!(session.text(), original);
+    assert_eq!(kept.text(), original);
     let acted = session.text();
     assert!(session.act(begin, "crash b9").is_err());
     assert_eq!(session.text(), acted, "a mistake changes nothing");
@@ -71,10 +71,10 @@ fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
         findings.iter().map(|violation| violation.position).collect()
     };
     let [at] = findings(&mut session)[..] else { panic!("one finding") };
-    let told = session.latest_events(at, 1);
+    let events = session.latest_events(at, 1);
     assert!(
-        matches!(&told.last().unwrap().event, Event::Finding { invariant, text, .. } if invariant == "I-07" && text.ends_with("; b1, b2; offset 1")),
-        "{told:?}"
+        matches!(&events.last().unwrap().event, Event::Finding { invariant, text, .. } if invariant == "I-07" && text.ends_with("; b1, b2; offset 1")),
+        "{events:?}"
     );
     session.act(at - 1, "crash b2").unwrap();
     assert_eq!(findings(&mut session), []);
@@ -109,9 +109,9 @@ run 500ms
     for (position, expected) in [(end, "v1\nv2\n"), (begin, ""), (acts[1], "v1\n"), (end, "v1\nv2\n")] {
         assert_eq!(values(at(position, "print reporting")), expected, "at {position}");
     }
-    let created = |n: usize, transcript: &[(String, String, bool)]| transcript[n].0.clone();
+    let command_at = |n: usize, transcript: &[(String, String, bool)]| transcript[n].0.clone();
     let transcript = at(end, "");
-    let commands: Vec<String> = (0..transcript.len()).map(|n| created(n, &transcript)).collect();
+    let commands: Vec<String> = (0..transcript.len()).map(|n| command_at(n, &transcript)).collect();
     assert_eq!(
         commands,
         [
@@ -148,12 +148,12 @@ expect b3 state=running
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
     let happened = session.latest_events(end, 200);
-    let told = |event: &Event| happened.iter().any(|happened| happened.event == *event);
+    let is_logged = |event: &Event| happened.iter().any(|happened| happened.event == *event);
     let plain = |kind, fields| Event::Plain(PlainEvent(Fields { kind, fields }));
     let added =
         vec![("topic", Value::Text(Some("t".into()))), ("first", Value::Number(1)), ("count", Value::Number(2))];
-    assert!(told(&plain("partitions-added", added)));
-    assert!(told(&plain("broker-unregistered", vec![("broker", Value::Number(3))])));
+    assert!(is_logged(&plain("partitions-added", added)));
+    assert!(is_logged(&plain("broker-unregistered", vec![("broker", Value::Number(3))])));
     // The unregistered process does not register again; only its next process does.
     let crashed = session.timeline(0).acts[2].position;
     let mut registered = |position: u64| {

@@ -20,21 +20,22 @@ fn after(lines: &str) -> Board {
     at_end(&format!("{THREE}{lines}")).1
 }
 
-fn shown(name: &str, mark: Option<RecordMark>) -> String {
+/// A name with its mark, if any: `B` or `B:Lost`.
+fn label(name: &str, mark: Option<RecordMark>) -> String {
     mark.map_or(name.into(), |mark| format!("{name}:{mark:?}"))
 }
 
 fn log(board: &Board, replica: usize) -> Vec<String> {
     let records = &board.partitions[0].replicas[replica].records;
-    records.iter().map(|it| shown(it.name.as_ref().unwrap(), it.mark)).collect()
+    records.iter().map(|it| label(it.name.as_ref().unwrap(), it.mark)).collect()
 }
 
-fn told(board: &Board) -> Vec<String> {
-    board.producers[0].told.iter().flatten().map(|it| shown(&it.name, it.mark)).collect()
+fn at_producer(board: &Board) -> Vec<String> {
+    board.producers[0].told.iter().flatten().map(|it| label(&it.name, it.mark)).collect()
 }
 
-fn read(board: &Board) -> Vec<String> {
-    board.consumers[0].read.iter().flatten().map(|it| shown(&it.name, it.mark)).collect()
+fn at_consumer(board: &Board) -> Vec<String> {
+    board.consumers[0].read.iter().flatten().map(|it| label(&it.name, it.mark)).collect()
 }
 
 #[test]
@@ -44,7 +45,7 @@ fn a_record_is_called_by_its_key_or_by_the_next_letter() {
          produce orders value=v count=3 rate=10 from=shop\nrun 1s\nproduce orders value=v from=shop\nsettle",
     );
     assert_eq!(log(&board, 0)[9..], ["W", "X", "k", "Y", "Z", "AA", "AB"]);
-    assert_eq!(told(&board), ["V", "W", "X", "k", "Y", "Z", "AA", "AB"]);
+    assert_eq!(at_producer(&board), ["V", "W", "X", "k", "Y", "Z", "AA", "AB"]);
 }
 
 #[test]
@@ -60,15 +61,15 @@ fn a_lost_record_stays_marked_when_its_offset_is_reused_and_its_last_copy_is_cut
                 produce orders value=v from=shop\nrun 5s\n";
     let board = after(loss);
     assert_eq!([log(&board, 0), log(&board, 1)], [["A", "B:Lost"], ["A", "C"]]);
-    assert_eq!(read(&board), ["A", "B:Missed", "C"]);
+    assert_eq!(at_consumer(&board), ["A", "B:Missed", "C"]);
 
     let board = after(&format!("{loss}start b1\nrun until b1.orders-0 leo=1"));
     assert_eq!(board.partitions[0].replicas[0].cut.as_ref().unwrap()[0].name, "B");
 
     let board = after(&format!("{loss}start b1\nproduce orders value=v count=20 from=shop\nrun 20s"));
-    assert_eq!(told(&board)[..2], ["B:Lost", "P"]);
+    assert_eq!(at_producer(&board)[..2], ["B:Lost", "P"]);
     assert_eq!(board.producers[0].told.as_ref().unwrap()[0].result, SendResult::Written);
-    assert_eq!(read(&board)[0], "B:Missed");
+    assert_eq!(at_consumer(&board)[0], "B:Missed");
     let lost = &board.partitions[0].lost.as_ref().unwrap()[..];
     assert!(matches!(lost, [one] if one.name == "B" && one.offset == 1), "{lost:?}");
 }
@@ -78,15 +79,15 @@ fn a_retry_without_idempotence_is_a_duplicate_everywhere() {
     let board =
         after("produce orders a from=shop\nconsume orders-0\nsettle\nlose b1>shop\nproduce orders b from=shop\nrun 5s");
     assert_eq!(log(&board, 2), ["a", "b:Duplicate", "b:Duplicate"]);
-    assert_eq!(told(&board), ["a", "b:Duplicate"]);
-    assert_eq!(read(&board), ["a", "b", "b:Duplicate"]);
+    assert_eq!(at_producer(&board), ["a", "b:Duplicate"]);
+    assert_eq!(at_consumer(&board), ["a", "b", "b:Duplicate"]);
 }
 
 #[test]
 fn only_the_record_that_was_overtaken_is_reordered() {
     let marks = |name| {
         let (_, board) = at_end(&story_text(name).unwrap());
-        [log(&board, 0), told(&board)].map(|all| all.iter().filter(|it| it.ends_with(":Reordered")).count())
+        [log(&board, 0), at_producer(&board)].map(|all| all.iter().filter(|it| it.ends_with(":Reordered")).count())
     };
     assert_eq!(marks("without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it"), [1, 1]);
     assert_eq!(marks("five_in_flight_stay_in_order_after_the_first_failed"), [0, 0]);
@@ -112,5 +113,5 @@ fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted
 fn retention_loses_nothing() {
     let (view, board) =
         at_end(&format!("{THREE}produce orders a from=shop\nsettle\nretention b1 orders-0 below=1\nrun 2s"));
-    assert_eq!((told(&board), view.ledger(0).counts.lost), (vec!["a".to_string()], 0));
+    assert_eq!((at_producer(&board), view.ledger(0).counts.lost), (vec!["a".to_string()], 0));
 }

@@ -1,4 +1,4 @@
-//! What captions are about, and what acts do to whom.
+//! The subjects of captions, and the command and processes of each act.
 
 use view::session_view::{SessionView, mistakes};
 use view::timeline::{Caption, TimelinePart};

@@ -77,14 +77,14 @@ fn an_idle_run_is_extended_in_pieces_up_to_its_limit() {
     assert!(played.end.time <= played.time && played.end.time > played.time - 1_000_000);
     let reached = session.reach(played.end.position + 10);
     assert_eq!(reached.end.position, played.end.position + 10);
-    let mut looked = reached;
-    while !looked.over {
+    let mut latest = reached;
+    while !latest.over {
         let next = session.run_on(600_000_000);
-        assert!(next.over || next.end.position > looked.end.position);
-        looked = next;
+        assert!(next.over || next.end.position > latest.end.position);
+        latest = next;
     }
     // A run is at most an hour long.
-    assert!(looked.end.time <= 3_600_000_000 && looked.end.time > 3_500_000_000, "{looked:?}");
+    assert!(latest.end.time <= 3_600_000_000 && latest.end.time > 3_500_000_000, "{latest:?}");
 }
 
 #[test]
@@ -104,9 +104,9 @@ fn client_marks_are_at_the_times_of_the_results() {
         open("produce t key={n} count=3 from=p\nrun 1s\ncrash b2\ncrash b3\nrun 40s\nproduce t late from=p\nrun 40s\n");
     let [sent, ..] = &marks(&mut session, "sent")[..] else { panic!("it was sent") };
     assert_eq!((sent.count, sent.records, sent.partition), (1, 3, Some(0)));
-    let [told] = &marks(&mut session, "acknowledged")[..] else { panic!("once") };
-    assert_eq!((told.count, told.records), (1, 3));
-    assert!(told.time > sent.time && told.position > sent.position);
+    let [acknowledged_mark] = &marks(&mut session, "acknowledged")[..] else { panic!("once") };
+    assert_eq!((acknowledged_mark.count, acknowledged_mark.records), (1, 3));
+    assert!(acknowledged_mark.time > sent.time && acknowledged_mark.position > sent.position);
     // retries=3: four attempts, each refused with NOT_ENOUGH_REPLICAS; then the call fails.
     let refused = marks(&mut session, "refused");
     assert_eq!(refused.len(), 4, "{refused:?}");
@@ -123,10 +123,10 @@ fn marks_that_cannot_be_told_apart_are_one_with_a_count() {
     let edges = (0..=640).map(|column| (end.time * column / 640, 0));
     let columns = Columns { edges: edges.collect(), per_mark: 4 };
     let lanes = session.lanes(&columns, &[0], &[]);
-    let told: Vec<&ClientMark> = lanes.clients.iter().filter(|mark| mark.sign == "acknowledged").collect();
-    assert!(told.len() <= 160 && told.len() > 100, "{}", told.len());
-    assert_eq!(told.iter().map(|mark| mark.count).sum::<u32>(), single);
-    assert_eq!(told.iter().map(|mark| mark.records).sum::<u64>(), 500);
+    let merged_marks: Vec<&ClientMark> = lanes.clients.iter().filter(|mark| mark.sign == "acknowledged").collect();
+    assert!(merged_marks.len() <= 160 && merged_marks.len() > 100, "{}", merged_marks.len());
+    assert_eq!(merged_marks.iter().map(|mark| mark.count).sum::<u32>(), single);
+    assert_eq!(merged_marks.iter().map(|mark| mark.records).sum::<u64>(), 500);
     let offsets = &lanes.lanes[0].offsets;
     assert!(offsets.len() <= 2 * 640);
     let last = offsets.last().unwrap();
@@ -142,13 +142,13 @@ fn bands_say_who_led_and_who_was_in_sync() {
     let mut session = shipped("the_life_of_a_batch");
     let lanes = all_lanes(&mut session);
     let bands = &lanes.lanes[0].bands;
-    let told: Vec<_> = bands.iter().map(|band| (band.leader, band.leader_epoch, band.isr.clone())).collect();
+    let states: Vec<_> = bands.iter().map(|band| (band.leader, band.leader_epoch, band.isr.clone())).collect();
     // Broker 1 leads, crashes, broker 2 leads in epoch 1; broker 1 comes back into the ISR and is elected in epoch 2.
-    assert_eq!(told[0], (Some(1), 0, vec![1, 2, 3]));
-    assert_eq!(told[1], (Some(2), 1, vec![2, 3]));
-    assert_eq!(told.last().unwrap(), &(Some(1), 2, vec![1, 2, 3]));
+    assert_eq!(states[0], (Some(1), 0, vec![1, 2, 3]));
+    assert_eq!(states[1], (Some(2), 1, vec![2, 3]));
+    assert_eq!(states.last().unwrap(), &(Some(1), 2, vec![1, 2, 3]));
     assert_eq!(bands[0].time, 0);
-    // A session ends nine seconds after the last heartbeat, which comes every two, and is looked for every eighth of nine.
+    // Heartbeats come every 2 s, a session ends 9 s after the last one, and the controller checks every 1.125 s.
     let acts = session.timeline(0).acts;
     let crash = acts.iter().find(|act| act.line == "crash b1").unwrap().time;
     let took = bands[1].time - crash;

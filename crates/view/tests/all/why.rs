@@ -63,7 +63,7 @@ fn record(offset: i64) -> Question {
 
 /// The numbers of recording a_follower_that_lags_leaves_and_returns: broker 3 is cut off after the high watermark was 1.
 #[test]
-fn a_record_that_a_cut_off_member_lacks_waits_for_it_to_leave_and_it_leaves_when_that_was_said() {
+fn a_record_waits_for_a_cut_off_member_which_leaves_the_isr_at_the_predicted_time() {
     let mut session = open("a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time");
     let board = at_caption(&mut session, "held");
     let chain = session.why(&record(1));
@@ -92,7 +92,7 @@ fn a_record_that_a_cut_off_member_lacks_waits_for_it_to_leave_and_it_leaves_when
 
 /// Below min ISR the high watermark stands, whoever has the record.
 #[test]
-fn a_frozen_high_watermark_is_told_with_what_each_missing_replica_lacks() {
+fn a_frozen_high_watermark_has_a_branch_for_each_replica_outside_the_isr() {
     let mut session = open("min_isr_refuses_before_the_append");
     at_caption(&mut session, "accepted");
     let chain = session.why(&record(2));
@@ -110,7 +110,7 @@ fn a_frozen_high_watermark_is_told_with_what_each_missing_replica_lacks() {
 
 /// Refused before the append; the reason is that of the moment of the refusal.
 #[test]
-fn a_produce_refused_for_want_of_replicas_names_the_isr_it_was_refused_for() {
+fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
     let mut session = open("min_isr_refuses_before_the_append");
     let board = at_caption(&mut session, "back");
     let chain = session.why(&Question::LastRefusal { node: "careful".into() });
@@ -181,7 +181,7 @@ fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
 
 /// Who leads after a failure, and when leadership goes back by itself.
 #[test]
-fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_the_preferred_one() {
+fn leadership_names_the_election_and_why_the_preferred_replica_does_not_lead() {
     let mut session = open("preferred_leader_takes_over_again");
     at_caption(&mut session, "not-available");
     let chain = session.why(&leadership());
@@ -231,9 +231,9 @@ fn a_follower_that_has_not_heard_of_the_high_watermark_has_its_fetch_parked() {
     assert!((0..1_000).contains(&way), "the answer leaves then and takes a way of {way} µs");
 }
 
-/// 9 s at the controller come before 30 s at the leader.
+/// The controller's session timeout (9 s) expires before the leader's lag time (30 s).
 #[test]
-fn a_paused_member_is_told_with_the_end_of_its_session_and_is_fenced_then() {
+fn a_paused_member_is_fenced_at_the_predicted_time() {
     let mut session = open("a_paused_follower_is_fenced_first");
     let board = at_caption(&mut session, "waiting");
     let facts = facts_of(&session.why(&high_watermark()));
@@ -290,7 +290,7 @@ fn a_consumer_may_not_read_what_is_not_committed() {
     assert!(matches!(facts[..], [Because::NotAssigned { .. }]), "{facts:?}");
 }
 
-/// acks=all of the first story: three records at 42, the leader at 45, both followers at 42 as it knows.
+/// Three records were appended at offset 42 with acks=all. As far as the leader knows, both followers are still at 42.
 #[test]
 fn an_unanswered_produce_waits_for_the_followers_that_have_not_asked_yet() {
     let mut session = open("the_life_of_a_batch");

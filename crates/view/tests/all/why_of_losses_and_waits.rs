@@ -1,4 +1,4 @@
-//! Why in small stories: a batch that lingers, a record that is lost with its leader, a fetch that does not arrive.
+//! Answers to "why?" in small stories: a batch that lingers, a record that is lost with its leader, a fetch that does not arrive.
 
 use view::board::{LinkState, ProcessState};
 use view::event::Event;
@@ -74,7 +74,7 @@ fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all
     }
 }
 
-/// And so it is: the same run with acks=all keeps the record, which its producer sends to the next leader.
+/// The same run with acks=all keeps the record, which its producer sends to the next leader.
 #[test]
 fn the_setting_that_would_have_kept_a_record_keeps_it() {
     let mut session = lost_with_its_leader("all");
@@ -104,14 +104,14 @@ fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
 /// Broker 2 has copied the record; the fetch that would tell its leader so is held, or its way is cut.
 #[test]
 fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
-    for (harm, state) in [("hold", LinkState::Held), ("cut", LinkState::Cut)] {
+    for (fault, state) in [("hold", LinkState::Held), ("cut", LinkState::Cut)] {
         let mut session = at_end(&format!(
-            "produce t one acks=1\nsettle\nbegin\nproduce t two acks=1\nrun until b2.t-0 leo=2 max=1s\n{harm} b2>b1:fetch\n\
+            "produce t one acks=1\nsettle\nbegin\nproduce t two acks=1\nrun until b2.t-0 leo=2 max=1s\n{fault} b2>b1:fetch\n\
              run 50ms\nlabel waits\nrun 60s\n"
         ));
         let end = session.timeline(0).end.position;
-        let harmed_at = time_of_line(&mut session, harm);
-        let position = session.position_at(harmed_at + 40_000).position;
+        let fault_time = time_of_line(&mut session, fault);
+        let position = session.position_at(fault_time + 40_000).position;
         let board = session.board(position, &Viewport::default());
         let chain = why(&mut session, &high_watermark());
         let [
@@ -121,12 +121,12 @@ fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
             rest @ ..,
         ] = &chain[..]
         else {
-            panic!("{harm}: {chain:?}")
+            panic!("{fault}: {chain:?}")
         };
         // Messages do not cross a cut, and the follower is not told about it.
         let link = rest.iter().any(|because| matches!(because, Because::LinkIs { state: is, .. } if *is == state));
-        assert!(link, "{harm}: {chain:?}");
-        if harm == "hold" {
+        assert!(link, "{fault}: {chain:?}");
+        if fault == "hold" {
             assert!(
                 matches!(&rest[0], Because::NotArrived { api, answer: false, from, to, .. }
                     if (api.as_str(), from.as_str(), to.as_str()) == ("Fetch", "b2", "b1")),
@@ -135,12 +135,12 @@ fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
         }
         let Some(Because::WillLeaveIsr { broker: 2, checked_in, to: Some(2), under_min_isr: false, .. }) = rest.last()
         else {
-            panic!("{harm}: {chain:?}")
+            panic!("{fault}: {chain:?}")
         };
         let proposed = session.latest_events(end, 10_000).into_iter().find(
             |one| matches!(&one.event, Event::IsrProposed { to, .. } if one.position > position && to == &[1, 3]),
         );
-        assert_eq!(proposed.map(|one| one.time), Some(board.time + checked_in), "{harm}");
+        assert_eq!(proposed.map(|one| one.time), Some(board.time + checked_in), "{fault}");
     }
 }
 

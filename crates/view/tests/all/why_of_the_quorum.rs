@@ -27,7 +27,7 @@ fn quorum_facts(chain: &[Cause]) -> Vec<QuorumFact> {
 
 #[test]
 fn whatever_waits_for_a_lost_quorum_says_so_once() {
-    // The leader proposes to shrink the ISR between the two.
+    // The leader proposes to shrink the ISR after the first of these times and before the second.
     for wait in ["10s", "50s"] {
         let lines = format!(
             "crash c2 c3 b3\nrequest produce b1 t-0 value=a acks=1\nproducer shop\nproduce t b partition=0 from=shop\nrun {wait}"
@@ -53,7 +53,7 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
 }
 
 #[test]
-fn a_follower_asks_for_pre_votes_when_it_was_said_to() {
+fn a_follower_asks_for_pre_votes_at_the_predicted_time() {
     let facts = quorum_facts(&at_the_end("crash c1\nrun 1s").why(&Question::Controller { node: "c2".into() }));
     let Some(QuorumFact::TimesOut { ends_in, .. }) = facts.last() else { panic!("{facts:?}") };
     at_the_end(&format!(

@@ -25,6 +25,7 @@ fn gives_limit(message: &Message, name: &str, limit: Option<u64>) -> bool {
 }
 
 impl Checker<'_> {
+    /// Checks one sentence, chosen by its id without `narration-`. `None` if it mentions something that does not exist.
     pub fn of_capacity(&self, message: &Message) -> Option<Verdict> {
         let cluster = self.cluster();
         let broker = || number(message, "broker").map(|id| BrokerId(id as i32));

@@ -100,8 +100,9 @@ impl Checker<'_> {
                 problems.push(format!("false: {message:?}"));
             }
         }
-        let told = Vec::from_iter(self.narration.changes.iter().filter(|message| short_id(message) != "change-lost"));
-        for message in &told {
+        let reported =
+            Vec::from_iter(self.narration.changes.iter().filter(|message| short_id(message) != "change-lost"));
+        for message in &reported {
             let partitions = words(message, "partitions");
             let mut partitions = partitions.iter().map(Some).chain(partitions.is_empty().then_some(None));
             let happened_in = |partition: Option<&String>| {
@@ -114,7 +115,7 @@ impl Checker<'_> {
         for fact in &self.facts {
             let names =
                 |message: &Message| fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it));
-            if !told.iter().any(|message| reports(message, fact) && names(message)) && !self.is_unused(fact) {
+            if !reported.iter().any(|message| reports(message, fact) && names(message)) && !self.is_unused(fact) {
                 problems.push(format!("untold: {fact:?}"));
             }
         }
@@ -151,17 +152,20 @@ impl Checker<'_> {
     /// A loss, a missing leader and an election must not hide behind a lesser headline.
     fn priority_problem(&self) -> Option<String> {
         let ids = Vec::from_iter(headline(self.narration).into_iter().map(short_id));
-        let is_own = |partition: &Option<String>| {
+        let is_user_partition = |partition: &Option<String>| {
             partition.as_ref().is_some_and(|it| !it.starts_with("__") && self.id_of(it).is_some())
         };
-        if self.lost.iter().any(|row| is_own(&row.partition)) && !ids.iter().any(|id| id.ends_with("-lost")) {
+        if self.lost.iter().any(|row| is_user_partition(&row.partition)) && !ids.iter().any(|id| id.ends_with("-lost"))
+        {
             return Some("the headline does not tell the loss".into());
         }
-        let has_failed_over =
-            self.facts.iter().any(|fact| matches!(fact.kind, "elected" | "leaderless") && is_own(&fact.partition));
+        let has_failed_over = self
+            .facts
+            .iter()
+            .any(|fact| matches!(fact.kind, "elected" | "leaderless") && is_user_partition(&fact.partition));
         let crashed_leader = self.cluster().partitions().into_iter().any(|id| {
             let leader = self.cluster().registration(id).unwrap().leader;
-            is_own(&Some(name::partition(self.cluster().metadata(), id)))
+            is_user_partition(&Some(name::partition(self.cluster().metadata(), id)))
                 && leader.is_some_and(|leader| self.command == "crash" && self.names(&leader.to_string()))
         });
         let lesser =
@@ -177,6 +181,7 @@ impl Checker<'_> {
             .then(|| "the caption omits the ISR shrink".into())
     }
 
+    /// Whether the act's line names a process, directly or by its rack.
     pub fn names(&self, process: &str) -> bool {
         let rack = self.process(process).and_then(|node| self.cluster().rack_of(node.broker()?));
         self.line.split([' ', '-', '>', ':', '=', ',']).any(|word| word == process)
@@ -206,7 +211,8 @@ impl Checker<'_> {
         self.cluster().slots.keys().copied().find(|id| name::node(self.cluster(), *id) == name)
     }
 
-    /// `None` where something that the sentence speaks of does not exist.
+    /// Whether a sentence is true. Each `of_` method checks the sentences of one subject, by their ids without
+    /// `narration-`. `None` if the sentence mentions something that does not exist.
     fn holds(&self, message: &Message) -> Option<bool> {
         let id = short_id(message);
         let checks = [
@@ -472,20 +478,23 @@ impl Checker<'_> {
     }
 
     fn of_loss(&self, message: &Message) -> Option<Verdict> {
-        let here = Vec::from_iter(self.lost.iter().filter(|row| row.partition == self.narration.partition));
+        let lost_in_partition =
+            Vec::from_iter(self.lost.iter().filter(|row| row.partition == self.narration.partition));
         Some(Verdict::Is(match short_id(message) {
-            "record-lost" => here.len() == 1 && Some(&here[0].name) == word(message, "name").as_ref(),
-            "records-lost" => here.len() as i64 == number(message, "records")?,
-            "only-it-had" => here
+            "record-lost" => {
+                lost_in_partition.len() == 1 && Some(&lost_in_partition[0].name) == word(message, "name").as_ref()
+            }
+            "records-lost" => lost_in_partition.len() as i64 == number(message, "records")?,
+            "only-it-had" => lost_in_partition
                 .iter()
                 .any(|row| past_and_present_holders(row) == [number(message, "broker").unwrap() as i32].into()),
-            "never-finds-out" => here.iter().any(|row| {
+            "never-finds-out" => lost_in_partition.iter().any(|row| {
                 Some(&row.acks) == word(message, "acks").as_ref()
                     && matches!(row.told, ProducerResult::Acknowledged { .. } | ProducerResult::Unasked { .. })
             }),
             // The ledger's own tests cover the causes.
             id if id.starts_with("loss-") => {
-                here.iter().any(|row| explain::loss::cause(&row.loss.as_ref().unwrap().cause) == *message)
+                lost_in_partition.iter().any(|row| explain::loss::cause(&row.loss.as_ref().unwrap().cause) == *message)
             }
             _ => return Some(Verdict::Unknown),
         }))

@@ -131,7 +131,7 @@ fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
 }
 
 #[test]
-fn each_partition_has_its_own_story() {
+fn a_caption_names_its_partition_when_there_are_several() {
     let mut user = User::new();
     user.acts("create-partitions orders 3 assignment=2,3,1/3,1,2", 3)
         .assert_last_caption("The topic orders has 3 partitions now.");

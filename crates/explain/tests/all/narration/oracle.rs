@@ -1,4 +1,4 @@
-//! Finds what really happened, without the code under test: it compares the cluster before and after every step.
+//! Finds what really happened without using the code under test, by comparing the cluster before and after every step.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -66,7 +66,7 @@ impl Oracle {
         let mut replay = history.replay_from(from);
         while let Some((observed, after)) = replay.next_up_to(to) {
             self.remember(&observed);
-            self.refusals(&observed, &after.cluster);
+            self.add_reported_facts(&observed, &after.cluster);
             // Copying the cluster at every step would take most of the time.
             if !observed.changes.is_empty() {
                 self.compare(&observed, &before, &after.cluster);
@@ -75,6 +75,7 @@ impl Oracle {
         }
     }
 
+    /// Tracks what later facts need: heartbeats, stops, expired sessions, ISR proposals and the open request.
     fn remember(&mut self, ObservedStep { act, step, changes }: &ObservedStep) {
         if let StepKind::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
             step.kind
@@ -125,7 +126,8 @@ impl Oracle {
         self.facts.last_mut().unwrap()
     }
 
-    fn refusals(&mut self, observed: &ObservedStep, after: &Cluster) {
+    /// Adds the facts that are taken from the step's own list of changes, such as refusals and deletions.
+    fn add_reported_facts(&mut self, observed: &ObservedStep, after: &Cluster) {
         for change in &observed.changes {
             let (kind, node, partition, other, error) = match change {
                 Change::ProduceAnswered { broker, client, partition, error, .. } if error.is_error() => {
@@ -166,11 +168,12 @@ impl Oracle {
         }
     }
 
+    /// Adds the facts that show as a difference between two states of the cluster.
     fn compare(&mut self, observed: &ObservedStep, before: &Cluster, after: &Cluster) {
         for id in after.partitions() {
             let new = after.registration(id).unwrap();
             match before.registration(id) {
-                Some(old) if old != new => self.compare_records(id, old, new, before, after),
+                Some(old) if old != new => self.compare_registrations(id, old, new, before, after),
                 Some(_) => {}
                 None => _ = self.add(after, "created", new.leader.map(NodeId::Broker), Some(id)),
             }
@@ -221,7 +224,7 @@ impl Oracle {
         }
     }
 
-    fn compare_records(
+    fn compare_registrations(
         &mut self,
         id: TopicPartition,
         old: &PartitionRegistration,

@@ -39,7 +39,7 @@ fn seeds() -> Range<u64> {
 
 /// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum. Every
 /// fifth seed also has racks, large records, limited bandwidth and disks, and retention.
-fn story(dice: &mut Dice) -> String {
+fn random_story(dice: &mut Dice) -> String {
     let (partitions, has_group, has_quorum) =
         (dice.seed as usize % 3 + 1, dice.seed / 3 % 2 == 1, dice.seed / 6 % 2 == 1);
     let quorum = if has_quorum { "controllers=3 kraft.version=1" } else { "" };
@@ -162,13 +162,13 @@ type Fault = fn(&mut Narration);
 /// Does `ACTS` random acts, and checks the narration at sampled positions after each. Returns the first problem.
 fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
-    let story = story(dice);
+    let story = random_story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
     let mut position = view.session().begin().position;
     let (mut oracle, mut last_line) = (Oracle::default(), String::new());
     for _ in 0..ACTS {
         let board = view.board(position, &Viewport::default());
-        let lost_before = lost(view);
+        let lost_before = lost_records(view);
         let (command, line, acted) = loop {
             let Some((command, line)) = random_act(dice, offered, &board, &last_line) else { continue };
             if let Ok(end) = view.act(position, &line) {
@@ -192,7 +192,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
             let ledger = view.ledger(usize::MAX);
             let world = view.session().history().world();
-            let lost_now = lost(view);
+            let lost_now = lost_records(view);
             let is_new = |row: &&LedgerRow| {
                 let id = (row.producer.clone(), row.n);
                 lost_now.contains(&id) && !lost_before.contains(&id)
@@ -211,8 +211,9 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 lost: ledger.rows.iter().filter(is_new).collect(),
             };
             let mut problems = checker.problems();
-            let told = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
-            if line.contains(' ') && told.contains(&line) {
+            let narrated =
+                [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
+            if line.contains(' ') && narrated.contains(&line) {
                 problems.push("it shows the story line".into());
             }
             let is_tried = dice.index_below(6) == 0;
@@ -227,7 +228,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             if !problems.is_empty() {
                 let acts =
                     view.by_hand().lines().filter(|line| !line.starts_with("run to")).collect::<Vec<_>>().join("; ");
-                return Err(format!("seed {seed}, position {at}, after {acts}\n{}\n{told}", problems.join("\n")));
+                return Err(format!("seed {seed}, position {at}, after {acts}\n{}\n{narrated}", problems.join("\n")));
             }
             let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
             coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
@@ -240,7 +241,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
 }
 
 /// What the ledger calls lost, unless the controller's leader has it or retention has deleted it after its commit.
-fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
+fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
     let world = view.session().history().world();
     let is_kept = |row: &LedgerRow| {
         let id = view::name::find_partition(world.cluster.metadata()?, row.partition.as_ref()?)?;
@@ -256,7 +257,7 @@ fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
 /// Follows a suggestion as the page would, and looks for what its words promise.
 fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
     let before = view.board(position, &Viewport::default());
-    let (lost_before, words_id) = (lost(&view), short_id(&suggestion.words));
+    let (lost_before, words_id) = (lost_records(&view), short_id(&suggestion.words));
     let line = match &suggestion.action {
         Action::Stories => return true,
         Action::Line { line } => line.clone(),
@@ -281,7 +282,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
     let saw =
         |kind| history.track().moments_from(position + 1).any(|it| it.kind == kind && it.partition.is_none_or(is_own));
     match words_id {
-        "try-crash-now" => !lost(&view).is_subset(&lost_before),
+        "try-crash-now" => !lost_records(&view).is_subset(&lost_before),
         "try-crash" => saw(MomentKind::LeaderChanged),
         "try-crash-followers" => saw(MomentKind::IsrChanged),
         "try-send" => saw(MomentKind::HighWatermarkMoved),

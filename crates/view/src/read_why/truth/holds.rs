@@ -1,4 +1,4 @@
-//! Checks each fact of an answer against the cluster's state.
+//! Checks each fact in the answer to a "why?" against the cluster's state.
 
 use std::collections::BTreeSet;
 
@@ -54,15 +54,17 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
             snapshot.acting(id).iter().any(|acting_leader| {
                 let mut all = acting_leader.counted(snapshot, id);
                 all.insert((acting_leader.broker.0, acting_leader.end(id)));
-                let place = if goes_back { smallest < *high_watermark } else { smallest == *high_watermark };
-                acting_leader.high_watermark() == *high_watermark && all == text && place
+                let is_placed_right = if goes_back { smallest < *high_watermark } else { smallest == *high_watermark };
+                acting_leader.high_watermark() == *high_watermark && all == text && is_placed_right
             })
         }
         HighWatermarkFrozen { partition, high_watermark, isr, min_insync_replicas } => {
             snapshot.acting(snapshot.partition(partition)).iter().any(|acting_leader| {
-                let is = acting_leader.isr() == isr.iter().copied().collect()
+                let isr_matches = acting_leader.isr() == isr.iter().copied().collect()
                     && acting_leader.min_isr() == *min_insync_replicas;
-                is && acting_leader.high_watermark() == *high_watermark && (isr.len() as i32) < *min_insync_replicas
+                isr_matches
+                    && acting_leader.high_watermark() == *high_watermark
+                    && (isr.len() as i32) < *min_insync_replicas
             })
         }
         HighWatermarkAtLogEnd { partition, high_watermark } => {
@@ -76,8 +78,8 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
             let id = snapshot.partition(partition);
             snapshot.acting(id).iter().any(|acting_leader| {
                 let least = acting_leader.counted(snapshot, id).iter().map(|(_, at)| *at).min();
-                let to_be = least.unwrap_or(i64::MAX).min(acting_leader.end(id));
-                to_be == *to
+                let expected = least.unwrap_or(i64::MAX).min(acting_leader.end(id));
+                expected == *to
                     && *to > acting_leader.high_watermark()
                     && acting_leader.isr().len() as i32 >= acting_leader.min_isr()
             })
@@ -253,13 +255,13 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
         FetchParked { broker, leader, partition, fetch_offset, ends_in } => {
             let id = snapshot.partition(partition);
             let at = |one: &FetchPartition| one.partition == id && one.fetch_offset.0 == *fetch_offset;
-            let nothing = |one: &FetchPartition| snapshot.end(*leader, one.partition) <= one.fetch_offset.0;
+            let has_no_records = |one: &FetchPartition| snapshot.end(*leader, one.partition) <= one.fetch_offset.0;
             let process = snapshot.process(*leader)?;
             process.fetches.iter().any(|(_, parked)| {
                 parked.requester.connection.from == NodeId::Broker(BrokerId(*broker))
                     && snapshot.is_due_in(parked.until, *ends_in)
                     && process.awaited_by(parked).iter().any(at)
-                    && process.awaited_by(parked).iter().all(nothing)
+                    && process.awaited_by(parked).iter().all(has_no_records)
             })
         }
         FetchWaits { partition, fetch_offset, ends_in } => {
@@ -298,7 +300,7 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
                 of_broker.filter(|(_, fetch)| fetch.requester.connection.from == from)
             });
             let mut asks = parked.map(|(_, fetch)| &fetch.request);
-            let travels = snapshot.cluster.network.links().any(|link| {
+            let is_in_flight = snapshot.cluster.network.links().any(|link| {
                 let fetches = link.connection.purpose == Purpose::Fetch;
                 let ends = (link.connection.from, link.connection.to) == (from, to);
                 let mut packets = link.requests.packets.iter();
@@ -309,7 +311,7 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
                 };
                 fetches && ends && packets.any(|packet| asks(&packet.content))
             });
-            !travels && !asks.any(|fetch| fetch.partitions.iter().any(|asked| asked.partition == id))
+            !is_in_flight && !asks.any(|fetch| fetch.partitions.iter().any(|asked| asked.partition == id))
         }
         IsrNeedsController { leader, partition } => {
             let mut acting = snapshot.acting(snapshot.partition(partition)).into_iter();

@@ -36,7 +36,7 @@ const SEEDS: std::ops::RangeInclusive<u64> = 1..=FIRST_LIMITED_SEED + 3;
 /// The number of states that are checked per run.
 const STATES: u32 = 8;
 
-/// Kinds of facts that must occur, so that their checks are not vacuous.
+/// Kinds of facts that must occur, so that their checks are not vacuous. "X comes" is the prediction of fact X.
 const REQUIRED_KINDS: [&str; 30] = [
     "Backlog",
     "Halted",
@@ -86,14 +86,14 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
     let mut wrong = Vec::new();
     for (seed, mut run) in SEEDS.flat_map(several_states) {
         let mut predictions: Vec<Prediction> = Vec::new();
-        let (mut known, mut cache) = (BTreeSet::new(), LookupCache::default());
+        let (mut seen, mut cache) = (BTreeSet::new(), LookupCache::default());
         // A refusal is explained by an earlier state, so it cannot be checked against the current one.
-        let of_now = |question: &Question| !matches!(question, Question::LastRefusal { .. });
-        for question in run.questions().into_iter().filter(of_now) {
+        let is_about_current_state = |question: &Question| !matches!(question, Question::LastRefusal { .. });
+        for question in run.questions().into_iter().filter(is_about_current_state) {
             let chain = why(&mut run.history, &mut cache, &question);
             let snapshot = Snapshot::at(run.history.world());
             for because in facts(&chain) {
-                if !known.insert(format!("{because:?}")) {
+                if !seen.insert(format!("{because:?}")) {
                     continue;
                 }
                 let kind = format!("{because:?}")
@@ -102,9 +102,9 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
                     .next()
                     .unwrap()
                     .to_string();
-                if let Some(is) = holds(snapshot, because) {
+                if let Some(is_true) = holds(snapshot, because) {
                     *judged.entry(kind.clone()).or_insert(0) += 1;
-                    if !is {
+                    if !is_true {
                         wrong.push(format!("{seed} {question:?}: untrue: {because:?}\n    {}", chain_text(&chain)));
                     }
                 }
@@ -114,13 +114,16 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
                     predictions.push(one);
                 }
             }
-            let about = [offset_errors(snapshot, &question, &chain), loss_errors(snapshot, &question, &chain)].concat();
+            let record_errors =
+                [offset_errors(snapshot, &question, &chain), loss_errors(snapshot, &question, &chain)].concat();
             wrong.extend(
-                about.into_iter().map(|what| format!("{seed} {question:?}: {what}\n    {}", chain_text(&chain))),
+                record_errors
+                    .into_iter()
+                    .map(|what| format!("{seed} {question:?}: {what}\n    {}", chain_text(&chain))),
             );
         }
-        let not_come = failed_predictions(&run.history, predictions);
-        wrong.extend(not_come.into_iter().map(|what| format!("{seed} {what}")));
+        let failed = failed_predictions(&run.history, predictions);
+        wrong.extend(failed.into_iter().map(|what| format!("{seed} {what}")));
     }
     for kind in REQUIRED_KINDS {
         assert!(judged.contains_key(kind), "{kind} was never judged: {judged:?}");

@@ -72,31 +72,31 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
             // Allow one second for the controller's answer.
             let (at, id) = (after(checked_in + 1_000_000), snapshot.partition(&partition));
             let leader = snapshot.leader(id)?;
-            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
-            let knew = leader.known(broker)?.last_caught_up;
+            let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
+            let caught_up_before = leader.known(broker)?.last_caught_up;
             // The highest value that the high watermark can reach while it waits for this follower.
-            let stands = leader.high_watermark().max(leader.knows(broker)?);
+            let ceiling = leader.high_watermark().max(leader.knows(broker)?);
             predict(
                 at,
                 Box::new(move |later| {
                     let Some(acting_leader) =
-                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who)
+                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id)
                     else {
                         return true;
                     };
                     let moved_on = acting_leader.held.leader_epoch != epoch
-                        || acting_leader.known(broker).is_none_or(|known| known.last_caught_up > knew)
+                        || acting_leader.known(broker).is_none_or(|known| known.last_caught_up > caught_up_before)
                         || acting_leader.knows(broker) == Some(acting_leader.end(id));
                     let size = acting_leader.isr().len() as i32;
-                    let moves = match to {
+                    let watermark_is_as_predicted = match to {
                         // Another member may have left too, which can put the ISR under its minimum.
                         Some(to) => acting_leader.high_watermark() >= to || size < acting_leader.min_isr(),
                         None if under_min_isr => {
-                            acting_leader.high_watermark() <= stands || size >= acting_leader.min_isr()
+                            acting_leader.high_watermark() <= ceiling || size >= acting_leader.min_isr()
                         }
                         None => true,
                     };
-                    moved_on || (!acting_leader.isr().contains(&broker) && moves)
+                    moved_on || (!acting_leader.isr().contains(&broker) && watermark_is_as_predicted)
                 }),
             )
         }
@@ -104,13 +104,13 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
         JoinsWithNextFetch { broker, partition } => {
             let id = snapshot.partition(&partition);
             let leader = snapshot.leader(id)?;
-            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
+            let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
             let heard = leader.known(broker)?.last_fetch_time;
             predict(
                 after(1_000_000),
                 Box::new(move |later| {
                     let Some(acting_leader) =
-                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who)
+                        later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id)
                     else {
                         return true;
                     };
@@ -124,7 +124,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
         HighWatermarkMayMove { partition, to } => {
             let id = snapshot.partition(&partition);
             let leader = snapshot.leader(id)?;
-            let (who, epoch) = (leader.broker, leader.held.leader_epoch);
+            let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
             let fetched = |acting_leader: &ActingLeader<'_>| {
                 let replicas = acting_leader.leader.remote_replicas.iter();
                 replicas.filter_map(|replica| replica.last_fetch_time).max()
@@ -133,7 +133,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
             predict(
                 after(1_000_000),
                 Box::new(move |later| {
-                    let acting = later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == who);
+                    let acting = later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id);
                     acting.is_none_or(|acting_leader| {
                         let same = acting_leader.held.leader_epoch == epoch && fetched(&acting_leader) > before;
                         !same

@@ -35,12 +35,12 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
             wrong.push(format!("held back by {held_back:?}, and {missing:?} lack it"));
         }
     }
-    let lies = all.iter().find_map(|because| match because {
+    let claimed_holders = all.iter().find_map(|because| match because {
         Because::LiesOn { brokers, flushed, .. } => Some((brokers.clone(), flushed.clone())),
         Because::LiesNowhere { .. } => Some((Vec::new(), Vec::new())),
         _ => None,
     });
-    if let (Some((brokers, flushed)), Some(leader)) = (lies, snapshot.leader(id)) {
+    if let (Some((brokers, flushed)), Some(leader)) = (claimed_holders, snapshot.leader(id)) {
         let at = |broker: BrokerId| {
             let log = snapshot.cluster.log(broker, id)?;
             let batches = log.batches_from(log.log_start_offset());
@@ -52,19 +52,19 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
         };
         let sought = at(leader.broker).map(|(record, _)| record);
         let ids: Vec<BrokerId> = snapshot.cluster.brokers().map(|(broker, _)| broker).collect();
-        let have: Vec<(i32, bool)> = ids
+        let actual_holders: Vec<(i32, bool)> = ids
             .into_iter()
             .filter_map(|broker| {
                 let (record, flushed) = at(broker)?;
                 (sought.is_none() || sought == Some(record)).then_some((broker.0, flushed))
             })
             .collect();
-        let names = |wanted: bool| -> Vec<i32> {
-            let have = have.iter().filter(|(_, flushed)| *flushed || !wanted);
-            have.map(|(broker, _)| *broker).collect()
+        let names = |flushed_only: bool| -> Vec<i32> {
+            let actual_holders = actual_holders.iter().filter(|(_, flushed)| *flushed || !flushed_only);
+            actual_holders.map(|(broker, _)| *broker).collect()
         };
         if (names(false), names(true)) != (brokers.clone(), flushed) {
-            wrong.push(format!("lies on {brokers:?}, and it is {have:?}"));
+            wrong.push(format!("lies on {brokers:?}, and it is {actual_holders:?}"));
         }
     }
     wrong
@@ -81,16 +81,16 @@ pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause])
         let batches = log.batches_from(log.log_start_offset());
         batches.into_iter().any(|batch| batch.records.iter().any(|record| record.id == sought))
     };
-    let mut have = BTreeSet::new();
+    let mut actual_holders = BTreeSet::new();
     for id in snapshot.ids() {
         let logs = snapshot.cluster.logs(id);
-        have.extend(logs.iter().filter(|(_, log)| has(log)).map(|(broker, _)| broker.0));
+        actual_holders.extend(logs.iter().filter(|(_, log)| has(log)).map(|(broker, _)| broker.0));
     }
     let mut wrong = Vec::new();
     for because in facts(chain) {
-        let is = match because {
-            Because::LiesOn { brokers, .. } => have == brokers.iter().copied().collect(),
-            Because::LiesNowhere { .. } | Because::NeverStored { .. } => have.is_empty(),
+        let is_true = match because {
+            Because::LiesOn { brokers, .. } => actual_holders == brokers.iter().copied().collect(),
+            Because::LiesNowhere { .. } | Because::NeverStored { .. } => actual_holders.is_empty(),
             Because::Lost { .. } => snapshot.ids().into_iter().all(|id| {
                 let leader = snapshot.leader(id).filter(|acting_leader| {
                     let record = snapshot.record(id);
@@ -101,8 +101,8 @@ pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause])
             }),
             _ => true,
         };
-        if !is {
-            wrong.push(format!("{because:?}, and {have:?} have it"));
+        if !is_true {
+            wrong.push(format!("{because:?}, and {actual_holders:?} have it"));
         }
     }
     wrong

@@ -41,6 +41,7 @@ impl<'a> Snapshot<'a> {
         name::find_partition(self.cluster.metadata().unwrap(), name).unwrap()
     }
 
+    /// The partition in the controller's metadata.
     pub fn record(self, id: TopicPartition) -> PartitionRegistration {
         let image = self.cluster.metadata().unwrap();
         PartitionRegistration::clone(&image.partitions[&id])
@@ -88,6 +89,7 @@ impl<'a> Snapshot<'a> {
         acting.into_iter().next()
     }
 
+    /// Whether any acting leader of any partition meets a condition.
     pub fn some_leader(self, wanted: impl Fn(TopicPartition, &ActingLeader<'a>) -> bool) -> bool {
         let mut ids = self.ids().into_iter();
         ids.any(|id| self.acting(id).iter().any(|acting_leader| wanted(id, acting_leader)))
@@ -102,6 +104,7 @@ impl<'a> Snapshot<'a> {
         as_broker(self.cluster.slots.get(&NodeId::Broker(BrokerId(broker)))?)
     }
 
+    /// The state of a process that is down or paused. `None` while it runs.
     pub fn down(self, node: &str) -> Option<ProcessState> {
         let slot = &self.cluster.slots[&self.node(node)];
         match (&slot.process, slot.paused) {
@@ -152,11 +155,13 @@ impl<'a> Snapshot<'a> {
 }
 
 impl ActingLeader<'_> {
+    /// The leader's state for a follower.
     pub fn known(&self, broker: i32) -> Option<&Replica> {
         let mut replicas = self.leader.remote_replicas.iter();
         replicas.find(|replica| replica.broker.0 == broker)
     }
 
+    /// A follower's log end offset as the leader knows it.
     pub fn knows(&self, broker: i32) -> Option<i64> {
         self.known(broker).map(|replica| replica.log_end_offset.0)
     }
