@@ -1,4 +1,4 @@
-//! *What if …?*: a run and the same acts with one setting changed.
+//! The export behind the What-if panel, which compares a run with a replay of its acts under one changed setting.
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;

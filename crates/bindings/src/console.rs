@@ -1,4 +1,4 @@
-//! The console's shell. It outlives runs, so each call is given the session and the position on screen.
+//! Exports the console's shell to the page. A shell outlives runs, so each call is given the session and the position on screen.
 
 use view::console::{self, Cursor};
 use wasm_bindgen::JsValue;
@@ -22,6 +22,7 @@ fn cursor(position: f64, wait_until: Option<f64>) -> Cursor {
 
 #[wasm_bindgen]
 impl Shell {
+    /// Runs what the user typed. `position` and `wait`, here and below, are the fields of a `Cursor`.
     pub fn enter(
         &mut self,
         session: &mut Session,
@@ -45,10 +46,12 @@ impl Shell {
         to_js(&session.view.console_jobs(&self.0, to_u64(position)))
     }
 
+    /// Completions for the text before the caret.
     pub fn complete(&self, session: &mut Session, position: f64, before_cursor: Option<String>) -> JsValue {
         to_js(&session.view.complete(&self.0, to_u64(position), before_cursor.as_deref()))
     }
 
+    /// Whether the input is unfinished and continues on another line.
     #[wasm_bindgen(js_name = needsMore)]
     #[must_use]
     pub fn needs_more(&self, text: &str) -> bool {

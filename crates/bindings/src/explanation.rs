@@ -9,7 +9,7 @@ use crate::{Session, request, to_js, to_u64};
 
 #[wasm_bindgen]
 impl Session {
-    /// `happened`, as lines of the event log.
+    /// The events of `Session::happened`, as lines of the event log.
     pub fn log(&mut self, position: f64, count: u32) -> JsValue {
         to_js(&explain::event::log(&self.view.latest_events(to_u64(position), count as usize)))
     }
@@ -26,18 +26,18 @@ impl Session {
         to_js(&explain::export::diagram(&mut self.view, to_u64(from), to_u64(to), routine))
     }
 
-    /// `why`, as messages. Null if the question is malformed.
+    /// The causes of `Session::why`, as messages. Null if the question is malformed.
     pub fn answer(&mut self, question: JsValue) -> JsValue {
         to_js(&request::question(question).map(|question| explain::why::ask(&mut self.view, &question)))
     }
 
-    /// Null if the selection is malformed.
+    /// What the inspector shows about the selected item. Null if the selection is malformed.
     pub fn inspect(&mut self, position: f64, viewport: JsValue, selected: JsValue) -> Result<JsValue, JsValue> {
         let board = self.view.board(to_u64(position), &request::viewport(viewport)?);
-        Ok(to_js(&selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
+        Ok(to_js(&parse_selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
     }
 
-    /// `ledger`, with its totals and the history of the `n`-th record of `producer`.
+    /// The rows of `Session::ledger`, with their totals and the history of the `n`-th record of `producer`.
     #[wasm_bindgen(js_name = explainLedger)]
     #[must_use]
     pub fn explain_ledger(&self, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {
@@ -72,7 +72,7 @@ struct SelectionFields {
     offset: Option<f64>,
 }
 
-fn selection(value: JsValue) -> Option<Selection> {
+fn parse_selection(value: JsValue) -> Option<Selection> {
     let SelectionFields { kind, node, name, partition, key, from, to, id, broker, offset } =
         serde_wasm_bindgen::from_value(value).ok()?;
     Some(match kind.as_str() {

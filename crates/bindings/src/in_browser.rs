@@ -41,7 +41,7 @@ enum Shape {
 
 /// The numbers that `crates/simulation/src/digest.rs` asserts natively: lengths and variants are hashed alike on 32 bits.
 #[wasm_bindgen_test]
-fn the_digest_of_a_value_is_that_of_other_machines() {
+fn digests_in_wasm_equal_the_native_ones() {
     let found = [
         Digest::of(&Shape::Point),
         Digest::of(&Shape::Text("high watermark".into())),

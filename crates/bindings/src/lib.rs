@@ -194,6 +194,7 @@ impl Session {
         to_js(&self.view.metrics(process))
     }
 
+    /// The output of a story line such as `describe`. Long output is cut unless `in_full` is set.
     pub fn print(&mut self, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
         let printed = if in_full == Some(true) { self.view.print_in_full(line) } else { self.view.print(line) };
         match printed {
@@ -202,6 +203,7 @@ impl Session {
         }
     }
 
+    /// Applies a story line at a position, and returns the run's new end. Throws a `StoryError`.
     pub fn act(&mut self, position: f64, line: &str) -> Result<JsValue, JsValue> {
         match self.view.act(to_u64(position), line) {
             Ok(end) => Ok(to_js(&end)),
@@ -209,11 +211,13 @@ impl Session {
         }
     }
 
+    /// Discards everything after a position, and returns the run's new end.
     #[wasm_bindgen(js_name = undoTo)]
     pub fn undo_to(&mut self, position: f64) -> JsValue {
         to_js(&self.view.undo_to(to_u64(position)))
     }
 
+    /// Extends the run by at most this much model time.
     #[wasm_bindgen(js_name = runOn)]
     pub fn run_on(&mut self, micros: f64) -> JsValue {
         to_js(&self.view.run_on(to_u64(micros)))

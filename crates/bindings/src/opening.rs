@@ -1,4 +1,4 @@
-//! Opening a story and acting in it, at once or in slices.
+//! Opens a story, or applies an act to it: either in one call, or in slices of work so that the page stays responsive.
 
 use js_sys::Reflect;
 use view::session_view::{self, OpenOptions, SessionView, story_error};
@@ -8,7 +8,7 @@ use web_sys::Performance;
 
 use crate::{Session, to_js, to_u64};
 
-/// In steps of a small cluster; well under a millisecond.
+/// A unit is about one step of a small cluster, so this much work takes well under a millisecond.
 const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
 
 /// Runs a story, then optionally the user's lines and on to a time, within an optional work limit. Throws a
@@ -57,6 +57,7 @@ impl Session {
     }
 }
 
+/// A story or an act that is being played slice by slice.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Opening(session_view::SessionLoader);

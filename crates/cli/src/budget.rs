@@ -1,4 +1,4 @@
-//! The engine's figures, measured natively, beside their targets. One line each: what, now, target, separated by tabs.
+//! `highwater budget`: benchmarks the native engine. Each line has a name, a result and its target, separated by tabs.
 //!
 //! Wall time enters here and nowhere else in the engine's crates; it is measured, never fed back into a run.
 
@@ -21,31 +21,31 @@ const STEPS_PER_SAMPLE: u64 = 300_000;
 
 /// Runs all benchmarks, printing each result as it is ready.
 pub fn run() -> Result<(), String> {
-    let mut line = |text: String| outln!("{text}");
+    let mut print_line = |text: String| outln!("{text}");
     // First, so that other benchmarks do not count towards its memory.
-    seeks(&mut line);
-    let small = rate(3, 3);
-    line(format!(
+    measure_seeks(&mut print_line);
+    let small = measure_rate(3, 3);
+    print_line(format!(
         "engine, steady produce, 3 brokers × 3 partitions\t{:.2} M steps/s\t≥ 1.5 M steps/s",
         small.per_second / 1e6
     ));
-    line(format!("  of these idle\t{:.0} %\t", small.idle_share * 100.0));
-    line(format!("  records acknowledged\t{:.0}/s\t", small.acknowledged_per_second));
-    let middle = rate(12, 48);
-    line(format!(
+    print_line(format!("  of these idle\t{:.0} %\t", small.idle_share * 100.0));
+    print_line(format!("  records acknowledged\t{:.0}/s\t", small.acknowledged_per_second));
+    let middle = measure_rate(12, 48);
+    print_line(format!(
         "engine, steady produce, 12 brokers × 48 partitions\t{:.2} M steps/s\t≥ 1.0 M steps/s",
         middle.per_second / 1e6
     ));
-    let large = rate(32, 1024);
-    line(format!(
+    let large = measure_rate(32, 1024);
+    print_line(format!(
         "cost of a step, 32 brokers × 1,024 partitions to 3 × 3\t{:.1} ×\t≤ 2 ×",
         small.per_second / large.per_second
     ));
-    check_times(&mut line)
+    measure_checks(&mut print_line)
 }
 
-/// `check` beside `run`, at 1, 10 and 100 times the records and the partitions.
-fn check_times(line: &mut impl FnMut(String)) -> Result<(), String> {
+/// Compares the time to check a story with the time to run it, at 1, 10 and 100 times the records and the partitions.
+fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
     let records = |count: u32| {
         let burst = "produce t k{n} count=200 rate=100\nrun 2s\n";
         format!("cluster brokers=3\ntopic t assignment=1,2,3\n{}", burst.repeat(count as usize / 200))
@@ -60,10 +60,10 @@ fn check_times(line: &mut impl FnMut(String)) -> Result<(), String> {
     };
     let stories = [200, 2_000, 20_000].map(|count| (format!("{count} records"), records(count)));
     let sizes = [(10, 100), (100, 100), (1_000, 100), (100, 1_000), (1_000, 10_000)];
-    let more = sizes.map(|(partitions, records)| {
+    let group_stories = sizes.map(|(partitions, records)| {
         (format!("a group on {partitions} partitions, {records} records"), group(partitions, records))
     });
-    for (name, text) in stories.into_iter().chain(more) {
+    for (name, text) in stories.into_iter().chain(group_stories) {
         let story = Story::parse(&text).map_err(|error| error.to_string())?;
         let (mut run, mut checking) = (f64::MAX, f64::MAX);
         for _ in 0..SAMPLES {
@@ -73,7 +73,7 @@ fn check_times(line: &mut impl FnMut(String)) -> Result<(), String> {
             black_box(runner.history.check());
             checking = checking.min(begin.elapsed().as_secs_f64());
         }
-        line(format!("check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run", checking * 1e3, checking / run));
+        print_line(format!("check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run", checking * 1e3, checking / run));
     }
     Ok(())
 }
@@ -84,7 +84,7 @@ struct Rate {
     acknowledged_per_second: f64,
 }
 
-fn rate(brokers: i32, partitions: i32) -> Rate {
+fn measure_rate(brokers: i32, partitions: i32) -> Rate {
     let shape = WorkloadConfig { brokers, partitions, ..WorkloadConfig::default() };
     let mut workload = Workload::start(shape);
     workload.produce_for(Micros(2 * SECOND));
@@ -108,15 +108,15 @@ fn rate(brokers: i32, partitions: i32) -> Rate {
     best
 }
 
-/// Ten model minutes of steady produce, and seeks all over them.
-fn seeks(line: &mut impl FnMut(String)) {
+/// Plays ten model minutes of steady produce, then times seeks to positions all over that run.
+fn measure_seeks(print_line: &mut impl FnMut(String)) {
     const LENGTH: u64 = 600;
     let mut workload = Workload::start(WorkloadConfig::default());
     let begin = Instant::now();
     workload.produce_for(Micros(LENGTH * SECOND));
     let played = begin.elapsed().as_secs_f64();
     let history = &mut workload.history;
-    line(format!("playing 10 model minutes for the first time\t{played:.1} s\t"));
+    print_line(format!("playing 10 model minutes for the first time\t{played:.1} s\t"));
     let mut times: Vec<f64> = (0..400u64)
         .map(|n| {
             // Scattered positions, so that caching the last one does not help.
@@ -127,10 +127,10 @@ fn seeks(line: &mut impl FnMut(String)) {
         })
         .collect();
     times.sort_by(f64::total_cmp);
-    line(format!("seek in 10 model minutes, p50\t{:.1} ms\t≤ 3 ms", times[times.len() / 2]));
-    line(format!("seek in 10 model minutes, p99\t{:.1} ms\t≤ 16 ms", times[times.len() * 99 / 100]));
+    print_line(format!("seek in 10 model minutes, p50\t{:.1} ms\t≤ 3 ms", times[times.len() / 2]));
+    print_line(format!("seek in 10 model minutes, p99\t{:.1} ms\t≤ 16 ms", times[times.len() * 99 / 100]));
     if let Some(bytes) = resident_bytes() {
-        line(format!("  process with that history in memory\t{:.1} MB\t≤ 32 MB", bytes as f64 / 1e6));
+        print_line(format!("  process with that history in memory\t{:.1} MB\t≤ 32 MB", bytes as f64 / 1e6));
     }
 }
 

@@ -25,12 +25,12 @@ pub struct Args {
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(..=MAX_FAULTS as i64))]
     faults: u8,
     /// The faults that may happen
-    #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault_kind)]
+    #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = parse_fault_kind)]
     #[arg(default_value = "crash,isolate,power-loss,lose-disk")]
     allow: Vec<FaultKind>,
 }
 
-fn fault_kind(word: &str) -> Result<FaultKind, String> {
+fn parse_fault_kind(word: &str) -> Result<FaultKind, String> {
     let kind = FaultKind::ALL.into_iter().find(|kind| kind.command().eq_ignore_ascii_case(word.trim()));
     kind.ok_or_else(|| "expected crash, isolate, power-loss or lose-disk".into())
 }

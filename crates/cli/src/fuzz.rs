@@ -72,7 +72,7 @@ struct Options {
 }
 
 impl Options {
-    fn plan(&self) -> FuzzOptions {
+    fn to_fuzz_options(&self) -> FuzzOptions {
         if self.minutes > MAX_MINUTES {
             eprintln!("warning: --minutes {} is above the limit; running {MAX_MINUTES} minutes", self.minutes);
         }
@@ -101,9 +101,9 @@ pub fn run(args: &Args) -> Result<(), String> {
 }
 
 fn fuzz(options: &Options) -> Result<(), String> {
-    let (from, seeds, plan) = (options.from, options.seeds, options.plan());
+    let (from, seeds, fuzz_options) = (options.from, options.seeds, options.to_fuzz_options());
     let begin = Instant::now();
-    let results = run_seeds(from, seeds, &plan, usize::MAX, &progress::bar(seeds, "seeds"));
+    let results = run_seeds(from, seeds, &fuzz_options, usize::MAX, &progress::bar(seeds, "seeds"));
     let seconds = begin.elapsed().as_secs_f64();
     for (seed, found) in &results.found {
         outln!("seed {seed}, step {}: {}", found.position, found.text);
@@ -127,22 +127,22 @@ fn fuzz(options: &Options) -> Result<(), String> {
 }
 
 fn mutations(options: &Options) -> Result<(), String> {
-    let (from, seeds, plan) = (options.from, options.seeds, options.plan());
+    let (from, seeds, fuzz_options) = (options.from, options.seeds, options.to_fuzz_options());
     let mut unnoticed = Vec::new();
-    let mutations = if plan.transactions {
+    let mutations = if fuzz_options.transactions {
         &TRANSACTION_MUTATIONS[..]
-    } else if plan.groups {
+    } else if fuzz_options.groups {
         &GROUP_MUTATIONS[..]
-    } else if plan.controllers.is_some() {
+    } else if fuzz_options.controllers.is_some() {
         &QUORUM_MUTATIONS[..]
     } else {
         &MUTATIONS
     };
     for (index, mutation) in mutations.iter().enumerate() {
-        let plan = FuzzOptions { without: mutation.rules.to_vec(), ..plan.clone() };
+        let fuzz_options = FuzzOptions { without: mutation.rules.to_vec(), ..fuzz_options.clone() };
         let rules = mutation.rules.join(", ");
         let label = format!("({} of {}) without {rules}", index + 1, mutations.len());
-        let results = run_seeds(from, seeds, &plan, 1, &progress::bar(seeds, "seeds").with_message(label));
+        let results = run_seeds(from, seeds, &fuzz_options, 1, &progress::bar(seeds, "seeds").with_message(label));
         if let Some(seed) = results.panicked.first() {
             return Err(format!("without {rules}: seed {seed} panicked"));
         }
@@ -193,7 +193,7 @@ fn percent(part: u128, whole: u128) -> f64 {
 }
 
 /// Runs seeds until all are done or `enough` of them have failed.
-fn run_seeds(from: u64, seeds: u64, plan: &FuzzOptions, enough: usize, progress: &ProgressBar) -> Results {
+fn run_seeds(from: u64, seeds: u64, fuzz_options: &FuzzOptions, enough: usize, progress: &ProgressBar) -> Results {
     let next = AtomicU64::new(from);
     let results = Mutex::new(Results::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
@@ -207,7 +207,7 @@ fn run_seeds(from: u64, seeds: u64, plan: &FuzzOptions, enough: usize, progress:
                         return;
                     }
                     // The panic's message is printed; the other seeds of a long run still count.
-                    let outcome = std::panic::catch_unwind(|| fuzz_seed(seed, plan));
+                    let outcome = std::panic::catch_unwind(|| fuzz_seed(seed, fuzz_options));
                     let mut results = results.lock().expect("no thread panics while it holds this");
                     results.seeds += 1;
                     progress.inc(1);

@@ -36,6 +36,7 @@ fn similar_names<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
             found.push((words.len() - shared, distance, other));
         }
     }
+    // A missing word weighs as much as four wrong letters.
     found.sort_by_key(|(missing, distance, name)| (*distance + 4 * missing, *name));
     found.into_iter().take(MAX_SUGGESTIONS).map(|(_, _, name)| name).collect()
 }

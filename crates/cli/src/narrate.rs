@@ -21,12 +21,13 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         eprintln!("{story} has no act after its begin, so there is nothing to explain.");
     }
     let catalog = Catalog::english();
-    let say = |messages: &[Message]| Vec::from_iter(messages.iter().map(|message| catalog.format(message))).join(" ");
+    let format_all =
+        |messages: &[Message]| Vec::from_iter(messages.iter().map(|message| catalog.format(message))).join(" ");
     for (index, act) in timeline.acts.iter().enumerate() {
-        outln!("{}{}  {}", if index == 0 { "" } else { "\n" }, clock(act.time), act.line);
+        outln!("{}{}  {}", if index == 0 { "" } else { "\n" }, format_time(act.time), act.line);
         let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);
-        let (mut said, mut changes) = (Default::default(), Vec::new());
-        for position in positions(&view, act.position, last) {
+        let (mut last_caption, mut changes) = (Default::default(), Vec::new());
+        for position in positions_to_narrate(&view, act.position, last) {
             let time = view
                 .board(
                     position,
@@ -34,10 +35,10 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
                 )
                 .time;
             let Some(narration) = narrate(&mut view, Audience::CommandLine) else { continue };
-            let caption = (say(&narration.headline), say(&narration.text));
-            if caption != said {
-                outln!("{}    {}\n{:14}{}", clock(time), caption.0, "", caption.1);
-                said = caption;
+            let caption = (format_all(&narration.headline), format_all(&narration.text));
+            if caption != last_caption {
+                outln!("{}    {}\n{:14}{}", format_time(time), caption.0, "", caption.1);
+                last_caption = caption;
             }
             changes = narration.changes;
         }
@@ -49,7 +50,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
 }
 
 /// The positions from `first` to `last` at which something happens, and these two.
-fn positions(view: &SessionView, first: u64, last: u64) -> Set<u64> {
+fn positions_to_narrate(view: &SessionView, first: u64, last: u64) -> Set<u64> {
     let moments = view.session().history().track().moments_from(first).map(|moment| moment.position);
     let moments = Vec::from_iter(moments.take_while(|position| *position <= last));
     let spaced = moments.iter().copied().step_by(moments.len().div_ceil(MAX_MOMENTS).max(1));
@@ -57,6 +58,6 @@ fn positions(view: &SessionView, first: u64, last: u64) -> Set<u64> {
 }
 
 /// Seconds since the story's begin, ten characters wide.
-fn clock(micros: i64) -> String {
+fn format_time(micros: i64) -> String {
     format!("{:4}.{:03} s", micros / 1_000_000, micros % 1_000_000 / 1000)
 }

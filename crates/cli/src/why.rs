@@ -35,7 +35,7 @@ pub fn run(args: &Args) -> Result<(), String> {
         if all.is_empty() { format!("{}: {}", args.story, first.message) } else { all.join("\n") }
     })?;
     let timeline = session.timeline(0);
-    let Mark { position, time } = moment(&mut session, &timeline, args.at.as_deref())?;
+    let Mark { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
     let open = timeline.partitions.iter().filter(is_subject).cloned().collect();
     let board = session.board(
@@ -55,9 +55,9 @@ pub fn run(args: &Args) -> Result<(), String> {
                 .iter()
                 .map(|found| Question::HighWatermark { partition: found.name.clone(), broker: None }),
         ),
-        [name, more @ ..] => {
-            Vec::from_iter(questions_about(&board, &selection(&board, name, more)?).into_iter().map(|one| one.question))
-        }
+        [name, more @ ..] => Vec::from_iter(
+            questions_about(&board, &parse_selection(&board, name, more)?).into_iter().map(|one| one.question),
+        ),
     };
     let catalog = Catalog::english();
     outln!("At {}, step {position}.", print_duration(time.max(0) as u64));
@@ -87,7 +87,8 @@ fn print_chain(catalog: &Catalog, chain: &[Step], first_indent: &str, indent: &s
     }
 }
 
-fn moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) -> Result<Mark, String> {
+/// The position that `--at` names: a caption's id or a time, and by default the story's end.
+fn resolve_moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) -> Result<Mark, String> {
     let Some(at) = at.map(str::trim) else { return Ok(timeline.end) };
     if let Some(caption) = timeline.captions.iter().find(|caption| caption.id == at) {
         return Ok(Mark { position: caption.position, time: caption.time });
@@ -108,11 +109,12 @@ fn moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) 
     Ok(session.position_at(micros as i64))
 }
 
-fn selection(board: &Board, name: &str, more: &[String]) -> Result<Selection, String> {
+/// What the subject's words select: one item, a replica or record of a partition, or the connection between two processes.
+fn parse_selection(board: &Board, name: &str, more: &[String]) -> Result<Selection, String> {
     match (find(board, name)?, more) {
         (found, []) => Ok(found),
         (Selection::Partition { name }, _) => within_partition(board, name, more),
-        (first, [second]) => match (node(&first), node(&find(board, second)?)) {
+        (first, [second]) => match (process_name(&first), process_name(&find(board, second)?)) {
             (Some(from), Some(to)) => Ok(Selection::Connection { from, to: Some(to) }),
             _ => Err(format!("{name} {second}: expected two processes, or a partition first")),
         },
@@ -143,7 +145,7 @@ fn within_partition(board: &Board, partition: String, words: &[String]) -> Resul
     })
 }
 
-fn node(selection: &Selection) -> Option<String> {
+fn process_name(selection: &Selection) -> Option<String> {
     match selection {
         Selection::Broker { id } => Some(format!("b{id}")),
         Selection::Controller { node } | Selection::Producer { node } | Selection::Consumer { node } => {

@@ -25,7 +25,8 @@ fn highwater(arguments: &[&str], input: &[u8]) -> (Option<i32>, String) {
     finish(start(arguments), input)
 }
 
-fn fences<'a>(page: &'a str, language: &str) -> Vec<&'a str> {
+/// The contents of a Markdown page's fenced blocks in one language.
+fn code_blocks<'a>(page: &'a str, language: &str) -> Vec<&'a str> {
     page.split("```").filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
 }
 
@@ -75,10 +76,10 @@ fn a_failed_line_shows_the_run_up_to_it_and_its_subject() {
 
 #[test]
 fn the_examples_of_the_manual_run() {
-    let story = fences(MANUAL, "highwater")[0];
+    let story = code_blocks(MANUAL, "highwater")[0];
     std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/failover.story"), story).unwrap();
     let commands = Vec::from_iter(
-        fences(MANUAL, "sh").into_iter().flat_map(str::lines).filter_map(|line| line.strip_prefix("highwater ")),
+        code_blocks(MANUAL, "sh").into_iter().flat_map(str::lines).filter_map(|line| line.strip_prefix("highwater ")),
     );
     assert!(!commands.is_empty());
     for command in commands {
@@ -86,7 +87,7 @@ fn the_examples_of_the_manual_run() {
         assert_eq!(status, Some(0), "{command}: {output}");
     }
     let (_, output) = highwater(&["run", "-"], story.replace("isr=2,3", "isr=1,2,3").as_bytes());
-    for line in fences(MANUAL, "text")[0].lines() {
+    for line in code_blocks(MANUAL, "text")[0].lines() {
         assert!(output.contains(line.trim_start_matches("failover.story").trim_end_matches('…')), "{output}");
     }
 }
@@ -147,7 +148,7 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
     let folder = Path::new(concat!(env!("CARGO_TARGET_TMPDIR"), "/other_pages"));
     std::fs::remove_dir_all(folder).ok();
     std::fs::create_dir(folder).unwrap();
-    let first_story = fences(include_str!("../../../docs/stories.md"), "highwater")[0];
+    let first_story = code_blocks(include_str!("../../../docs/stories.md"), "highwater")[0];
     std::fs::write(folder.join("failover.story"), first_story).unwrap();
     let mut script = String::from(
         "echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
@@ -161,7 +162,7 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
         let inline = text.split('`').filter_map(|code| code.strip_prefix("cargo run -p cli -- "));
         let fenced = text.lines().filter_map(|line| line.strip_prefix("highwater "));
         script.extend(inline.chain(fenced).map(|arguments| format!("{program}{arguments}\n")));
-        for story in fences(&text, "highwater") {
+        for story in code_blocks(&text, "highwater") {
             let (status, output) = highwater(&["check", "-"], story.as_bytes());
             assert_eq!(status, Some(0), "{}: {output}", page.path().display());
         }
@@ -174,8 +175,10 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
 #[test]
 fn why_prints_what_the_manual_shows() {
     let (status, output) = highwater(&["why", "the_life_of_a_batch", "Orders.Placed-0", "44", "--at", "appended"], b"");
-    let shown =
-        fences(MANUAL, "text").into_iter().find(|text| text.contains("Why is record ord-1044 (offset 44)")).unwrap();
+    let shown = code_blocks(MANUAL, "text")
+        .into_iter()
+        .find(|text| text.contains("Why is record ord-1044 (offset 44)"))
+        .unwrap();
     assert!(status == Some(0) && output.starts_with(shown), "{output}");
 }
 
@@ -214,8 +217,8 @@ fn why_names_what_it_cannot_find() {
 
 #[test]
 fn explain_prints_what_the_manual_shows() {
-    let (status, output) = highwater(&["explain", "-"], fences(MANUAL, "highwater")[0].as_bytes());
-    let shown = fences(MANUAL, "text").into_iter().find(|text| text.contains("You crashed the leader")).unwrap();
+    let (status, output) = highwater(&["explain", "-"], code_blocks(MANUAL, "highwater")[0].as_bytes());
+    let shown = code_blocks(MANUAL, "text").into_iter().find(|text| text.contains("You crashed the leader")).unwrap();
     assert!(status == Some(0) && output.ends_with(shown), "{output}");
 }
 

@@ -27,11 +27,12 @@ pub fn leader_and_follower(run: &mut FuzzRun, picked: &PartitionState) -> Option
     Some((leader, run.random.pick_if_any(&others)?))
 }
 
-/// Holds fetches between some of the replicas other than `gone`.
-pub fn hold_fetches(run: &mut FuzzRun, picked: &PartitionState, gone: BrokerId) {
-    let left: Vec<BrokerId> = picked.record.replicas.iter().copied().filter(|broker| *broker != gone).collect();
+/// Holds fetches between some of the replicas other than `excluded`.
+pub fn hold_fetches(run: &mut FuzzRun, picked: &PartitionState, excluded: BrokerId) {
+    let remaining: Vec<BrokerId> =
+        picked.record.replicas.iter().copied().filter(|broker| *broker != excluded).collect();
     for _ in 0..run.random.between(1, 2) {
-        let (Some(from), Some(to)) = (run.random.pick_if_any(&left), run.random.pick_if_any(&left)) else {
+        let (Some(from), Some(to)) = (run.random.pick_if_any(&remaining), run.random.pick_if_any(&remaining)) else {
             return;
         };
         if from != to {
@@ -77,14 +78,15 @@ pub fn random_link(run: &mut FuzzRun, picked: &PartitionState) -> String {
     ends.extend([run.controller.to_string(), "careful".into(), "hasty".into()]);
     let from = run.random.between(0, ends.len() as u64 - 1) as usize;
     let mut to = run.random.between(0, ends.len() as u64 - 2) as usize;
+    // Skip over `from`, so that the two ends differ.
     to += usize::from(to >= from);
-    let between = run.random.pick(&["-", ">"]);
+    let separator = run.random.pick(&["-", ">"]);
     let (from, to) = (&ends[from], &ends[to]);
     match run.random.between(0, 2) {
-        0 => format!("{from}{between}{to}"),
+        0 => format!("{from}{separator}{to}"),
         _ => {
             let purpose = run.random.pick(&["fetch", "heartbeat", "alter-partition", "metadata"]);
-            format!("{from}{between}{to}:{purpose}")
+            format!("{from}{separator}{to}:{purpose}")
         }
     }
 }
@@ -104,6 +106,7 @@ pub fn produce(run: &mut FuzzRun, partition: u64) {
     if run.transactions.is_some() && run.random.chance(50) {
         txn::advance_transaction(run);
     }
+    // The two producers of every run: `careful` uses acks=all and `hasty` acks=1 (see `setup.rs`).
     let from = run.random.pick(&["careful", "careful", "careful", "hasty"]);
     let acks = if from == "hasty" { " acks=1" } else { "" };
     let count = run.random.pick(&[1, 1, 1, 2, 3]);

@@ -94,8 +94,9 @@ pub(crate) fn restart(run: &mut FuzzRun) {
 /// Forces an election for each of the group's own partitions that is offline.
 pub(crate) fn elect_leaders(run: &mut FuzzRun) {
     let cluster = &run.world().cluster;
-    let own = [(OFFSETS_TOPIC, 0), ("jobs", 0), ("jobs", 1)].map(|(topic, n)| cluster.partition_named(topic, n));
-    let offline = own.into_iter().flatten().filter(|id| cluster.acting_leader(*id).is_none());
+    let group_partitions =
+        [(OFFSETS_TOPIC, 0), ("jobs", 0), ("jobs", 1)].map(|(topic, n)| cluster.partition_named(topic, n));
+    let offline = group_partitions.into_iter().flatten().filter(|id| cluster.acting_leader(*id).is_none());
     for name in Vec::from_iter(offline.map(|id| partition_name(cluster, id))) {
         run.execute(format!("elect unclean {name}"));
         run.wait(1_000_000);
@@ -126,16 +127,17 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
 /// Reports a partition that does not have exactly one reader in the end.
 pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     let cluster = &world.cluster;
+    // A run without a group has nothing to check.
     cluster.client_named(MEMBERS[0])?;
     let log = cluster.group_partition(GROUP)?;
     if (is_exempt(world, log) || has_uncovered_loss(world, log)) && cluster.acting_leader(log).is_none() {
         return None;
     }
-    let read =
+    let assigned_partitions =
         Vec::from_iter(MEMBERS.iter().filter_map(|name| consumer(world, name)).flat_map(|one| one.assigned().keys()));
     let names = cluster.partitions().into_iter().map(|id| partition_name(cluster, id));
     names.filter(|name| name.starts_with("t-") || name.starts_with("jobs-")).find_map(|name| {
-        let readers = read.iter().filter(|partition| partition.to_string() == name).count();
+        let readers = assigned_partitions.iter().filter(|partition| partition.to_string() == name).count();
         (readers != 1).then(|| format!("{readers} members of {GROUP} read {name}"))
     })
 }

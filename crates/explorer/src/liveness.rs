@@ -49,8 +49,8 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     // No replica is known to be complete: the partition stays offline until an operator forces an election.
     for picked in run.partition_states() {
         let record = &picked.record;
-        let last_known = record.elr.is_empty() && !record.last_known_elr.is_empty();
-        if record.leader.is_none() && candidates(record).next().is_none() && !last_known {
+        let can_elect_last_known = record.elr.is_empty() && !record.last_known_elr.is_empty();
+        if record.leader.is_none() && candidates(record).next().is_none() && !can_elect_last_known {
             run.execute(format!("elect unclean {}", picked.name()));
         }
     }

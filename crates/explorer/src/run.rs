@@ -19,7 +19,7 @@ use crate::random::Random;
 
 /// A wait is split into pieces of at most this length in µs, to notice a consumer that spins.
 const LONGEST_WAIT: u64 = 4_000_000;
-/// A piece takes more steps than this only while a consumer spins.
+/// More steps than this in one piece of a wait mean that a process is spinning: it fetches in a tight loop.
 const SPINNING_STEPS: u64 = 3_000;
 
 pub(crate) struct FuzzRun {

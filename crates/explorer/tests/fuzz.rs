@@ -39,7 +39,7 @@ fn seeds_151_to_200_find_nothing() {
 
 /// Twenty seeds of one model minute. WebAssembly must give the same digests.
 #[test]
-fn twenty_seeds_come_to_the_digests_on_record() {
+fn twenty_seeds_give_the_recorded_digests() {
     assert_eq!(explorer::digests(), include_str!("../digests.txt"));
 }
 

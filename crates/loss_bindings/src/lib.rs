@@ -1,5 +1,5 @@
-//! "Can my settings lose a record?" as a WebAssembly module of its own. The search plays stories, which the planner's module
-//! cannot, and only those who search should download that.
+//! Exports the search behind "Can my settings lose a record?" as a separate WebAssembly module. It needs the code that plays
+//! stories, which the planner's module leaves out so that only those who search download it.
 //!
 //! Values cross as JSON text, as in `planner_bindings`.
 

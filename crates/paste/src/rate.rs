@@ -8,9 +8,10 @@ pub fn parse(text: &str) -> Option<u64> {
     let text = String::from_iter(text.chars().filter(|c| !c.is_whitespace() && *c != '_'));
     let (number, unit) = text.split_at(text.rfind(|c: char| c.is_ascii_digit())? + 1);
     let (digits, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let (integer_part, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let fraction = fraction.get(..9).unwrap_or(fraction);
-    let bits = [whole, fraction].concat().parse::<u128>().ok()?.checked_mul(bits_per_unit(unit)?)?;
+    let bits = [integer_part, fraction].concat().parse::<u128>().ok()?.checked_mul(bits_per_unit(unit)?)?;
+    // The digits were read without their decimal point, so the exponent drops by the number of decimals.
     let rate = match exponent.parse::<i32>().ok()?.checked_sub(fraction.len() as i32)? {
         exponent @ 0.. => bits.checked_mul(10u128.checked_pow(exponent.unsigned_abs())?)? / 8,
         exponent => 10u128.checked_pow(exponent.unsigned_abs()).map_or(0, |divisor| bits / 8 / divisor),
@@ -18,6 +19,7 @@ pub fn parse(text: &str) -> Option<u64> {
     u64::try_from(rate).ok().filter(|rate| *rate <= MAX_RATE)
 }
 
+/// The bits in one unit such as `MB/s`, `GiB` or `Mbps`. Without a unit, a number counts bytes.
 fn bits_per_unit(unit: &str) -> Option<u128> {
     let unit = ["/sec", "/s", "/S"].iter().find_map(|suffix| unit.strip_suffix(suffix)).unwrap_or(unit);
     let lower = unit.to_ascii_lowercase();

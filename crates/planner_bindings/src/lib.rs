@@ -31,17 +31,17 @@ impl Planner {
     }
 
     pub fn answer(&mut self, question: &str) -> Result<String, String> {
-        serde_json::to_string(&AnswerView::of(self.ask(question)?.1)).map_err(message)
+        serde_json::to_string(&AnswerView::of(self.cached_answer(question)?.1)).map_err(message)
     }
 
     pub fn columns(&mut self, question: &str, filter: &str, limit: usize) -> Result<String, String> {
-        let (planner, answer) = self.ask(question)?;
+        let (planner, answer) = self.cached_answer(question)?;
         serde_json::to_string(&planner.columns(answer, filter, limit)).map_err(message)
     }
 }
 
 impl Planner {
-    fn ask(&mut self, question: &str) -> Result<(&planner::Planner, &Answer), String> {
+    fn cached_answer(&mut self, question: &str) -> Result<(&planner::Planner, &Answer), String> {
         let question: Question = serde_json::from_str(question).map_err(message)?;
         let answer = match self.last.take() {
             Some((last, answer)) if last == question => answer,
@@ -51,7 +51,7 @@ impl Planner {
     }
 }
 
-/// Whether a paste is a story for the stage, and nothing for the planner.
+/// Whether a paste is an ordinary story, which the page should play rather than pass to the planner.
 #[wasm_bindgen(js_name = isPlainStory)]
 #[must_use]
 pub fn is_plain_story(text: &str) -> bool {

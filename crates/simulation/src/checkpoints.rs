@@ -45,6 +45,7 @@ impl Checkpoints {
         shrink_to_fit(world);
         self.kept.push((self.cost, Arc::new(world.clone())));
         if self.kept.len() > MAX_CHECKPOINTS {
+            // Drop the checkpoint whose removal leaves the smallest gap. The first and the newest always stay.
             let gap_without = |n: &usize| self.kept[n + 1].0 - self.kept[n - 1].0;
             let least_missed = (1..MAX_CHECKPOINTS).min_by_key(gap_without).expect("the range is not empty");
             self.kept.remove(least_missed);

@@ -77,7 +77,7 @@ impl Row for ClientMark {
 }
 
 /// Above this number, marks are merged.
-const MARKS: usize = 12_000;
+const MAX_MARKS: usize = 12_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClientTrace {
@@ -116,13 +116,13 @@ impl ClientTrace {
                     self.add(step, ClientActivity::Read, Some(*partition), records);
                 }
                 Completion::ReadFailed { partition, .. } => self.add(step, ClientActivity::Failed, Some(*partition), 0),
-                Completion::Answered { answer, .. } => self.answered(step, answer),
+                Completion::Answered { answer, .. } => self.record_raw_answer(step, answer),
             }
         }
     }
 
     /// Records an accepted raw Produce. A refused one is recorded when the broker refuses it.
-    fn answered(&mut self, step: &Step, answer: &Answer) {
+    fn record_raw_answer(&mut self, step: &Step, answer: &Answer) {
         let Answer::Response(response) = answer else { return };
         let Response::Produce(produced) = &**response else {
             return;
@@ -134,14 +134,14 @@ impl ClientTrace {
 
     fn add(&mut self, step: &Step, activity: ClientActivity, partition: Option<TopicPartition>, records: u64) {
         self.marks.push(ClientMark { position: step.number, at: step.at, activity, partition, records, count: 1 });
-        if self.marks.len() > MARKS {
-            self.thin();
+        if self.marks.len() > MAX_MARKS {
+            self.merge_pairs();
         }
     }
 
     /// Halves the number of marks by merging consecutive pairs of the same kind and partition.
-    fn thin(&mut self) {
-        let mut kept: Vec<ClientMark> = Vec::with_capacity(MARKS * 5 / 8);
+    fn merge_pairs(&mut self) {
+        let mut kept: Vec<ClientMark> = Vec::with_capacity(MAX_MARKS * 5 / 8);
         // For each kind and partition, the index of the mark that the next one is merged into.
         let mut open: Map<_, Option<usize>> = Map::new();
         for mark in self.marks() {
@@ -191,7 +191,7 @@ mod tests {
             let activity = if n % 4 == 3 { ClientActivity::Refused } else { ClientActivity::Acknowledged };
             trace.add(&step(n), activity, partition((n % 2) as i32), 10);
         }
-        assert!(trace.marks().len() <= MARKS);
+        assert!(trace.marks().len() <= MAX_MARKS);
         let sum = |activity| -> (u64, u64) {
             let of = trace.marks().filter(|mark| mark.activity == activity);
             of.fold((0, 0), |(count, records), mark| (count + u64::from(mark.count), records + mark.records))

@@ -195,10 +195,10 @@ impl Cluster {
         let mut acts = Vec::from_iter(self.next_due());
         for link in self.network.links() {
             for direction in [Direction::Request, Direction::Response] {
-                let runs = self.slots.get(&link.receiver(direction)).is_some_and(|slot| !slot.paused);
+                let is_running = self.slots.get(&link.receiver(direction)).is_some_and(|slot| !slot.paused);
                 let may_arrive = link.head_arrives_at(direction).is_some()
                     || link.lane(direction).condition.held && link.head_arrives_if_let_through(direction);
-                if runs && may_arrive {
+                if is_running && may_arrive {
                     acts.push(Act::Deliver(link.connection, direction));
                 }
             }
@@ -258,7 +258,7 @@ impl Cluster {
                 self.network.link_mut(link).lane_mut(direction).due = None;
                 self.arrive(link, direction, context)
             }
-            Event::Timer(node, timer) => self.fire(node, timer, context),
+            Event::Timer(node, timer) => self.fire_timer(node, timer, context),
             Event::Deferred(node, deferred) => {
                 match (deferred, node) {
                     (Deferred::Command(command), NodeId::Client(client)) => self.call_client(client, &command, context),
@@ -294,6 +294,8 @@ impl Cluster {
         self.arrive(id, direction, context)
     }
 
+    /// The first packet of a lane reaches its receiver. It waits in the socket if that is paused, and is otherwise lost or
+    /// received.
     fn arrive<W: Observer>(
         &mut self,
         id: LinkId,
@@ -341,7 +343,7 @@ impl Cluster {
         packet: Packet,
         context: &mut StepContext<'_, '_, W>,
     ) -> StepKind {
-        let runs = self.slots.get(&receiver).is_some_and(|slot| slot.process.is_some());
+        let is_running = self.slots.get(&receiver).is_some_and(|slot| slot.process.is_some());
         let (now, caused_by_step) = (self.now, packet.sent_in_step);
         let link = self.network.link_mut(id);
         let connection = link.connection;
@@ -354,7 +356,7 @@ impl Cluster {
                 self.run(receiver, Input::Disconnected(connection), context);
                 StepKind::Disconnected { connection, notified: receiver, caused_by_step }
             }
-            Content::Message(_) if !runs => {
+            Content::Message(_) if !is_running => {
                 link.close(receiver, false, now, context.step.number);
                 self.reschedule(id, Direction::Response);
                 StepKind::Refused { connection }
@@ -399,7 +401,12 @@ impl Cluster {
         self.reschedule(id, Direction::Response);
     }
 
-    fn fire<W: Observer>(&mut self, node: NodeId, timer: Timer, context: &mut StepContext<'_, '_, W>) -> StepKind {
+    fn fire_timer<W: Observer>(
+        &mut self,
+        node: NodeId,
+        timer: Timer,
+        context: &mut StepContext<'_, '_, W>,
+    ) -> StepKind {
         let Some(slot) = self.slots.get_mut(&node).map(Arc::make_mut) else {
             return StepKind::Rejected(Rejected::Unknown(node));
         };
@@ -468,11 +475,11 @@ impl Cluster {
         let id = match self.network.find(connection) {
             Some(id) => id,
             None => {
-                let raw = self
+                let is_admin_client = self
                     .slots
                     .get(&connection.from)
                     .is_some_and(|slot| matches!(slot.config.process, ProcessConfig::Admin));
-                self.network.link_for(connection, !raw)
+                self.network.link_for(connection, !is_admin_client)
             }
         };
         let append = self.append_time(&envelope);

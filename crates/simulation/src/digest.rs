@@ -28,7 +28,7 @@ impl Digest {
 
     /// Inlined, it would be repeated for every field of the state.
     #[inline(never)]
-    fn word(&mut self, word: u64) {
+    fn mix_in(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(MULTIPLIER);
         self.0 = mixed ^ (mixed >> 29);
     }
@@ -38,59 +38,59 @@ impl Hasher for Digest {
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks::<8>();
         for word in words {
-            self.word(u64::from_le_bytes(*word));
+            self.mix_in(u64::from_le_bytes(*word));
         }
         if !rest.is_empty() {
             let mut last = [0; 8];
             last[..rest.len()].copy_from_slice(rest);
             last[7] = rest.len() as u8;
-            self.word(u64::from_le_bytes(last));
+            self.mix_in(u64::from_le_bytes(last));
         }
     }
 
     fn write_u8(&mut self, n: u8) {
-        self.word(u64::from(n));
+        self.mix_in(u64::from(n));
     }
 
     fn write_u16(&mut self, n: u16) {
-        self.word(u64::from(n));
+        self.mix_in(u64::from(n));
     }
 
     fn write_u32(&mut self, n: u32) {
-        self.word(u64::from(n));
+        self.mix_in(u64::from(n));
     }
 
     fn write_u64(&mut self, n: u64) {
-        self.word(n);
+        self.mix_in(n);
     }
 
     fn write_u128(&mut self, n: u128) {
-        self.word(n as u64);
-        self.word((n >> 64) as u64);
+        self.mix_in(n as u64);
+        self.mix_in((n >> 64) as u64);
     }
 
     fn write_usize(&mut self, n: usize) {
-        self.word(n as u64);
+        self.mix_in(n as u64);
     }
 
     fn write_i8(&mut self, n: i8) {
-        self.word(i64::from(n) as u64);
+        self.mix_in(i64::from(n) as u64);
     }
 
     fn write_i16(&mut self, n: i16) {
-        self.word(i64::from(n) as u64);
+        self.mix_in(i64::from(n) as u64);
     }
 
     fn write_i32(&mut self, n: i32) {
-        self.word(i64::from(n) as u64);
+        self.mix_in(i64::from(n) as u64);
     }
 
     fn write_i64(&mut self, n: i64) {
-        self.word(n as u64);
+        self.mix_in(n as u64);
     }
 
     fn write_isize(&mut self, n: isize) {
-        self.word(n as i64 as u64);
+        self.mix_in(n as i64 as u64);
     }
 
     fn finish(&self) -> u64 {

@@ -160,13 +160,13 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
         && leading.proposed_isr.is_none()
         && record.isr.iter().all(is_in_sync)
         && cluster.replicas(partition).iter().all(is_current)
-        && cluster.logs(partition).iter().all(|(_, log)| agrees(log, leaders_log));
+        && cluster.logs(partition).iter().all(|(_, log)| is_prefix_of_leader(log, leaders_log));
     is_healthy.then_some(leader)
 }
 
 /// Whether a log is a prefix of the leader's and knows the epoch of its last record. A log that was truncated within a
 /// batch ends above its last record, and never copies the leader's records in that gap.
-fn agrees(log: &Log, leaders: &Log) -> bool {
+fn is_prefix_of_leader(log: &Log, leaders: &Log) -> bool {
     let start = log.log_start_offset().max(leaders.log_start_offset());
     (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())
         && log.log_end_offset() <= leaders.log_end_offset()

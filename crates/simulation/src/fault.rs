@@ -91,6 +91,7 @@ impl Cluster {
                     return Err(Rejected::AlreadyPaused(id));
                 }
                 let held_back = &mut Arc::make_mut(&mut slot.disk).held_back;
+                // Update the set, and keep only the partitions for which that changed something.
                 let mut changed = partitions.clone();
                 changed
                     .retain(|partition| if *held { held_back.insert(*partition) } else { held_back.remove(partition) });
@@ -309,10 +310,11 @@ impl Cluster {
         Ok(())
     }
 
+    /// Kills the broker if it runs, and cuts from each log the unflushed batches that the chooser does not let survive.
     fn lose_power<W: Observer>(&mut self, broker: BrokerId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         let id = NodeId::Broker(broker);
-        let runs = self.slot_mut(id)?.process.is_some();
-        if runs {
+        let is_running = self.slot_mut(id)?.process.is_some();
+        if is_running {
             self.kill(id, End::PowerLost, context);
         }
         let before = self.slot_mut(id)?.disk.clone();
@@ -337,8 +339,8 @@ impl Cluster {
 
     fn lose_disk<W: Observer>(&mut self, broker: BrokerId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         let id = NodeId::Broker(broker);
-        let runs = self.slot_mut(id)?.process.is_some();
-        if runs {
+        let is_running = self.slot_mut(id)?.process.is_some();
+        if is_running {
             self.kill(id, End::DiskLost, context);
         }
         let before = self.slot_mut(id)?.disk.clone();
@@ -383,17 +385,18 @@ impl Cluster {
         })
     }
 
+    /// Lets one more packet through on each held lane. Rejected if none has a packet waiting.
     fn step_links(&mut self, links: Links) -> Outcome {
-        let mut any = false;
+        let mut has_stepped = false;
         for (id, direction) in self.network.lanes_of(links) {
             let lane = self.network.link_mut(id).lane_mut(direction);
             if lane.condition.held && lane.let_through < lane.packets.len() as u32 {
                 lane.let_through += 1;
-                any = true;
+                has_stepped = true;
                 self.reschedule(id, direction);
             }
         }
-        match any {
+        match has_stepped {
             true => Ok(()),
             false => Err(Rejected::NothingDue),
         }

@@ -190,7 +190,7 @@ impl History {
             if known == choice {
                 return self.replay_one();
             }
-            self.cut(position);
+            self.discard_after(position);
         }
         if !choice.is_default() {
             self.choices.insert(position, choice);
@@ -226,14 +226,14 @@ impl History {
 
     /// `step_at` for ascending positions, replaying the steps between them only once.
     pub fn steps_at(&mut self, positions: &[Position], visit: &mut dyn FnMut(ObservedStep, &World)) {
-        let mut here = None;
+        let mut reusable = None;
         for position in positions.iter().copied() {
             if position == 0 || position > self.end {
                 continue;
             }
-            let mut world = self.world_from(here.take(), position - 1);
+            let mut world = self.world_from(reusable.take(), position - 1);
             visit(replay_observed(&mut world, &self.choices, &mut self.notes), &world);
-            here = Some(world);
+            reusable = Some(world);
         }
     }
 
@@ -272,12 +272,13 @@ impl History {
         }
     }
 
+    /// Makes a world the current one, and caches the previous one if it is likely to be needed again.
     fn move_to(&mut self, world: World) {
-        let left = std::mem::replace(&mut self.world, world);
-        if left.cluster.steps == self.end {
-            self.at_end = Some(left);
-        } else if left.cluster.steps < self.position() {
-            self.before_seek = Some(left);
+        let previous = std::mem::replace(&mut self.world, world);
+        if previous.cluster.steps == self.end {
+            self.at_end = Some(previous);
+        } else if previous.cluster.steps < self.position() {
+            self.before_seek = Some(previous);
         }
     }
 
@@ -300,10 +301,10 @@ impl History {
     }
 
     /// Like `world_at`, with one more known world to replay from.
-    fn world_from(&mut self, here: Option<World>, position: Position) -> World {
+    fn world_from(&mut self, reusable: Option<World>, position: Position) -> World {
         let known = self.latest_known(|world| world.cluster.steps <= position);
-        let here = here.filter(|here| (known.cluster.steps..=position).contains(&here.cluster.steps));
-        let mut world = here.unwrap_or_else(|| known.clone());
+        let reusable = reusable.filter(|reusable| (known.cluster.steps..=position).contains(&reusable.cluster.steps));
+        let mut world = reusable.unwrap_or_else(|| known.clone());
         let is_far = position - world.cluster.steps > 2 * CACHE_DISTANCE;
         let mut notes = StepNotes::default();
         while world.cluster.steps < position {
@@ -351,10 +352,10 @@ impl History {
     /// Goes to a position and drops what came after. Clone the history first to keep it.
     pub fn cut_at(&mut self, position: Position) {
         self.seek(position);
-        self.cut(self.position());
+        self.discard_after(self.position());
     }
 
-    fn cut(&mut self, position: Position) {
+    fn discard_after(&mut self, position: Position) {
         self.choices.split_off(&position);
         self.checkpoints.truncate(position);
         for kept in [&mut self.before_target, &mut self.before_seek, &mut self.before_moments, &mut self.at_end] {
@@ -377,6 +378,7 @@ impl History {
             }
             return step;
         }
+        // Invariants are checked only while a rule is switched off, because that needs a copy of the world.
         let before = self.world.cluster.rules.off().next().map(|_| self.world.clone());
         let observed = replay_observed(&mut self.world, &self.choices, &mut self.notes);
         self.track.record(&observed);

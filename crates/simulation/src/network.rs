@@ -41,7 +41,7 @@ pub struct Network {
     seed: u64,
     /// Shared with earlier copies until written.
     links: Vec<Arc<Link>>,
-    /// Keyed by `packed(connection)`.
+    /// The link of each connection, keyed by `packed(connection)`.
     index: Arc<Map<(u64, u64), LinkId>>,
     /// Injected faults by path. Each lane caches those that apply to it.
     conditions: Map<Path, Condition>,
@@ -221,8 +221,8 @@ impl Link {
     pub fn head_arrives_at(&self, direction: Direction) -> Option<SimTime> {
         let lane = self.lane(direction);
         let head = lane.packets.front()?;
-        let free = !lane.is_blocked() && lane.is_ready() && !self.is_muted_request(head);
-        free.then_some(head.arrives_at)
+        let can_arrive = !lane.is_blocked() && lane.is_ready() && !self.is_muted_request(head);
+        can_arrive.then_some(head.arrives_at)
     }
 
     fn delay(&self, direction: Direction) -> Micros {

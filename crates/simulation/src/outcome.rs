@@ -37,6 +37,7 @@ struct ReplicaOutcome {
     log_end_offset: i64,
     /// None while its process is down.
     high_watermark: Option<i64>,
+    /// Each leader epoch with its start offset.
     epochs: Vec<(i32, i64)>,
     batches: Vec<BatchOutcome>,
 }
@@ -45,6 +46,7 @@ struct ReplicaOutcome {
 struct BatchOutcome {
     base_offset: i64,
     leader_epoch: i32,
+    /// Each record's sender, number, key and value.
     records: Vec<(String, u32, Option<String>, Option<String>)>,
 }
 
@@ -142,7 +144,7 @@ impl World {
                         Acks::All => -1,
                         Acks::Invalid(n) => n,
                     }),
-                    result: result(&batch),
+                    result: result_name_and_offset(&batch),
                 });
             }
         }
@@ -150,7 +152,7 @@ impl World {
     }
 }
 
-fn result(batch: &BatchTruth) -> Option<(String, Option<i64>)> {
+fn result_name_and_offset(batch: &BatchTruth) -> Option<(String, Option<i64>)> {
     let result = batch.result?;
     Some(match result.outcome {
         Outcome::Acknowledged { base_offset } => ("acknowledged".into(), base_offset.map(|offset| offset.0)),

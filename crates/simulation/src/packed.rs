@@ -180,6 +180,7 @@ fn pack(values: &[u64]) -> Arc<[u64]> {
     words.into()
 }
 
+/// Reads one row of a block that `pack` wrote into `values`.
 fn unpack(words: &[u64], row: usize, values: &mut [u64]) {
     let mut column_start = 64 * values.len();
     for (value, header) in values.iter_mut().zip(words) {
@@ -217,26 +218,26 @@ mod tests {
 
     #[test]
     fn it_behaves_like_a_vec_at_every_width_and_leaves_its_copies_alone() {
-        let (mut list, mut plain) = (PackedList::<Item>::default(), Vec::new());
+        let (mut list, mut reference) = (PackedList::<Item>::default(), Vec::new());
         let items = |list: &PackedList<Item>| Vec::from_iter(list.iter().map(Cow::into_owned));
         for width in 0..64 {
-            let (copy, plain_copy) = (list.clone(), plain.clone());
+            let (copy, reference_copy) = (list.clone(), reference.clone());
             for n in 0..200 {
-                let item = (plain.len() as u64, draw(width, &n, 7, 6 + (1 << width)), n == 3);
+                let item = (reference.len() as u64, draw(width, &n, 7, 6 + (1 << width)), n == 3);
                 list.push(item);
-                plain.push(item);
+                reference.push(item);
             }
-            let [changed, cut] = ["change", "cut"].map(|what| plain.len() - draw(width, &what, 1, 199) as usize);
-            (list.get_mut(changed).unwrap().1, plain[changed].1) = (1, 1);
-            assert_eq!(items(&list), plain);
+            let [changed, cut] = ["change", "cut"].map(|what| reference.len() - draw(width, &what, 1, 199) as usize);
+            (list.get_mut(changed).unwrap().1, reference[changed].1) = (1, 1);
+            assert_eq!(items(&list), reference);
             assert_eq!(list.partition_point(|item| item.0 < cut as u64), cut);
             list.truncate(cut);
-            plain.truncate(cut);
-            assert_eq!((items(&copy), list.get(cut)), (plain_copy, None));
+            reference.truncate(cut);
+            assert_eq!((items(&copy), list.get(cut)), (reference_copy, None));
         }
         for length in [4_096, 2_047, 32, 0] {
             list.truncate(length);
-            assert_eq!(items(&list), plain[..length]);
+            assert_eq!(items(&list), reference[..length]);
         }
     }
 

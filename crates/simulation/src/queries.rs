@@ -220,10 +220,10 @@ impl Cluster {
             return false;
         };
         let session = self.fetch_session(connection).and_then(|handler| process.fetch_sessions.get(handler.id()?));
-        let told = session.and_then(|session| session.partitions.get(&partition)?.last_sent);
+        let last_sent_offsets = session.and_then(|session| session.partitions.get(&partition)?.last_sent);
         let is_on_its_way =
             self.network.find(connection).is_some_and(|link| !self.network.link(link).responses.packets.is_empty());
-        told == Some((replica.high_watermark, replica.log_start_offset)) && !is_on_its_way
+        last_sent_offsets == Some((replica.high_watermark, replica.log_start_offset)) && !is_on_its_way
     }
 
     /// The fetch session of the follower or consumer on this connection.

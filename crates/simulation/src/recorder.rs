@@ -253,12 +253,12 @@ impl Recorder<'_> {
     fn compare(&mut self, when: &StepTime, broker: BrokerId, node: &Node, disk: &Disk, n: usize) {
         let before = &mut self.notes.before[n];
         let (partition, old_log, old_end) = (before.partition, before.log.take(), before.log_end_offset);
-        let proposed = before.proposes;
+        let had_proposal = before.proposes;
         let before = before.replica;
         let Some(after) = replica_of(node, disk, partition) else {
             return;
         };
-        if proposed && after.role == Role::Leader && !proposes(node, partition) {
+        if had_proposal && after.role == Role::Leader && !proposes(node, partition) {
             self.truth.on_proposal_dropped(partition, &after);
         }
         if before == Some(after) {
@@ -285,6 +285,7 @@ impl Recorder<'_> {
         {
             tracked.deleted_below = tracked.deleted_below.max(after.log_start_offset);
         }
+        // The replica has just been loaded, perhaps with checkpoints from before a loss.
         if before.is_none()
             && let Some(tracked) = self.truth.partition_mut(partition)
         {
@@ -367,15 +368,15 @@ impl Recorder<'_> {
         self.notes.work += records.len() as u64;
         self.truth.metadata_end += records.len() as u64;
         // The effective min ISR changes only with a new partition, a new replica list or a new setting.
-        let mut min_isr_of: Vec<TopicPartition> = Vec::new();
+        let mut min_isr_to_update: Vec<TopicPartition> = Vec::new();
         for record in records {
             match &**record {
                 MetadataRecord::Partition { partition, registration } => {
                     self.truth.on_registered(when, *partition, registration.clone(), Election::Clean, false);
-                    min_isr_of.push(*partition);
+                    min_isr_to_update.push(*partition);
                 }
                 MetadataRecord::PartitionChange { partition, change } => {
-                    min_isr_of.extend(change.replicas.is_some().then_some(*partition));
+                    min_isr_to_update.extend(change.replicas.is_some().then_some(*partition));
                     if let Some(tracked) = self.truth.partitions.get(partition) {
                         let old = tracked.registration.clone();
                         let new = old.merge(change);
@@ -403,7 +404,7 @@ impl Recorder<'_> {
                 MetadataRecord::Config { resource, name, .. } if &**name == "min.insync.replicas" => {
                     let of = |topic| image.topic_ids.get(topic).copied();
                     let partitions = self.truth.partitions.keys().copied();
-                    min_isr_of.extend(partitions.filter(|partition| match resource {
+                    min_isr_to_update.extend(partitions.filter(|partition| match resource {
                         ConfigResource::Topic(topic) => of(topic) == Some(partition.topic),
                         ConfigResource::Cluster => true,
                         ConfigResource::Broker(_) => false,
@@ -412,7 +413,7 @@ impl Recorder<'_> {
                 _ => {}
             }
         }
-        for partition in min_isr_of {
+        for partition in min_isr_to_update {
             self.truth.set_min_isr(partition, image.effective_min_insync_replicas(partition));
         }
     }
@@ -443,6 +444,7 @@ impl Recorder<'_> {
             for (partition, batch) in &produce.batches {
                 let index = self.notes.affected.binary_search(partition);
                 let end = disk.log(*partition).map_or(Offset::ZERO, Log::log_end_offset);
+                // The log did not grow, so the batch was refused.
                 if index.is_ok_and(|index| self.notes.before[index].log_end_offset == end)
                     && let Some(tracked) = self.truth.batch_mut(batch.records[0].id)
                 {

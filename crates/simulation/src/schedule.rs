@@ -45,14 +45,14 @@ impl Schedule {
     #[inline]
     fn index_of(&self, due: Due) -> usize {
         let is_later = |(other, _): &(Due, Event)| *other > due;
-        let mut far = self.entries.as_slice();
+        let mut unsearched = self.entries.as_slice();
         for _ in 0..4 {
-            match far {
-                [rest @ .., last] if !is_later(last) => far = rest,
-                _ => return far.len(),
+            match unsearched {
+                [rest @ .., last] if !is_later(last) => unsearched = rest,
+                _ => return unsearched.len(),
             }
         }
-        far.partition_point(is_later)
+        unsearched.partition_point(is_later)
     }
 
     pub(crate) fn take_next(&mut self) -> Option<(SimTime, Event)> {

@@ -65,10 +65,10 @@ pub struct OffsetPoint {
 }
 
 /// When a lane has more offset samples than this, every second one is dropped.
-const POINTS: usize = 1024;
-/// Beyond this many moments, the older ones are kept only if their weight is at least `KEEP`.
-const MOMENTS: usize = 60_000;
-const KEEP: u8 = 7;
+const MAX_OFFSET_POINTS: usize = 1024;
+/// Beyond this many moments, the older ones are kept only if their weight is at least `MIN_KEPT_WEIGHT`.
+const MAX_MOMENTS: usize = 60_000;
+const MIN_KEPT_WEIGHT: u8 = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Track {
@@ -141,12 +141,12 @@ impl Track {
         for change in changes {
             match *change {
                 Change::Appended { partition, as_leader: true, next_offset, high_watermark, .. } => {
-                    self.offsets(step, partition, high_watermark, next_offset);
+                    self.record_offsets(step, partition, high_watermark, next_offset);
                 }
                 Change::TopicDeleted { topic } => self.end_lanes(step, topic),
                 Change::HighWatermarkMoved { partition, to, is_leader: true, .. } => {
                     let last = self.lanes.get(&partition).and_then(|lane| lane.offsets.last());
-                    self.offsets(step, partition, to, last.map_or(to, |last| last.log_end_offset.max(to)));
+                    self.record_offsets(step, partition, to, last.map_or(to, |last| last.log_end_offset.max(to)));
                 }
                 _ => {}
             }
@@ -156,7 +156,7 @@ impl Track {
     fn add(&mut self, step: &Step, kind: MomentKind, partition: Option<TopicPartition>) {
         let partition = partition.map_or(u16::MAX, |partition| self.index_of(partition));
         self.moments.push(PackedMoment { at: step.at, position: step.number as u32, partition, kind });
-        if self.moments.len() > MOMENTS.max(self.thinned + MOMENTS / 2) {
+        if self.moments.len() > MAX_MOMENTS.max(self.thinned + MAX_MOMENTS / 2) {
             self.thin();
         }
     }
@@ -166,7 +166,7 @@ impl Track {
         let all = self.moments.clone();
         let middle = self.thinned.midpoint(all.len());
         self.moments.truncate(self.thinned);
-        let notable = all.range(self.thinned..middle).filter(|moment| moment.kind.weight() >= KEEP);
+        let notable = all.range(self.thinned..middle).filter(|moment| moment.kind.weight() >= MIN_KEPT_WEIGHT);
         notable.for_each(|moment| self.moments.push(*moment));
         self.thinned = self.moments.len();
         all.range(middle..all.len()).for_each(|moment| self.moments.push(*moment));
@@ -199,7 +199,13 @@ impl Track {
         self.lanes.entry(partition).or_default().leaders.push(point);
     }
 
-    fn offsets(&mut self, step: &Step, partition: TopicPartition, high_watermark: Offset, log_end_offset: Offset) {
+    fn record_offsets(
+        &mut self,
+        step: &Step,
+        partition: TopicPartition,
+        high_watermark: Offset,
+        log_end_offset: Offset,
+    ) {
         let lane = self.lanes.entry(partition).or_default();
         let point = OffsetPoint { position: step.number, at: step.at, high_watermark, log_end_offset };
         lane.add(point);
@@ -317,14 +323,14 @@ impl Lane {
         }
         self.skipped = 0;
         self.offsets.push(point);
-        if self.offsets.len() > POINTS {
+        if self.offsets.len() > MAX_OFFSET_POINTS {
             let mut n = 0;
             let last = self.offsets.len();
             self.offsets.retain(|_| {
                 n += 1;
                 n % 2 == 1 || n == last
             });
-            self.offsets.shrink_to(POINTS + 1);
+            self.offsets.shrink_to(MAX_OFFSET_POINTS + 1);
             self.stride = self.stride * 2 + 1;
         }
     }

@@ -150,9 +150,15 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 
 #[test]
 fn the_scoped_diff_equals_the_full_diff() {
-    for run in
-        [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run, transactional_run, limited_run]
-    {
+    for run in [
+        run_with_every_fault,
+        divergent_run,
+        lossy_run,
+        refused_run,
+        retried_batches_run,
+        transactional_run,
+        limited_run,
+    ] {
         let mut history = run(with_seed(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
         let mut replay = history.replay_from(0);
@@ -178,23 +184,23 @@ fn divergent_run(config: WorkloadConfig) -> Workload {
     let links: Vec<Links> = others.map(|other| Links::both(leader, *other)).collect();
     // First the followers, so that they leave the ISR, then the controller too.
     let (_, followers) = links.split_first().unwrap();
-    let all = |run: &mut Workload, links: &[Links], operation: fn(Links) -> Operation| {
+    let apply_to_all = |run: &mut Workload, links: &[Links], operation: fn(Links) -> Operation| {
         links.iter().for_each(|links| run.operate(operation(*links)));
     };
-    all(&mut run, followers, Operation::Cut);
+    apply_to_all(&mut run, followers, Operation::Cut);
     run.produce_for(Micros(50_000_000));
-    all(&mut run, followers, Operation::Heal);
+    apply_to_all(&mut run, followers, Operation::Heal);
     run.produce_for(Micros(5_000_000));
-    all(&mut run, &links, Operation::Cut);
+    apply_to_all(&mut run, &links, Operation::Cut);
     run.produce_for(Micros(15_000_000));
     // Forces the producer to find the new leader.
     let to_leader = [Links::both(NodeId::Client(run.producer), leader)];
-    all(&mut run, &to_leader, Operation::Reset);
+    apply_to_all(&mut run, &to_leader, Operation::Reset);
     run.run_for(Micros(5_000));
-    all(&mut run, &to_leader, Operation::Cut);
+    apply_to_all(&mut run, &to_leader, Operation::Cut);
     run.produce_for(Micros(45_000_000));
-    all(&mut run, &links, Operation::Heal);
-    all(&mut run, &to_leader, Operation::Heal);
+    apply_to_all(&mut run, &links, Operation::Heal);
+    apply_to_all(&mut run, &to_leader, Operation::Heal);
     run.run_for(Micros(120_000_000));
     run
 }
@@ -263,7 +269,7 @@ fn refused_run(config: WorkloadConfig) -> Workload {
 }
 
 /// While a transaction is open, responses to the idempotent producer are lost and then the leader crashes.
-fn numbered_run(config: WorkloadConfig) -> Workload {
+fn retried_batches_run(config: WorkloadConfig) -> Workload {
     let mut run = Workload::start(WorkloadConfig { partitions: 1, consumer: true, ..config });
     run.produce_for(SECOND);
     let (partition, leader) = first_partition_and_leader(&run);
@@ -333,7 +339,7 @@ fn transactional_run(config: WorkloadConfig) -> Workload {
 #[test]
 fn invariants_hold_under_faults_and_their_situations_are_reached() {
     let mut seen = ReachedSituations::default();
-    let kinds = [run_with_every_fault, divergent_run, lossy_run, refused_run, numbered_run];
+    let kinds = [run_with_every_fault, divergent_run, lossy_run, refused_run, retried_batches_run];
     for run in kinds.iter().flat_map(|kind| (1..4).map(|seed| kind(with_seed(seed)))) {
         let seed = run.config.seed;
         let mut world = World::new(seed);
@@ -391,7 +397,7 @@ fn switching_a_rule_off_violates_its_invariants() {
     check(Rule::JoinsFromHighWatermark, run_with_every_fault, &["I-17", "I-13"]);
     check(Rule::UnknownFollowerHoldsHighWatermark, run_with_every_fault, &["I-09", "I-10", "I-11", "I-13"]);
     check(Rule::MinIsrHoldsHighWatermark, divergent_run, &["I-15", "I-11", "I-13"]);
-    check(Rule::DuplicatesAreRecognised, numbered_run, &["I-23"]);
+    check(Rule::DuplicatesAreRecognised, retried_batches_run, &["I-23"]);
 }
 
 #[test]

@@ -43,13 +43,13 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
     for line in real_kafka::support::left_out(&parsed) {
         outln!("skipped on Kafka: {line}");
     }
-    let watch = |line: &Line| {
+    let print_progress = |line: &Line| {
         SPINNER.get_or_init(|| progress::spinner("waiting for Kafka"));
         if let Some(text) = real_kafka::progress_text::describe_line(line) {
             outln!("{text}");
         }
     };
-    let recording = real_kafka::record::record_watched(&kafka, &name, &text, Some(watch)).await?;
+    let recording = real_kafka::record::record_watched(&kafka, &name, &text, Some(print_progress)).await?;
     stop_spinner();
     let path = std::env::temp_dir().join(format!("{name}.jsonl"));
     fs::write(&path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
@@ -119,12 +119,12 @@ fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Compar
         return Ok(());
     }
     let failed_expectations = report_expectations(recording);
-    let (expected, differences): (Vec<_>, Vec<_>) =
+    let (unmet_expectations, differences): (Vec<_>, Vec<_>) =
         comparison.differences.iter().partition(|difference| difference.is_failed_expectation());
     outln!(
         "{} recorded fields compared with the engine, {} differ",
         comparison.fields(),
-        differences.len() + expected.len()
+        differences.len() + unmet_expectations.len()
     );
     for (field, count) in &comparison.compared {
         let differ =
@@ -232,7 +232,7 @@ mod tests {
 
     #[tokio::test]
     async fn the_engine_is_not_blamed_if_the_second_run_fails() {
-        let open = Err("the differences may be a race, because the second run failed: b1 did not start".into());
-        assert_eq!(verdict(run_with(1, 0), Err(LabError("b1 did not start".into()))).await, (open, true));
+        let inconclusive = Err("the differences may be a race, because the second run failed: b1 did not start".into());
+        assert_eq!(verdict(run_with(1, 0), Err(LabError("b1 did not start".into()))).await, (inconclusive, true));
     }
 }

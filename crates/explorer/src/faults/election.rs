@@ -19,8 +19,8 @@ pub(crate) fn late_metadata(run: &mut FuzzRun) {
     }
     wait_briefly(run);
     for round in 0..run.random.between(1, 3) {
-        let now = run.pick_partition();
-        let Some(leader) = now.leader().filter(|leader| run.is_up(*leader)) else {
+        let current = run.pick_partition();
+        let Some(leader) = current.leader().filter(|leader| run.is_up(*leader)) else {
             break;
         };
         match run.random.between(0, 3) {
@@ -35,8 +35,8 @@ pub(crate) fn late_metadata(run: &mut FuzzRun) {
                     run.wait(wait);
                 }
             }
-            1 => depose(run, &now, leader),
-            _ => elect(run, &now),
+            1 => depose(run, &current, leader),
+            _ => elect(run, &current),
         }
         if round == 0 && run.random.chance(40) {
             let other = run.random.pick(&replicas);
@@ -59,11 +59,11 @@ pub(crate) fn late_metadata(run: &mut FuzzRun) {
         }
     }
     wait_briefly(run);
-    let now = run.pick_partition();
-    if let Some(leader) = now.leader().filter(|leader| run.is_up(*leader))
+    let current = run.pick_partition();
+    if let Some(leader) = current.leader().filter(|leader| run.is_up(*leader))
         && run.random.chance(60)
     {
-        depose(run, &now, leader);
+        depose(run, &current, leader);
         let wait = run.session_timeout + 500_000;
         run.wait(wait);
         if run.random.chance(70) {
@@ -93,11 +93,11 @@ pub(crate) fn old_epochs(run: &mut FuzzRun) {
     run.execute(format!("hold {}>{behind}:metadata", run.controller));
     run.execute(format!("heal {preferred}-{}", run.controller));
     run.wait_until(1_500_000, |run, world| run.isr_in(world, partition).contains(&preferred));
-    if let Some(between) = run.state_of(partition).leader() {
-        run.execute(format!("hold {}>{between}:metadata", run.controller));
+    if let Some(interim_leader) = run.state_of(partition).leader() {
+        run.execute(format!("hold {}>{interim_leader}:metadata", run.controller));
         run.execute(format!("elect preferred {}", picked.name()));
         // With a short lag time, replicas that do not follow the new leader leave its ISR.
-        run.wait_until(1_200_000, |run, world| !run.isr_in(world, partition).contains(&between));
+        run.wait_until(1_200_000, |run, world| !run.isr_in(world, partition).contains(&interim_leader));
     }
     for _ in 0..run.random.between(1, 2) {
         produce(run, partition);
@@ -188,8 +188,8 @@ pub(crate) fn diverging_logs(run: &mut FuzzRun) {
     run.execute(format!("hold {leader}>{follower}:fetch"));
     wait_briefly(run);
     let partition = picked.partition;
-    let one = |run: &mut FuzzRun| produce(run, partition);
-    one(run);
+    let produce_some = |run: &mut FuzzRun| produce(run, partition);
+    produce_some(run);
     wait_briefly(run);
     for broker in picked.record.replicas.iter().filter(|broker| **broker != follower) {
         if run.is_up(*broker) {
@@ -199,14 +199,14 @@ pub(crate) fn diverging_logs(run: &mut FuzzRun) {
     run.execute("release all".into());
     let wait = run.session_timeout + 500_000;
     run.wait(wait);
-    let unclean = |run: &mut FuzzRun, picked: &PartitionState| {
+    let maybe_elect_unclean = |run: &mut FuzzRun, picked: &PartitionState| {
         if run.random.chance(70) {
             run.execute(format!("elect unclean {}", picked.name()));
             wait_briefly(run);
         }
     };
-    unclean(run, &picked);
-    one(run);
+    maybe_elect_unclean(run, &picked);
+    produce_some(run);
     wait_briefly(run);
     if run.is_up(follower) {
         take_down(run, follower);
@@ -216,8 +216,8 @@ pub(crate) fn diverging_logs(run: &mut FuzzRun) {
         run.execute(format!("start {leader}"));
     }
     run.wait(wait);
-    unclean(run, &picked);
-    one(run);
+    maybe_elect_unclean(run, &picked);
+    produce_some(run);
     wait_briefly(run);
     restart_all(run);
     run.wait(wait);

@@ -33,8 +33,8 @@ fn change_member(run: &mut FuzzRun) {
             format!("{} {broker}>{name}:coordinator", run.random.pick(&["cut", "hold", "lose", "reset"]))
         }
         _ => {
-            let starts = ["crash ", "close ", "pause ", "stop-polling ", "unsubscribe by=", "subscribe t by="];
-            run.random.pick(&starts).to_string() + name
+            let line_prefixes = ["crash ", "close ", "pause ", "stop-polling ", "unsubscribe by=", "subscribe t by="];
+            run.random.pick(&line_prefixes).to_string() + name
         }
     };
     run.execute(line);

@@ -16,7 +16,7 @@ pub(crate) fn reassignment(run: &mut FuzzRun) {
     let Some((leader, _)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
-    let target = target(run, &picked);
+    let target = random_target(run, &picked);
     let newcomers: Vec<BrokerId> =
         (target.iter().copied()).filter(|broker| !picked.record.replicas.contains(broker)).collect();
     let newcomer = run.random.pick_if_any(&newcomers);
@@ -37,7 +37,7 @@ pub(crate) fn reassignment(run: &mut FuzzRun) {
         0 => run.execute(format!("reassign cancel {}", picked.name())),
         1 => {
             // A second reassignment before the first has completed.
-            let next = self::target(run, &picked);
+            let next = random_target(run, &picked);
             reassign(run, &picked, &next);
         }
         2 => {
@@ -92,16 +92,16 @@ pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
 }
 
 /// A random target of two to four replicas, sometimes only the current ones in another order.
-fn target(run: &mut FuzzRun, picked: &PartitionState) -> Vec<BrokerId> {
-    let mut from = match run.random.chance(20) {
+fn random_target(run: &mut FuzzRun, picked: &PartitionState) -> Vec<BrokerId> {
+    let mut candidates = match run.random.chance(20) {
         true => picked.record.replicas.clone(),
         false => run.brokers(),
     };
-    let replicas = picked.record.replicas.len().clamp(2, 4).min(from.len());
+    let replicas = picked.record.replicas.len().clamp(2, 4).min(candidates.len());
     let mut target = Vec::new();
     while target.len() < replicas {
-        let one = run.random.pick(&from);
-        from.retain(|other| *other != one);
+        let one = run.random.pick(&candidates);
+        candidates.retain(|other| *other != one);
         target.push(one);
     }
     target

@@ -17,12 +17,13 @@ pub(crate) fn lost_response(run: &mut FuzzRun) {
     }
     let command = run.random.pick(&["lose", "lose", "hold", "cut"]);
     let answers_only = run.random.chance(70);
-    let between = if answers_only { ">" } else { "-" };
+    // In a story, `a>b` is one direction of a link and `a-b` is both.
+    let separator = if answers_only { ">" } else { "-" };
     if run.random.chance(50) {
         produce(run, picked.partition);
         run.wait(3_000);
     }
-    run.execute(format!("{command} {leader}{between}careful"));
+    run.execute(format!("{command} {leader}{separator}careful"));
     for _ in 0..run.random.between(1, 4) {
         produce(run, picked.partition);
         let wait = run.random.pick(&[500, 6_000, 60_000]);

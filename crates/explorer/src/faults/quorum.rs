@@ -31,8 +31,8 @@ fn leader(run: &FuzzRun) -> ControllerId {
 /// Crashes, stops, pauses or isolates a controller, if it is running.
 fn take_out(run: &mut FuzzRun, id: ControllerId) {
     // On a combined node a power loss would take records from the broker.
-    let hard = if run.quorum == Some(QuorumKind::Combined) { "crash" } else { "power-loss" };
-    let way = run.random.pick(&["crash", hard, "stop", "pause", "isolate"]);
+    let harshest_fault = if run.quorum == Some(QuorumKind::Combined) { "crash" } else { "power-loss" };
+    let way = run.random.pick(&["crash", harshest_fault, "stop", "pause", "isolate"]);
     if state_of(run, id) == "running" {
         run.execute(format!("{way} {id}"));
     }

@@ -10,7 +10,7 @@ use crate::txn::{advance_transaction, commit_or_abort, recover, session, write};
 
 /// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
-    let plans: [fn(&mut FuzzRun); 5] = [coordinator_fails, coordinator_fails, zombie, late_verification, busy];
+    let plans: [fn(&mut FuzzRun); 5] = [coordinator_fails, coordinator_fails, zombie, late_verification, back_to_back];
     recover(run, "pay");
     wait_briefly(run);
     run.random.pick(&plans)(run);
@@ -72,7 +72,7 @@ fn late_verification(run: &mut FuzzRun) {
 }
 
 /// Transactions back to back, and now and then a lost answer.
-fn busy(run: &mut FuzzRun) {
+fn back_to_back(run: &mut FuzzRun) {
     for _ in 0..run.random.between(3, 8) {
         if run.random.chance(25) {
             let brokers = run.brokers();

@@ -113,7 +113,7 @@ pub(crate) fn abandon(run: &mut FuzzRun) {
     }
 }
 
-/// A broker that came back on a new disk is elected only by the next preferred-leader check.
+/// Waits until every partition has a leader. A broker that came back on a new disk is elected only by the next preferred-leader check.
 pub(crate) fn await_leaders(run: &mut FuzzRun) {
     run.wait_until(300_000_000, |_, world| {
         world.cluster.metadata().is_some_and(|image| image.partitions.values().all(|record| record.leader.is_some()))
@@ -169,6 +169,6 @@ pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     }
     // A marker that waits for one partition may be owed to the others too.
     let have_all_ended = txn::list(cluster).iter().all(|known| known.metadata.partitions.is_empty());
-    let of_copy = ["source", "sink", "__consumer_offsets"].map(|topic| cluster.partition_named(topic, 0));
-    copy::liveness_failure(cluster).filter(|_| have_all_ended && of_copy.into_iter().flatten().all(is_intact))
+    let copy_partitions = ["source", "sink", "__consumer_offsets"].map(|topic| cluster.partition_named(topic, 0));
+    copy::liveness_failure(cluster).filter(|_| have_all_ended && copy_partitions.into_iter().flatten().all(is_intact))
 }

@@ -75,11 +75,13 @@ impl Reader {
     pub(super) fn quorum_line(&mut self, text: &str) -> bool {
         let Some((key, value)) = text.split_once(':') else { return false };
         let quorums = &mut self.facts.quorums;
-        let signed = || value.split_whitespace().next()?.parse().ok();
+        let signed_value = || value.split_whitespace().next()?.parse().ok();
         match key.trim() {
             "LeaderEpoch" => quorums.last_mut().into_iter().for_each(|quorum| quorum.epoch = values::number(value)),
-            "MaxFollowerLag" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag = signed()),
-            "MaxFollowerLagTimeMs" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag_ms = signed()),
+            "MaxFollowerLag" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag = signed_value()),
+            "MaxFollowerLagTimeMs" => {
+                quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag_ms = signed_value())
+            }
             "ClusterId" | "HighWatermark" => {}
             "LeaderId" => quorums.push(Quorum { leader: values::number(value), ..Quorum::default() }),
             key @ ("CurrentVoters" | "CurrentObservers") => {

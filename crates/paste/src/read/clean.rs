@@ -37,6 +37,7 @@ const MARKUP: [(&str, &str); 14] = [
     ("`", ""),
 ];
 
+/// Splits a paste into cleaned lines. An escaped line break gives several lines with the same number.
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     for (index, pasted) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}', '\u{85}']).enumerate() {
@@ -75,10 +76,11 @@ fn strip_markup(pasted: &str) -> String {
             text = table.iter().fold(text, |text, (written, meant)| text.replace(written, meant));
         }
     }
-    text.chars().filter_map(plain_character).collect()
+    text.chars().filter_map(normalize_character).collect()
 }
 
-fn plain_character(c: char) -> Option<char> {
+/// Replaces typographic variants by ASCII, and drops invisible characters.
+fn normalize_character(c: char) -> Option<char> {
     Some(match c {
         '\t' | '\n' => c,
         '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => return None,

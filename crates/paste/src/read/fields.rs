@@ -82,8 +82,11 @@ pub(super) struct Field<'a> {
     pub value: &'a str,
 }
 
+/// The fields of a line, in order. A key is a known spelling just before a `:` or `=`.
 pub(super) fn fields(text: &str) -> Vec<Field<'_>> {
+    // kafka-topics output that lost its tabs has keys glued to the value before them: `Topic: tPartition: 0`.
     let may_be_glued = text.starts_with("Topic:") || text.contains("opic:");
+    // Each key, with the positions at which it and its value begin.
     let mut keys: Vec<(Key, usize, usize)> = Vec::new();
     for (sign, _) in text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b':' | b'=')) {
         let before = text[..sign].trim_end().trim_end_matches(['"', '\'']).as_bytes();

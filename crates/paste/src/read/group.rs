@@ -32,7 +32,7 @@ enum Column {
 /// The default column titles, for rows without a header, as grep prints them.
 const USUAL_TITLES: &str = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
 
-fn column(title: &str) -> Option<Column> {
+fn column_titled(title: &str) -> Option<Column> {
     Some(match title {
         "group" => Column::Group,
         "topic" => Column::Topic,
@@ -93,7 +93,7 @@ impl Table {
         let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
         let mut table = Table { columns: Vec::new(), separators: vec![',', ';', '|', '"'] };
         table.separators.retain(|sign| text.contains(*sign));
-        table.columns = table.cells(&text).into_iter().map(column).collect::<Option<_>>()?;
+        table.columns = table.cells(&text).into_iter().map(column_titled).collect::<Option<_>>()?;
         let kinds = [Column::Committed, Column::Member, Column::State, Column::TransactionStart];
         (table.columns.len() > 2 && kinds.into_iter().any(|kind| table.has(kind))).then_some(table)
     }
@@ -118,16 +118,16 @@ impl Table {
     }
 
     /// Parses a row. A group's name may contain spaces, which gives extra cells at the start.
-    fn row(&self, text: &str) -> Option<Row> {
+    fn parse_row(&self, text: &str) -> Option<Row> {
         let cells = self.cells(text);
-        self.row_of(&cells).or_else(|| {
+        self.parse_cells(&cells).or_else(|| {
             let surplus = cells.len().checked_sub(self.columns.len()).filter(|_| self.columns[0] == Column::Group)?;
-            let row = self.row_of(&cells[surplus..]).filter(|row| row.is_exact)?;
+            let row = self.parse_cells(&cells[surplus..]).filter(|row| row.is_exact)?;
             Some(Row { group: Some(cells[..=surplus].join(" ")), ..row })
         })
     }
 
-    fn row_of(&self, cells: &[&str]) -> Option<Row> {
+    fn parse_cells(&self, cells: &[&str]) -> Option<Row> {
         let cell = |column| self.cell(cells, column);
         // The outer `None` means that the cell holds no number.
         let number = |column| match cell(column) {
@@ -199,21 +199,26 @@ impl GroupReader<'_> {
             self.table = None;
             return None;
         }
-        if text.contains("roup") && self.notice(text) || text.starts_with("Note: This will") {
+        // "roup" matches both "Group" and "group".
+        if text.contains("roup") && self.read_notice(text) || text.starts_with("Note: This will") {
             return Some(1);
         }
+        // Another tool's output or a command line ends the table.
         if text.contains(": ") || text.contains(" --") {
             self.table = None;
             return None;
         }
-        self.titles(lines).or_else(|| self.offsets(lines)).or_else(|| self.other_row(text).map(|()| 1))
+        self.read_header(lines)
+            .or_else(|| self.read_offsets_row(lines))
+            .or_else(|| self.read_other_row(text).map(|()| 1))
     }
 
     fn group(&mut self, name: &str) -> &mut Group {
         self.facts.groups.entry(name.into()).or_default()
     }
 
-    fn notice(&mut self, text: &str) -> bool {
+    /// Reads "Consumer group 'g' has no active members" or "… is rebalancing". Also remembers the name after `--group`.
+    fn read_notice(&mut self, text: &str) -> bool {
         if let Some(found) = regex!(r#"--group[ =]+["']?([^\s"']+)"#).captures(text) {
             self.named = found[1].into();
         }
@@ -226,7 +231,8 @@ impl GroupReader<'_> {
         true
     }
 
-    fn titles(&mut self, lines: &[Line]) -> Option<usize> {
+    /// Starts a table if the lines begin with its column titles. Returns how many lines those took.
+    fn read_header(&mut self, lines: &[Line]) -> Option<usize> {
         let first_word = |line: &Line| {
             line.text.split(|c: char| !c.is_alphabetic()).find(|word| !word.is_empty()).map(str::to_lowercase)
         };
@@ -240,10 +246,11 @@ impl GroupReader<'_> {
         Some(taken)
     }
 
-    fn offsets(&mut self, lines: &[Line]) -> Option<usize> {
+    /// Reads a row with a group's offsets in one partition. Returns how many lines it took.
+    fn read_offsets_row(&mut self, lines: &[Line]) -> Option<usize> {
         let (row, taken) = match self.table.as_ref().filter(|table| table.has(Column::Committed)) {
-            Some(table) => broken_row(table, lines)?,
-            None => (self.usual.row(&lines[0].text).filter(|row| row.is_exact)?, 1),
+            Some(table) => parse_wrapped_row(table, lines)?,
+            None => (self.usual.parse_row(&lines[0].text).filter(|row| row.is_exact)?, 1),
         };
         let Row { group, partition, mut progress, .. } = row;
         let name = group.unwrap_or_else(|| self.named.clone());
@@ -266,7 +273,7 @@ impl GroupReader<'_> {
     }
 
     /// A row of `--state`, `--members` or `find-hanging`.
-    fn other_row(&mut self, text: &str) -> Option<()> {
+    fn read_other_row(&mut self, text: &str) -> Option<()> {
         let table = self.table.as_ref().filter(|table| !table.has(Column::Committed))?;
         let cells = table.cells(text);
         if let Some(start) = table.cell(&cells, Column::TransactionStart) {
@@ -289,12 +296,13 @@ impl GroupReader<'_> {
 }
 
 /// The row that begins with the first line. One that somebody has shortened or edited is taken as it stands.
-fn broken_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
-    let rest = lines[1..].iter().take_while(|line| table.row(&line.text).is_none());
-    let exact =
-        |(text, taken): (String, usize)| Some((table.row_of(&table.cells(&text)).filter(|row| row.is_exact)?, taken));
+fn parse_wrapped_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
+    let rest = lines[1..].iter().take_while(|line| table.parse_row(&line.text).is_none());
+    let exact = |(text, taken): (String, usize)| {
+        Some((table.parse_cells(&table.cells(&text)).filter(|row| row.is_exact)?, taken))
+    };
     let joined = || possible_joins(lines[..1].iter().chain(rest)).into_iter().find_map(exact);
-    let (row, taken) = match table.row(&lines[0].text) {
+    let (row, taken) = match table.parse_row(&lines[0].text) {
         Some(row) if row.is_exact => (row, 1),
         alone => joined().or(alone.map(|row| (row, 1)))?,
     };

@@ -46,6 +46,7 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
     documents
 }
 
+/// Whether a document, at any depth, has a list of partitions or a topic with replicas.
 fn names_partitions(value: &Value) -> bool {
     match value {
         Value::Object(object) => {
@@ -58,14 +59,17 @@ fn names_partitions(value: &Value) -> bool {
     }
 }
 
+/// The object's value for a key, in any of the key's spellings.
 fn member(object: &Map<String, Value>, key: Key) -> Option<&Value> {
     object.iter().find(|(name, _)| key_named(name) == Some(key)).map(|(_, value)| value)
 }
 
 /// A number, or the id of an object that describes a broker.
-fn id(value: &Value) -> Option<i32> {
+fn parse_id(value: &Value) -> Option<i32> {
     match value {
-        Value::Object(object) => ["id", "nodeId", "node_id", "broker"].iter().find_map(|name| id(object.get(*name)?)),
+        Value::Object(object) => {
+            ["id", "nodeId", "node_id", "broker"].iter().find_map(|name| parse_id(object.get(*name)?))
+        }
         Value::String(text) => text.parse().ok(),
         _ => value.as_i64()?.try_into().ok(),
     }
@@ -75,9 +79,9 @@ fn id(value: &Value) -> Option<i32> {
 /// A value in the notation of kafka-topics.
 fn as_text(value: &Value) -> String {
     match value {
-        Value::Array(items) => commas(items.iter().filter_map(id)),
+        Value::Array(items) => commas(items.iter().filter_map(parse_id)),
         Value::String(text) => text.clone(),
-        _ => id(value).map_or("none".into(), |id| id.to_string()),
+        _ => parse_id(value).map_or("none".into(), |id| id.to_string()),
     }
 }
 
@@ -103,7 +107,7 @@ impl Reader {
             self.field(Key::Topic, topic);
         }
         for broker in object.get("brokers").and_then(Value::as_array).into_iter().flatten() {
-            let Some(id) = id(broker) else { continue };
+            let Some(id) = parse_id(broker) else { continue };
             // kafka-log-dirs may have been asked about some brokers only.
             match broker.get("logDirs") {
                 Some(_) => self.facts.broker(id).alive = Some(true),
@@ -123,23 +127,26 @@ impl Reader {
             }
         }
         if self.json_row(object).is_none() {
-            let host = object.get("broker").and_then(id).or(host);
+            let host = object.get("broker").and_then(parse_id).or(host);
             object.values().for_each(|inner| self.walk(inner, host));
         }
     }
 
+    /// Reads an object about one partition; `None` if it is something else. Without a leader or an ISR it is an entry of a
+    /// reassignment plan, unless it was announced as the current assignment.
     fn json_row(&mut self, object: &Map<String, Value>) -> Option<()> {
         let replicas = values::ids(&as_text(member(object, Key::Replicas)?));
-        let partition = id(member(object, Key::Partition).or(object.get("id")).or(object.get("ID"))?)?;
+        let partition = parse_id(member(object, Key::Partition).or(object.get("id")).or(object.get("ID"))?)?;
         let is_state = member(object, Key::Leader).or(member(object, Key::Isr)).is_some();
         if !is_state && !self.current_assignment_follows {
             self.facts.forms.insert(Form::Reassignment);
             let topic = self.topic.as_deref().unwrap_or(UNNAMED_TOPIC);
-            let different = replicas.as_ref().map_or(0, Vec::len);
+            let distinct_count = replicas.as_ref().map_or(0, Vec::len);
             let written = member(object, Key::Replicas).and_then(Value::as_array);
             let name = format!("{topic}-{partition}");
             let is_repeated = !self.planned.insert(name.clone());
-            if is_repeated || written.is_some_and(|all| all.is_empty() || all.iter().filter_map(id).count() > different)
+            if is_repeated
+                || written.is_some_and(|all| all.is_empty() || all.iter().filter_map(parse_id).count() > distinct_count)
             {
                 self.facts.invalid_targets.insert(name);
             } else {

@@ -24,12 +24,14 @@ impl Reader {
         self.listed_fields(text, &fields)
     }
 
+    /// A header or row in any other notation of keys and values. Returns whether it was understood.
     pub(super) fn listing_line(&mut self, text: &str) -> bool {
         self.facts.uses_zookeeper |= text.contains("/brokers/topics/");
         let text = with_colons(text);
         self.listed_fields(&text, &fields(&text))
     }
 
+    /// Takes all fields of a line. Returns whether any of them made sense.
     fn listed_fields(&mut self, text: &str, fields: &[Field<'_>]) -> bool {
         let has_partitions = fields.iter().any(|field| field.key == Key::PartitionCount);
         // Old versions of kafka-topics print a header without blanks after the colons.
@@ -155,6 +157,7 @@ impl Reader {
         }
     }
 
+    /// Infers the topic's `min.insync.replicas`, or a lower bound, from a row that passed the command's filter.
     /// Source: TopicCommand.PartitionDescription.isAtMinIsrPartitions, isUnderMinIsr.
     fn apply_filter(&mut self, row: &Row) {
         let (Some(filter), Some(Some(_)), Some(isr)) = (self.filter, row.leader, &row.isr) else { return };
@@ -206,6 +209,7 @@ fn with_colons(text: &str) -> Cow<'_, str> {
         let node = regex!(r".*/brokers/topics/([\w.-]+)(?:/partitions/(\d+)/state)?");
         return node.replace(text, "topic: $1 partition: $2 ");
     }
+    // "artition" matches both "Partition" and "partition".
     if !text.contains("Partition:") && (text.contains("artition ") || text.contains("artition-")) {
         let row = regex!(r"(?i)\bpartition[ -]+(\d+)\b(.*?)\bleader\b\s*[:=]?");
         return row.replace_all(text, "partition: $1$2 leader:");

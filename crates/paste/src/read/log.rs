@@ -27,6 +27,7 @@ pub(super) fn may_continue(text: &str) -> bool {
 impl Reader {
     pub(super) fn log_line(&mut self, text: &str) -> bool {
         let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
+        // A line with "Topic:" or "topic:" is left to `listing_line`.
         let understood = !text.contains("opic:")
             && [
                 Self::controller_map,
@@ -66,7 +67,7 @@ impl Reader {
 
     /// `--verify`. Source: ReassignPartitionsCommand.partitionReassignmentStatesToString.
     fn move_status(&mut self, text: &str) -> Option<()> {
-        let (topic, partition) = text.strip_prefix("Reassignment of ").and_then(subject)?;
+        let (topic, partition) = text.strip_prefix("Reassignment of ").and_then(named_partition)?;
         if text.contains("in progress") {
             self.end_row();
             self.facts.add_row(topic, partition, Row { line: self.line, is_moving: true, ..Row::default() });
@@ -74,13 +75,14 @@ impl Reader {
         Some(())
     }
 
+    /// Reads what a log line says about one partition's leader, replicas, ISR and `min.insync.replicas`.
     fn partition_sentence(&mut self, text: &str) -> Option<()> {
         // The patterns are slow, and most lines of a log are about something else.
         let is_relevant = ["ISR", "isr", "replicas", "leader:"].iter().any(|word| text.contains(word));
         if !is_relevant || text.contains("(partition=") || text.contains("Partition(topic") {
             return None;
         }
-        let (topic, partition) = subject(text)?;
+        let (topic, partition) = named_partition(text)?;
         let mut row = Row::default();
         // Strimzi counts the members as `|ISR|=1`.
         if let Some((_, size)) = text.split_once("|ISR|=") {
@@ -90,8 +92,8 @@ impl Reader {
         for field in fields(text) {
             row.set(field.key, field.value);
         }
-        isr_change(text, &mut row);
-        let min_isr = refusal(text, &mut row)
+        read_isr_change(text, &mut row);
+        let min_isr = read_refusal(text, &mut row)
             .or_else(|| settings::pairs(text).into_iter().find_map(|(name, value)| (name == MIN_ISR).then_some(value)));
         if row == Row::default() {
             return None;
@@ -110,7 +112,8 @@ impl Reader {
         if !text.contains("NOT_ENOUGH_REPLICAS") && !text.contains("fewer in-sync replicas than required") {
             return None;
         }
-        let name = subject(text).map_or("a partition".into(), |(topic, partition)| format!("{topic}-{partition}"));
+        let name =
+            named_partition(text).map_or("a partition".into(), |(topic, partition)| format!("{topic}-{partition}"));
         self.facts.refused.insert(name);
         Some(())
     }
@@ -131,7 +134,7 @@ fn capture<'a>(pattern: &Regex, text: &'a str) -> Option<&'a str> {
 }
 
 /// The partition that a sentence is about.
-fn subject(text: &str) -> Option<(&str, i32)> {
+fn named_partition(text: &str) -> Option<(&str, i32)> {
     let patterns = [
         regex!(r"(?:[Pp]artition|change\s*for|Leader)\s*\[?([\w.-]+)[-,](\d+)(?:[^\w.-]|broker|\.(?: |$)|$)"),
         regex!(r"([\w.-]+)/(\d+)\s*(?:will|is|has)"),
@@ -145,7 +148,7 @@ fn subject(text: &str) -> Option<(&str, i32)> {
 }
 
 /// What a leader logs when its ISR shrinks or grows, and when it begins to lead.
-fn isr_change(text: &str, row: &mut Row) {
+fn read_isr_change(text: &str, row: &mut Row) {
     if let Some(found) = regex!(r"(?:Shrinking|Expanding)\s*ISR.*?from\s*([\d\[][\d,\] ]*)to(.*)").captures(text) {
         row.mentioned = values::ids(&found[1]).unwrap_or_default();
         row.set(Key::Isr, &found[2]);
@@ -173,7 +176,7 @@ fn isr_change(text: &str, row: &mut Row) {
 }
 
 /// NOT_ENOUGH_REPLICAS in the wordings of all versions. Returns min.insync.replicas.
-fn refusal(text: &str, row: &mut Row) -> Option<String> {
+fn read_refusal(text: &str, row: &mut Row) -> Option<String> {
     let min_isr = capture(regex!(r"(?:requirement\s*of|required\s*minimum)\s*\[?(\d+)"), text)?;
     // `Set(2)` lists the members, while `ISR : 2` and `is [2]` count them.
     row.isr = capture(regex!(r"(?:current\s*ISR|are\s*:)\s*(\w*[(\[].*)"), text).and_then(values::ids);

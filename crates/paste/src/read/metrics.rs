@@ -30,7 +30,7 @@ impl Reader {
         Some(())
     }
 
-    /// Apart from the leader, the values are counts and not broker ids.
+    /// `text` follows `kafka_topic_partition` in the metric's name. Apart from the leader, the values are counts and not broker ids.
     fn partition_metric(&mut self, text: &str) -> Option<()> {
         let (metric, rest) = text.split_once('{')?;
         let (labels, value) = rest.rsplit_once('}')?;
@@ -38,6 +38,7 @@ impl Reader {
         let topic = values::name(label("topic=")?)?;
         let mut row = Row { line: self.line, ..Row::default() };
         match metric {
+            // `kafka_topic_partitions`.
             "s" => self.facts.topic(topic).partition_count = values::number(value),
             "_leader" => row.leader = values::leader(value),
             "_replicas" => row.replica_count = values::number(value),

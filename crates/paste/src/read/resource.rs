@@ -13,6 +13,7 @@ pub(super) struct Resource {
 }
 
 impl Reader {
+    /// Collects a line of the current resource, which begins at `kind: Kafka…`. Returns whether the line was taken.
     pub(super) fn resource_line(&mut self, text: &str) -> bool {
         let text = text.strip_prefix("- ").unwrap_or(text);
         let (key, value) = text.split_once(':').map_or(("", ""), |(key, value)| (key, value.trim()));
@@ -21,16 +22,17 @@ impl Reader {
         let is_yaml = !text.starts_with(|c: char| c.is_uppercase() || c.is_numeric() || matches!(c, '[' | '$'))
             && !is_property
             && !super::is_command(text);
-        let begins = key == "kind" && value.starts_with("Kafka");
-        if begins || !is_yaml || key == "apiVersion" {
+        let begins_resource = key == "kind" && value.starts_with("Kafka");
+        if begins_resource || !is_yaml || key == "apiVersion" {
             self.end_resource();
         }
-        if begins {
+        if begins_resource {
             self.end_row();
             self.resource = Some(Resource { is_topic: value == "KafkaTopic", ..Resource::default() });
         }
         let Some(resource) = &mut self.resource else { return key == "apiVersion" };
         match key {
+            // The first `name` wins. Only `topicName` overrides it.
             "name" if resource.name.is_some() => {}
             "name" | "topicName" => resource.name = values::name(value).map(String::from),
             "partitions" => resource.partitions = values::number(value),

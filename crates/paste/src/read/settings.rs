@@ -24,6 +24,7 @@ pub(super) struct BrokerFile {
 }
 
 impl Reader {
+    /// Reads a setting, or a heading such as "Dynamic configs for topic t are:" that says whose settings follow.
     pub(super) fn settings_line(&mut self, text: &str) -> bool {
         // kafka-configs repeats overridden values after `sensitive=`, as synonyms.
         let (text, details) = text.split_once(" sensitive=").unwrap_or((text, ""));
@@ -75,9 +76,11 @@ impl Reader {
         true
     }
 
+    /// Stores a setting with its owner: the producer, the current broker's file, the quorum, or the current scope.
     fn set(&mut self, name: String, value: String) {
         let id = values::number(&value);
         let file = &self.properties;
+        // A file has each of these once, so a second one belongs to the next broker's file.
         let begins_another_file = match name.as_str() {
             "broker.id" | "node.id" => file.id.is_some() && id.is_some() && file.id != id,
             "broker.rack" => file.rack.is_some(),
@@ -113,6 +116,7 @@ impl Reader {
         }
     }
 
+    /// Records the broker that the file described, unless its process is only a controller.
     pub(super) fn end_broker_file(&mut self) {
         let BrokerFile { id, rack, roles } = std::mem::take(&mut self.properties);
         if let Some(id) = id.filter(|_| roles.is_none_or(|roles| roles.trim_matches(['[', ']']) != "controller")) {

@@ -1,9 +1,10 @@
-//! The lines that an import wrote, so that a saved or shared cluster can be asked about again.
+//! Reads the story lines that an import writes, so that a saved or shared cluster can be asked about again.
 
 use super::{Reader, settings, values};
 use crate::facts::{Quorum, Row, Source};
 
 impl Reader {
+    /// Returns whether the line is one of the story commands that describe a cluster.
     pub(super) fn story_line(&mut self, text: &str) -> bool {
         let value = |key: &str| text.split(' ').find_map(|word| word.strip_prefix(key)).unwrap_or_default();
         let ids = |key: &str| values::ids(value(key)).unwrap_or_default();

@@ -14,6 +14,7 @@ pub(super) struct Table {
 }
 
 impl Reader {
+    /// Starts a table at a row of titles, or reads a row of the current one. Returns whether the line was taken.
     pub(super) fn table_line(&mut self, text: &str) -> bool {
         if let Some(table) = Table::from_header(text) {
             self.end_row();
@@ -45,6 +46,7 @@ impl Reader {
         is_row || is_section || is_malformed_row
     }
 
+    /// Reads a row about one broker, quorum member or partition; `None` if it does not fit the table.
     fn table_row(&mut self, table: &mut Table, cells: &[&str]) -> Option<()> {
         let cell = |titles: &[&str]| cells.get(table.column(titles)?).copied();
         let id: i32 = cell(ID_TITLES)?.trim_end_matches('*').parse().ok().filter(|id| *id >= 0)?;
@@ -65,6 +67,7 @@ impl Reader {
                         quorum.voters.push(id);
                         let number = |title| cell(&[title]).and_then(values::number::<i64>);
                         let (lag, never_fetched) = (number("lag"), cell(&["logendoffset"]) == Some("-1"));
+                        // An age ("5 ms ago") is negated, so that it compares like a timestamp.
                         let is_age = cells.iter().any(|cell| cell.ends_with("ago"));
                         let time = number("lastfetchtimestamp").map(|time| if is_age { -time } else { time });
                         if status == "Leader" {
@@ -113,6 +116,7 @@ fn is_mostly_numbers(cells: &[&str]) -> bool {
 const ID_TITLES: &[&str] = &["partition", "partition id", "id", "nodeid", "node-id", "broker", "broker id"];
 
 impl Table {
+    /// The table that these titles begin. It needs a column of ids, and a title that tells what kind of table it is.
     fn from_header(text: &str) -> Option<Table> {
         if text.contains(|c: char| c.is_ascii_digit() || matches!(c, ':' | '=' | '.')) {
             return None;

@@ -36,18 +36,22 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     }
     let tail = &before[before.ceil_char_boundary(before.len().saturating_sub(TAIL_BYTES))..];
     let is_wide = width >= NARROWEST_TERMINAL;
+    // `CurrentVoters: [` or `CurrentObservers: [` with its list still open.
     if tail.starts_with("Current") && tail.matches('[').count() > tail.matches(']').count() {
         return is_wide.then_some("");
     }
+    // A line of kafka-topics. "opic:" matches "Topic:" and "topic:".
     if tail.contains("opic:") {
         return separator_in_describe(tail, next);
     }
     if is_command(tail) {
         return (is_wide && next.chars().all(values::is_name_character)).then_some("");
     }
+    // The `toString` of Java's TopicDescription.
     if tail.contains("(partition=") || tail.contains("(name=") {
         return (is_wide && !is_command(next) && (next.contains(['(', ')']))).then_some("");
     }
+    // A log entry that was broken right after `[Partition t-0 broker=1]`.
     if tail.ends_with(']') && tail.contains("[Partition ") {
         return Some(" ");
     }
@@ -68,13 +72,14 @@ fn ends_partition_name(before: &str, next: &str) -> bool {
         && values::partition_name(next).is_none()
 }
 
+/// `separator` for a line of kafka-topics. `next` continues it if it adds a new key or finishes the last value.
 fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
-    let whole = format!("{before}{next}");
-    let (known, all) = (fields(before), fields(&whole));
+    let joined_text = format!("{before}{next}");
+    let (known, all) = (fields(before), fields(&joined_text));
     let last = known.last()?;
     if let Some(added) = all.get(known.len()) {
         // Up to the next key there may be the rest of one value, but no other words.
-        let rest_of_value = whole.get(before.len()..added.start).unwrap_or_default().trim();
+        let rest_of_value = joined_text.get(before.len()..added.start).unwrap_or_default().trim();
         let is_new = !known.iter().any(|field| field.key == added.key);
         let continues = is_new && !rest_of_value.contains([' ', '\t', '(']);
         return continues.then_some(if added.start == before.len() { " " } else { "" });
@@ -90,7 +95,7 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
         let continues = is_unfinished || if last_setting.is_empty() { next.contains('=') } else { !is_own_setting };
         return continues.then_some("");
     }
-    if next.ends_with('A') && whole.ends_with("N/A") || last.key == Key::Topic {
+    if next.ends_with('A') && joined_text.ends_with("N/A") || last.key == Key::Topic {
         return Some("");
     }
     // A bare number may be a web page's line number. It continues a list only if that still names replicas.

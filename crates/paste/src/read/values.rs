@@ -30,11 +30,11 @@ pub(super) fn partition_name(text: &str) -> Option<(&str, i32)> {
     Some((topic, partition.parse().ok()?))
 }
 
-/// The controller logs a change as `old -> new`.
+/// The new value of `old -> new`, which is how the controller logs a change. Other text is returned as it is.
 fn after_change(text: &str) -> &str {
-    let is_plain = |old: &str| !old.contains(char::is_alphabetic);
+    let has_no_letters = |old: &str| !old.contains(char::is_alphabetic);
     match text.split_once("->") {
-        Some((old, new)) if is_plain(old) && new.trim_start().starts_with(|c: char| !c.is_alphabetic()) => new,
+        Some((old, new)) if has_no_letters(old) && new.trim_start().starts_with(|c: char| !c.is_alphabetic()) => new,
         _ => text,
     }
 }

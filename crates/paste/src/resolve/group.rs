@@ -29,7 +29,7 @@ impl Resolver<'_> {
         }
     }
 
-    /// A group that is played needs the internal topics. Those that the text lacks get one partition, on running brokers.
+    /// Simulating a group needs the internal topics. Those that the text lacks get one partition, on running brokers.
     pub(super) fn size_internal_topics(&mut self) {
         let copies = (self.layout.brokers.len() - self.layout.down().len()).clamp(1, 3);
         let topics = [("__consumer_offsets", "offsets.topic"), ("__transaction_state", "transaction.state.log")];
@@ -54,6 +54,7 @@ impl Resolver<'_> {
             let fits =
                 *size <= remaining && name.len() <= limits::NAME_CHARACTERS && !self.facts.topics.contains_key(*name);
             remaining -= if fits { *size } else { 0 };
+            // "." and ".." are not valid topic names.
             fits && name.contains(|c| c != '.')
         });
         let header = |size| TopicFacts { partition_count: Some(size), ..TopicFacts::default() };

@@ -30,19 +30,20 @@ struct Evidence {
 }
 
 impl Resolver<'_> {
+    /// Adds every broker to the layout, as down or running. A broker whose state or rack is uncertain goes into `layout.open`.
     pub(super) fn decide_liveness(&mut self) {
         let evidence = self.evidence();
         for id in self.ids.clone() {
             let signs = evidence.get(&id).copied().unwrap_or_default();
-            let (down, reason) = self.is_down(id, signs);
-            let chosen = self.choices.down.get(&id).copied();
+            let (down, reason) = self.decide_whether_down(id, signs);
+            let chosen_down = self.choices.down.get(&id).copied();
             let guessed = matches!(reason, Some((Guessed | Conflict, _)));
             let made_up = self.placeholder_brokers.contains(&id);
             let is_voter = self.layout.quorum.voters.contains(&id);
             let is_reported = self.reported_alive(id).is_some() || self.choices.added_brokers.contains(&id);
             let is_known = is_reported || signs.in_sync || signs.not_elected || signs.online || signs.offline;
             let is_observer = self.layout.quorum.observers.iter().flatten().any(|observer| *observer == id);
-            if chosen.is_none() && !made_up {
+            if chosen_down.is_none() && !made_up {
                 reason.into_iter().for_each(|(kind, text)| self.remark(kind, format!("broker {id}"), text));
                 let is_named = signs.has_replica || is_voter || is_observer || self.facts.brokers.contains_key(&id);
                 if signs.planned && !is_named && !self.choices.added_brokers.contains(&id) {
@@ -51,7 +52,7 @@ impl Resolver<'_> {
                     self.layout.open.brokers.push(id);
                 }
             }
-            if chosen.is_some() || is_known || guessed {
+            if chosen_down.is_some() || is_known || guessed {
                 self.known_brokers.insert(id);
             }
             let rack = self.rack(id);
@@ -61,7 +62,7 @@ impl Resolver<'_> {
             if rack.is_none() && !is_rackless {
                 self.layout.open.racks.push(id);
             }
-            self.layout.brokers.push(Broker { id, rack, down: chosen.unwrap_or(down), guessed, made_up });
+            self.layout.brokers.push(Broker { id, rack, down: chosen_down.unwrap_or(down), guessed, made_up });
         }
         self.apply_liveness();
     }
@@ -100,6 +101,7 @@ impl Resolver<'_> {
         remarks.into_iter().for_each(|(kind, name, text)| self.remark(kind, name, text));
     }
 
+    /// The chosen or pasted rack, reduced to a valid name. A remark says so if that changed it.
     fn rack(&mut self, id: i32) -> Option<String> {
         let written = self.choices.racks.get(&id).or_else(|| self.facts.brokers.get(&id)?.rack.as_ref())?.trim();
         let name: String = written.chars().take(60).map(|c| if is_name_character(c) { c } else { '-' }).collect();
@@ -116,17 +118,17 @@ impl Resolver<'_> {
     /// What a list of brokers, a log line or the quorum says.
     fn reported_alive(&self, id: i32) -> Option<bool> {
         let quorum = &self.layout.quorum;
-        let is_ours = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
+        let is_invented = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
         let all_are_known = quorum.lists_fetches || quorum.has_lagging_voter() == Some(false);
         let fetches = (all_are_known && quorum.voters.contains(&id)).then(|| !quorum.silent.contains(&id));
-        let unlisted = (self.facts.lists_live_brokers && !is_ours).then_some(false);
+        let unlisted = (self.facts.lists_live_brokers && !is_invented).then_some(false);
         self.facts.brokers.get(&id).and_then(|broker| broker.alive).or(unlisted).or(fetches)
     }
 
     /// Whether the broker is taken as down, and the note that explains it.
-    fn is_down(&self, id: i32, signs: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
-        let by_rows = (signs.online || signs.offline).then_some(signs.online || signs.in_sync);
-        let (down, kind, text) = match self.reported_alive(id).or(by_rows) {
+    fn decide_whether_down(&self, id: i32, signs: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
+        let alive_by_rows = (signs.online || signs.offline).then_some(signs.online || signs.in_sync);
+        let (down, kind, text) = match self.reported_alive(id).or(alive_by_rows) {
             Some(false) if signs.in_sync => {
                 (false, Conflict, "reported as down, but in sync somewhere. Taken as running.")
             }
@@ -159,6 +161,7 @@ impl Resolver<'_> {
         (down, Some((kind, text)))
     }
 
+    /// Collects, for each broker, what the partitions show about it.
     fn evidence(&self) -> BTreeMap<i32, Evidence> {
         let mut evidence: BTreeMap<i32, Evidence> = BTreeMap::new();
         for topic in &self.layout.topics {

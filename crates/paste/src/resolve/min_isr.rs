@@ -11,6 +11,8 @@ use crate::layout::Partition;
 const MIN_UPPER_BOUND: usize = 3;
 
 impl Resolver<'_> {
+    /// The possible values, from the first source that has one: the topic's own setting, the user's default, the brokers'
+    /// defaults, then Kafka's default. Without any, the range has every value that fits the partitions.
     pub(super) fn min_isr(&mut self, name: &str, partitions: &[Partition]) -> RangeInclusive<usize> {
         let no_facts = TopicFacts::default();
         let topic = self.facts.topics.get(name).unwrap_or(&no_facts);
@@ -23,8 +25,10 @@ impl Resolver<'_> {
             return exactly(chosen);
         }
         // An ELR only has members while the ISR is below the minimum.
-        let below = partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
-        let least = below.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
+        let below_min_isr =
+            partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
+        let least =
+            below_min_isr.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
         let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values);
         if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
             if lowest != highest {

@@ -70,7 +70,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     resolver.collect_brokers();
     resolver.describe_forms();
     resolver.describe_groups();
-    resolver.topics_and_brokers()?;
+    resolver.add_topics_and_brokers()?;
     resolver.decide_elr();
     resolver.decide_quorum();
     resolver.decide_scope();
@@ -92,6 +92,7 @@ fn positive(settings: &Settings, name: &str) -> Option<usize> {
 }
 
 impl Resolver<'_> {
+    /// Adds a subject to a note. `finish` writes one note for all subjects that share a text.
     fn remark(&mut self, kind: NoteKind, subject: impl std::fmt::Display, text: &'static str) {
         self.remarks.entry((kind, text)).or_default().push(subject.to_string());
     }
@@ -122,7 +123,7 @@ impl Resolver<'_> {
         self.placeholder_brokers[n]
     }
 
-    fn topics_and_brokers(&mut self) -> Result<(), String> {
+    fn add_topics_and_brokers(&mut self) -> Result<(), String> {
         let (facts, choices) = (self.facts, self.choices);
         let kept = facts.topics.iter().filter(|(name, _)| !choices.removed_topics.contains(name));
         let listed: Vec<_> = kept.filter(|(_, topic)| !topic.rows.is_empty()).collect();
@@ -160,9 +161,11 @@ impl Resolver<'_> {
     fn example_topics(&mut self) -> Vec<NewTopic> {
         let facts = self.facts;
         let default_copies = positive(&facts.settings, "default.replication.factor");
-        let bare: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
-        if bare.len() < facts.topics.len() {
-            for (name, topic) in bare.into_iter().filter(|(name, _)| !self.choices.removed_topics.contains(name)) {
+        let without_rows: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
+        if without_rows.len() < facts.topics.len() {
+            for (name, topic) in
+                without_rows.into_iter().filter(|(name, _)| !self.choices.removed_topics.contains(name))
+            {
                 // kafka-configs also names topics without rows, but never with their number of partitions.
                 let is_header =
                     topic.has_configs_column || topic.partition_count.is_some() && facts.listing.has_all_topics;
@@ -177,7 +180,8 @@ impl Resolver<'_> {
             copies: topic.replication_factor.or(default_copies).unwrap_or(3).max(1),
         };
         let read = self.topics_of_groups();
-        let mut examples: Vec<_> = bare.into_iter().chain(&read).map(|(name, topic)| example(name, topic)).collect();
+        let mut examples: Vec<_> =
+            without_rows.into_iter().chain(&read).map(|(name, topic)| example(name, topic)).collect();
         let has_defaults = [MIN_ISR, "num.partitions"].iter().any(|name| facts.settings.contains_key(*name));
         if examples.is_empty() && (has_defaults || default_copies.is_some() || !facts.groups.is_empty()) {
             // Kafka's default.replication.factor is 1.
@@ -209,11 +213,13 @@ impl Resolver<'_> {
         let is_added = self.choices.added_topics.iter().any(|added| added.name == name);
         let made_up = !is_added && self.facts.topics.get(name).is_none_or(|topic| topic.rows.is_empty());
         let marked_for_deletion = self.facts.topics.get(name).is_some_and(|topic| topic.marked_for_deletion);
-        let is_list = |(name, value): (&String, &String)| name.ends_with(".throttled.replicas") && !value.is_empty();
+        let lists_throttled_replicas =
+            |(name, value): (&String, &String)| name.ends_with(".throttled.replicas") && !value.is_empty();
         // A pasted command may have set a throttle after the settings were listed.
         let shows_settings = self.facts.topics.get(name).is_some_and(|topic| topic.has_configs_column);
         let is_unthrottled = shows_settings && self.facts.command_throttle.is_none();
-        let has_throttled_replicas = settings.iter().any(is_list).then_some(true).or(is_unthrottled.then_some(false));
+        let has_throttled_replicas =
+            settings.iter().any(lists_throttled_replicas).then_some(true).or(is_unthrottled.then_some(false));
         self.layout.topics.push(Topic {
             name: name.into(),
             has_throttled_replicas,
@@ -227,6 +233,7 @@ impl Resolver<'_> {
         Ok(())
     }
 
+    /// Notes where a topic's header and its rows disagree, and what else is unusual about its listing.
     fn compare_header(&mut self, name: &str, topic: &TopicFacts, partitions: &[Partition]) {
         let at_least = partitions.last().map_or(0, |last| last.number as usize + 1);
         match topic.partition_count {
@@ -262,15 +269,16 @@ impl Resolver<'_> {
     /// With ELR a partition without a leader has an empty ISR; without, the ISR keeps its last member (KIP-966).
     fn decide_elr(&mut self) {
         let rows = || self.facts.topics.values().flat_map(|topic| topic.rows.values());
-        let has_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
+        let has_elr_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
         let partitions = || self.layout.topics.iter().flat_map(|topic| &topic.partitions);
-        let keeps_last = partitions().any(|p| p.leader.is_none() && !p.isr.is_empty());
+        let keeps_last_isr_member = partitions().any(|p| p.leader.is_none() && !p.isr.is_empty());
         let has_empty_isr = partitions().any(|p| p.isr.is_empty());
         let is_printed = rows().any(|row| row.elr.is_some());
         let stated = self.layout.settings.remove("eligible.leader.replicas.version").map(|level| level != "0");
-        let is_new = rows().next().is_none();
-        self.layout.elr_enabled = has_members || has_empty_isr || stated.unwrap_or(is_new || is_printed && !keeps_last);
-        if !has_members && !is_new && stated.is_none() {
+        let has_no_rows = rows().next().is_none();
+        self.layout.elr_enabled =
+            has_elr_members || has_empty_isr || stated.unwrap_or(has_no_rows || is_printed && !keeps_last_isr_member);
+        if !has_elr_members && !has_no_rows && stated.is_none() {
             let text = match self.layout.elr_enabled {
                 true => "Eligible leader replicas (ELR) are on, as in clusters created with Kafka 4.1 or later.",
                 false => "Eligible leader replicas (ELR) are off, because the text shows no sign of them.",
@@ -279,6 +287,7 @@ impl Resolver<'_> {
         }
     }
 
+    /// Adds the notes that say what kinds of input were read, and what they show of the whole cluster.
     fn describe_forms(&mut self) {
         let forms = self.facts.forms.iter().map(|form| match form {
             Form::Partitions => "a list of partitions",

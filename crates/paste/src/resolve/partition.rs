@@ -22,13 +22,15 @@ impl Row {
 }
 
 impl Resolver<'_> {
+    /// Fills in the row's replicas, ISR and leader, in that order, with a remark for each guess or contradiction.
+    /// `None` if the row is unusable.
     pub(super) fn partition(&mut self, topic: &str, number: i32, row: &Row, min_isr: usize) -> Option<Partition> {
         // Most rows need no remark, so these are written only on demand.
         let name = std::fmt::from_fn(|f| write!(f, "{topic}-{number}"));
-        let place = std::fmt::from_fn(|f| write!(f, "{name} (line {})", row.line));
+        let name_with_line = std::fmt::from_fn(|f| write!(f, "{name} (line {})", row.line));
         if u16::try_from(number).is_err() {
             self.layout.gaps.insert(Gap::UnreadableRows);
-            self.remark(Missing, &place, "the partition number is above 65535, so left out.");
+            self.remark(Missing, &name_with_line, "the partition number is above 65535, so left out.");
             return None;
         }
         let target = row.target.clone().filter(|target| !target.is_empty());
@@ -49,15 +51,19 @@ impl Resolver<'_> {
             }
             self.remark(Missing, &name, "no list of replicas, so there may be more copies than shown.");
         } else if row.replicas.as_ref() != Some(&replicas) {
-            self.remark(Conflict, &place, "names a broker that is not among the replicas. It is added to them.");
+            self.remark(
+                Conflict,
+                &name_with_line,
+                "names a broker that is not among the replicas. It is added to them.",
+            );
         }
         if replicas.is_empty() {
             self.layout.gaps.insert(Gap::UnreadableRows);
-            self.remark(Missing, &place, "no replicas, so left out.");
+            self.remark(Missing, &name_with_line, "no replicas, so left out.");
             return None;
         }
-        let given = |ids: &Option<Vec<i32>>| ids.clone().unwrap_or_default();
-        let (adding, mut observers) = (given(&row.adding), given(&row.observers));
+        let or_empty = |ids: &Option<Vec<i32>>| ids.clone().unwrap_or_default();
+        let (adding, mut observers) = (or_empty(&row.adding), or_empty(&row.observers));
         let mut isr = row.isr.clone().unwrap_or_else(|| {
             if !only_planned {
                 self.remark(Guessed, &name, "no ISR in the text. Replicas count as in sync unless it says otherwise.");
@@ -73,19 +79,19 @@ impl Resolver<'_> {
         });
         if let Some(leader) = leader.filter(|leader| !isr.contains(leader)) {
             isr.push(leader);
-            self.remark(Conflict, &place, "the leader is not in the ISR, which cannot be. It is added.");
+            self.remark(Conflict, &name_with_line, "the leader is not in the ISR, which cannot be. It is added.");
         }
-        let mut elr = given(&row.elr);
+        let mut elr = or_empty(&row.elr);
         if elr.iter().any(|id| isr.contains(id)) {
             elr.retain(|id| !isr.contains(id));
-            self.remark(Conflict, &place, "a broker is in both the ISR and the ELR. The ISR wins.");
+            self.remark(Conflict, &name_with_line, "a broker is in both the ISR and the ELR. The ISR wins.");
         }
         if let Some(high_watermark) = row.high_watermark {
             let ends = list(row.end_offsets.iter().map(|(id, end)| format!("{end} on broker {id}")));
             let subject = format!("{name} (high watermark {high_watermark}; log end {ends})");
             self.remark(Read, subject, "the offsets tell how far replicas are behind.");
         }
-        let mut last_known_elr = given(&row.last_known_elr);
+        let mut last_known_elr = or_empty(&row.last_known_elr);
         if isr.is_empty() && elr.is_empty() && last_known_elr.is_empty() {
             match replicas[..] {
                 // A single replica must have been the last leader, and leads again when it returns.
@@ -111,11 +117,11 @@ impl Resolver<'_> {
             write_rate: 0,
             log_dirs: row.log_dirs.clone(),
             observers,
-            offline: given(&row.offline),
+            offline: or_empty(&row.offline),
             isr_unknown: row.isr.is_none() && row.isr_size.is_none(),
             backlog: leader.map(|leader| backlog(row, leader, &replicas)).unwrap_or_default(),
             last_known_elr,
-            removing: given(&row.removing),
+            removing: or_empty(&row.removing),
             replicas,
             leader,
             isr,
@@ -128,6 +134,7 @@ impl Resolver<'_> {
     }
 }
 
+/// How far each follower and each planned replica is behind the leader: in bytes if sizes are known, or else in records.
 fn backlog(row: &Row, leader: i32, replicas: &[i32]) -> BTreeMap<i32, Backlog> {
     let behind = |id: &i32| {
         // A replica that a plan adds begins empty.

@@ -51,6 +51,7 @@ impl Resolver<'_> {
             self.remark(Guessed, format!("controller {id}"), "does not fetch from the active one. Taken as down.");
         }
         self.find_doubtful_voters(&quorum, &down);
+        // Prefer a running voter as leader, and among those the one that the text names.
         let rank = |id: &i32| (down.contains(id) || quorum.silent.contains(id), quorum.leader != Some(*id));
         quorum.leader = quorum.voters.iter().copied().min_by_key(rank);
         self.layout.quorum = quorum;
@@ -64,6 +65,7 @@ impl Resolver<'_> {
         }
         let followers = quorum.voters.iter().copied().filter(|id| quorum.leader != Some(*id) && !down.contains(id));
         let (known, unknown): (Vec<i32>, Vec<i32>) = followers.partition(|id| self.known_brokers.contains(id));
+        // Some voter lags, and no broker that is down accounts for it.
         let is_unexplained = has_lagging_voter.is_some() && !quorum.voters.iter().any(|id| down.contains(id));
         // A broker that has only just failed is still in its ISRs.
         let voters = if is_unexplained && unknown.is_empty() { known } else { unknown };

@@ -20,7 +20,7 @@ fn parse(what: &str, text: &str, min: u64) -> Result<u64, String> {
     })
 }
 
-fn optional(what: &str, text: &str) -> Result<Option<u64>, String> {
+fn parse_optional(what: &str, text: &str) -> Result<Option<u64>, String> {
     (!text.trim().is_empty()).then(|| parse(what, text, 1)).transpose()
 }
 
@@ -33,8 +33,8 @@ impl Resolver<'_> {
         }
         let writes = self.write_rates()?;
         self.layout.rates = Rates {
-            bandwidth: optional("bandwidth", &self.choices.bandwidth)?,
-            chosen_throttle: optional("throttle", &self.choices.throttle)?,
+            bandwidth: parse_optional("bandwidth", &self.choices.bandwidth)?,
+            chosen_throttle: parse_optional("throttle", &self.choices.throttle)?,
             pasted_throttle,
             knows_writes: !writes.is_empty(),
         };
@@ -44,6 +44,7 @@ impl Resolver<'_> {
         Ok(())
     }
 
+    /// The rates that the user typed, as `20MB/s` or `orders=15MB/s,…`, or else those in the text.
     fn write_rates(&mut self) -> Result<WriteRates, String> {
         let mut rates = WriteRates::new();
         for item in self.choices.write_rate.split(',').filter(|item| !item.trim().is_empty()) {
@@ -99,6 +100,7 @@ impl Resolver<'_> {
     }
 }
 
+/// Divides a rate among partitions in proportion to their sizes, or evenly if a size is unknown.
 fn spread(rate: u64, partitions: Vec<&mut Partition>) {
     let sizes = partitions.iter().map(|partition| partition.size.map(u128::from));
     let (total_size, count) = (sizes.sum::<Option<u128>>().filter(|total| *total > 0), partitions.len() as u64);

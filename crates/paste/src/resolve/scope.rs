@@ -6,21 +6,22 @@ use crate::layout::{Gap, Scope};
 use crate::words::list;
 
 impl Resolver<'_> {
+    /// Decides whether the text shows all topics and partitions, from its commands and headers.
     pub(super) fn decide_scope(&mut self) {
         let (facts, layout) = (self.facts, &mut self.layout);
         let listing = &facts.listing;
         let has_count = |name: &String| facts.topics.get(name).is_none_or(|topic| topic.partition_count.is_some());
-        let is_counted = layout.topics.iter().all(|topic| has_count(&topic.name));
+        let has_all_partition_counts = layout.topics.iter().all(|topic| has_count(&topic.name));
         if facts.unreadable_rows > 0 {
             layout.gaps.insert(Gap::UnreadableRows);
         }
-        if listing.is_filtered && !listing.has_all_topics && (!is_counted || layout.topics.is_empty()) {
+        if listing.is_filtered && !listing.has_all_topics && (!has_all_partition_counts || layout.topics.is_empty()) {
             layout.gaps.insert(Gap::Filtered);
         }
         layout.scope = match () {
             () if listing.is_excerpt => Scope::SomePartitions,
             () if facts.forms.is_empty() || listing.is_story => Scope::AllTopics,
-            () if !is_counted => Scope::SomePartitions,
+            () if !has_all_partition_counts => Scope::SomePartitions,
             () if listing.has_all_topics => Scope::AllTopics,
             () if listing.has_named_topics || facts.topics.values().any(|topic| topic.rows.is_empty()) => {
                 Scope::SomeTopics

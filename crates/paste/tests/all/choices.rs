@@ -20,7 +20,7 @@ fn a_cluster_built_by_hand_spreads_copies_over_racks() {
 }
 
 #[test]
-fn the_limits_are_taken_and_one_more_is_refused() {
+fn a_cluster_at_each_limit_is_accepted_and_a_larger_one_is_refused() {
     let sized = |partitions: usize, topics: usize, brokers: usize, name: usize| {
         let row = |n| format!("Topic: {:x>name$} Partition: {} Replicas: {}\n", n % topics, n / topics, n % brokers);
         resolve(&read(&String::from_iter((0..partitions).map(row))).unwrap(), &Choices::default())

@@ -8,6 +8,8 @@ fn form(file: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/forms/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
+/// By file name, what each text must be read as: its `partitions`, `brokers`, those that are `down`, and in `says`
+/// phrases that its notes must contain.
 fn readings() -> Map<String, Value> {
     serde_json::from_str(&form("readings.json")).unwrap()
 }
@@ -61,7 +63,7 @@ fn a_text_cut_off_anywhere_is_read_without_a_panic() {
 }
 
 #[test]
-fn settings_and_racks_come_along() {
+fn settings_and_racks_are_read_with_the_partitions() {
     assert_eq!(layout(&form("07-wrapped-and-single-blanks.txt")).topics[0].settings["cleanup.policy"], "compact");
     assert_eq!(layout(&form("15-java-tostring-4x.txt")).brokers[1].rack.as_deref(), Some("b"));
     for file in ["17-strimzi-roller.txt", "19-docker-compose-prefix.txt", "23-server-properties.txt"] {

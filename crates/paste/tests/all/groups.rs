@@ -1,4 +1,4 @@
-//! The layouts are those of ConsumerGroupCommand; the values are invented.
+//! Reading the output of `kafka-consumer-groups`. The layouts are those of ConsumerGroupCommand; the values are invented.
 
 use paste::group::{Offsets, Owner};
 
@@ -26,7 +26,7 @@ fn offsets_and_owners_are_read_and_the_topics_made_up() {
 }
 
 #[test]
-fn it_reads_the_same_however_it_was_saved_or_broken() {
+fn a_table_reads_the_same_when_distorted_or_wrapped() {
     let broken = (50..=180).map(|width| {
         let pieces = DESCRIBED.lines().flat_map(|line| line.as_bytes().chunks(width));
         Vec::from_iter(pieces.map(String::from_utf8_lossy)).join("\n")

@@ -198,9 +198,9 @@ fn partition_changes(
 }
 
 /// Detects changes of a leader's follower state and ISR proposal.
-fn leader_changes(broker: BrokerId, partition: TopicPartition, was: &Leader, is: &Leader, changes: &mut Vec<Change>) {
-    for follower in &is.remote_replicas {
-        if let Some(known) = was.replica(follower.broker)
+fn leader_changes(broker: BrokerId, partition: TopicPartition, old: &Leader, new: &Leader, changes: &mut Vec<Change>) {
+    for follower in &new.remote_replicas {
+        if let Some(known) = old.replica(follower.broker)
             && known.log_end_offset != follower.log_end_offset
         {
             changes.push(Change::FollowerHeard {
@@ -212,17 +212,17 @@ fn leader_changes(broker: BrokerId, partition: TopicPartition, was: &Leader, is:
             });
         }
     }
-    match (was.isr_state.sent(), is.isr_state.sent()) {
+    match (old.isr_state.sent(), new.isr_state.sent()) {
         (was_sent, Some(sent)) if was_sent != Some(sent) => changes.push(Change::IsrProposed {
             broker,
             partition,
-            from: is.isr_state.isr().iter().copied().collect(),
+            from: new.isr_state.isr().iter().copied().collect(),
             to: sent.new_isr.iter().map(|(member, _)| *member).collect(),
         }),
         (Some(_), None) => changes.push(Change::ProposalSettled {
             broker,
             partition,
-            isr: is.isr_state.isr().iter().copied().collect(),
+            isr: new.isr_state.isr().iter().copied().collect(),
         }),
         _ => {}
     }

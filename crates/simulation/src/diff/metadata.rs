@@ -57,6 +57,7 @@ pub(super) fn metadata_changes(
                 value: value.clone(),
             }),
             MetadataRecord::Partition { partition, registration } => {
+                // The first new partition of an existing topic stands for all that are added.
                 if written.is_empty() && !is_created(records, partition.topic) {
                     changes.push(Change::PartitionsAdded {
                         topic: partition.topic,
@@ -92,19 +93,20 @@ fn new_partitions(records: &[Arc<MetadataRecord>], topic: TopicId) -> u32 {
     records.iter().filter(|record| is_new(record)).count() as u32
 }
 
+/// Compares two states of a partition's ISR, ELR, leader and replicas. `old` is `None` for a new partition.
 fn registration_changes(
     partition: TopicPartition,
     old: Option<&PartitionRegistration>,
     new: &PartitionRegistration,
     changes: &mut Vec<Change>,
 ) {
-    let list = |of: fn(&PartitionRegistration) -> &Vec<BrokerId>| old.map_or(Vec::new(), |old| of(old).clone());
-    let isr = list(|r| &r.isr);
+    let old_list = |of: fn(&PartitionRegistration) -> &Vec<BrokerId>| old.map_or(Vec::new(), |old| of(old).clone());
+    let isr = old_list(|r| &r.isr);
     if isr != new.isr {
         let to = new.isr.clone();
         changes.push(Change::IsrChanged { partition, from: isr, to });
     }
-    let elr = list(|r| &r.elr);
+    let elr = old_list(|r| &r.elr);
     if elr != new.elr {
         let to = new.elr.clone();
         changes.push(Change::ElrChanged { partition, from: elr, to });

@@ -127,6 +127,7 @@ pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
     changes
 }
 
+/// The changes that need no comparison of processes: reported reasons, messages sent, processes ended and results.
 fn step_changes<'a>(
     step: &Step,
     links: impl Iterator<Item = &'a Link>,

@@ -153,8 +153,8 @@ impl GroundTruth {
         if to == log.log_end_offset() && tracked.registration.isr.len() == tracked.registration.replicas.len() {
             tracked.failures = FailureCount::default();
         }
-        let whole = log.batches_from(from).take_while(|batch| batch.next_offset() <= to);
-        for batch in whole {
+        let committed_batches = log.batches_from(from).take_while(|batch| batch.next_offset() <= to);
+        for batch in committed_batches {
             if let Some(truth) = self.txn.as_mut().filter(|_| batch.control.is_some()) {
                 crate::txn::ground_truth::note_committed_marker(truth, partition, batch);
             }
@@ -168,6 +168,7 @@ impl GroundTruth {
     pub(crate) fn on_proposal_dropped(&mut self, partition: TopicPartition, leader: &Replica) {
         if let Some(tracked) = self.partition_mut(partition) {
             let state = Some((leader.leader_epoch, leader.partition_epoch));
+            // The flag belongs to one pair of epochs, so it is cleared when they change.
             tracked.committed_after_drop &= std::mem::replace(&mut tracked.dropped_proposal, state) == state;
         }
     }
@@ -178,10 +179,10 @@ impl GroundTruth {
         let Some(tracked) = self.partition_mut(partition) else {
             return;
         };
-        let mine = |leadership: &&mut Leadership| {
+        let is_this_leadership = |leadership: &&mut Leadership| {
             leadership.epoch == replica.leader_epoch && leadership.leader == Some(broker)
         };
-        let Some(leadership) = tracked.leaderships.iter_mut().rev().find(mine) else {
+        let Some(leadership) = tracked.leaderships.iter_mut().rev().find(is_this_leadership) else {
             return;
         };
         leadership.start_offset = Some(replica.log_end_offset);
@@ -277,21 +278,21 @@ impl GroundTruth {
                     tracked.riskiest_election = tracked.riskiest_election.max(election);
                 }
                 tracked.proposed_without_epoch = Set::new();
-                let newer = tracked.leaderships.last().is_none_or(|last| last.epoch < leadership.epoch);
+                let is_new_epoch = tracked.leaderships.last().is_none_or(|last| last.epoch < leadership.epoch);
                 tracked.registration = registration;
-                if newer {
+                if is_new_epoch {
                     tracked.leaderships.push(leadership);
                 }
             }
         }
     }
 
-    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, now: i32) {
-        if self.partitions.get(&partition).is_none_or(|tracked| tracked.min_isr == now) {
+    pub(crate) fn set_min_isr(&mut self, partition: TopicPartition, min_isr: i32) {
+        if self.partitions.get(&partition).is_none_or(|tracked| tracked.min_isr == min_isr) {
             return;
         }
         if let Some(tracked) = self.partition_mut(partition) {
-            (tracked.least_min_isr, tracked.min_isr) = (tracked.least_min_isr.min(now), now);
+            (tracked.least_min_isr, tracked.min_isr) = (tracked.least_min_isr.min(min_isr), min_isr);
         }
     }
 

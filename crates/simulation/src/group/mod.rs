@@ -103,6 +103,7 @@ impl Cluster {
         names.into_iter().filter_map(|name| self.group(name)).collect()
     }
 
+    /// Describes a group from its coordinator, or from a replica's log while there is none or it is still loading.
     #[inline(never)]
     pub fn group(&self, name: &str) -> Option<GroupSummary> {
         let partition = self.group_partition(name);

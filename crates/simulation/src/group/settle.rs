@@ -25,7 +25,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
             });
         }
         for (partition, assigned) in consumer.iter().flat_map(|consumer| consumer.assigned()) {
-            pending.extend(behind(cluster, client, config, partition, assigned));
+            pending.extend(unfinished_read(cluster, client, config, partition, assigned));
         }
     }
 }
@@ -40,6 +40,8 @@ fn can_write(cluster: &Cluster, group: &str) -> bool {
         .is_some_and(|leading| !leading.under_min_isr)
 }
 
+/// Whether a consumer is idle and has the membership and assignment that its coordinator lists. `consumer` is `None` while
+/// it is down or paused; the coordinator must then have removed it.
 fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option<&Consumer>, name: &str) -> bool {
     let membership = cluster.coordinated_group(name).map(|group| &group.membership);
     let mut listed = membership.map(members_of).unwrap_or_default();
@@ -78,7 +80,8 @@ fn waits_for_open_transaction(cluster: &Cluster, group: &str, consumer: &Consume
     })
 }
 
-fn behind(
+/// Why a member has not finished reading an assigned partition, if it has not.
+fn unfinished_read(
     cluster: &Cluster,
     client: ClientId,
     config: &ConsumerConfig,

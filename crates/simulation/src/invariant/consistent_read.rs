@@ -12,9 +12,10 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::WholeLog(check),
     situation: "a consumer has read records of two leader epochs",
     is_reached: |world, partition| {
-        let of = |key: &(_, TopicPartition)| key.1 == partition;
-        let epochs = |reads: &[crate::ground_truth::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
-        world.truth.reads.iter().any(|(key, reads)| of(key) && epochs(reads))
+        let is_this_partition = |key: &(_, TopicPartition)| key.1 == partition;
+        let spans_two_epochs =
+            |reads: &[crate::ground_truth::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
+        world.truth.reads.iter().any(|(key, reads)| is_this_partition(key) && spans_two_epochs(reads))
     },
 };
 

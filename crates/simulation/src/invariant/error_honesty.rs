@@ -25,11 +25,11 @@ fn refused_before_append(batch: &BatchTruth) -> bool {
     let Outcome::Refused(error) = result.outcome else {
         return false;
     };
-    let before = matches!(
+    let means_nothing_written = matches!(
         error,
         ErrorCode::NotEnoughReplicas | ErrorCode::OutOfOrderSequenceNumber | ErrorCode::InvalidProducerEpoch
     );
-    before && batch.attempts == 1
+    means_nothing_written && batch.attempts == 1
 }
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {

@@ -25,11 +25,12 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         return;
     };
     let old = before.replica(leader);
-    let led = old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
+    let was_already_leader =
+        old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
     // With only one replica, an exemption begins and ends in the step in which it becomes leader.
     let has_just_recovered =
         last_recovery(after, partition).is_some_and(|recovery| recovery.step == after.cluster.steps);
-    if led || has_just_recovered || is_exempt(after, partition) {
+    if was_already_leader || has_just_recovered || is_exempt(after, partition) {
         return;
     }
     let Some(committed) = before.true_high_watermark() else {

@@ -56,6 +56,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
+/// The first batch whose sequence does not continue its producer's previous batch, unless an expiry excuses that.
 fn first_break<'a>(world: &World, log: &'a Log, from: Offset, expiration: Millis) -> Option<&'a RecordBatch> {
     let mut known: Map<ProducerIdAndEpoch, LastBatch> = Map::new();
     for batch in log.batches_from(from) {
@@ -83,8 +84,8 @@ pub(super) fn may_be_forgotten(world: &World, batch: &RecordBatch, newest: i64, 
         return false;
     };
     let appends = tracked.append.iter().chain(&tracked.copies);
-    let here = appends.filter(|append| append.base_offset == batch.base_offset);
-    let latest: Option<SimTime> = here.map(|append| append.at).max();
+    let at_this_offset = appends.filter(|append| append.base_offset == batch.base_offset);
+    let latest: Option<SimTime> = at_this_offset.map(|append| append.at).max();
     latest.is_some_and(|at| newest.saturating_add(expiration.0) <= at.as_millis())
 }
 
@@ -98,6 +99,7 @@ fn truth_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<std::borrow::Co
     world.truth.record(batch.records.first()?.id)?.1
 }
 
+/// Whether a retried batch was acknowledged without being appended twice.
 fn was_recognised(tracked: &BatchTruth) -> bool {
     let acknowledged = tracked.result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. }));
     tracked.attempts >= 2 && acknowledged && tracked.append.is_some() && tracked.copies.is_empty()

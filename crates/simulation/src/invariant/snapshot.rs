@@ -76,7 +76,7 @@ impl LogOutline {
         self.start == log.log_start_offset()
             && self.end <= log.log_end_offset()
             && self.epochs == log.epochs.entries()
-            && self.last_batch.as_ref().is_none_or(|last| same(Some(last), log.batch_at(last.base_offset)))
+            && self.last_batch.as_ref().is_none_or(|last| is_same_arc(Some(last), log.batch_at(last.base_offset)))
     }
 }
 
@@ -103,19 +103,20 @@ impl ReplicaSnapshot {
     fn is_current(&self, slot: &Slot, partition: TopicPartition) -> bool {
         let (process, applied, broker_epochs) = in_process(slot, partition);
         self.has_same_log(slot, partition)
-            && same(self.applied.as_ref(), applied)
+            && is_same_arc(self.applied.as_ref(), applied)
             && self.broker_epochs == broker_epochs
-            && (same(self.process.as_ref(), process)
+            && (is_same_arc(self.process.as_ref(), process)
                 || self.replica == slot.node().and_then(|node| replica_of(node, &slot.disk, partition))
                     && self.leading() == process.and_then(|process| leading_in(process)))
     }
 
+    /// The old offsets, if the step only appended to this replica or moved its high watermark.
     fn growth(&self, new: &ReplicaSnapshot, broker: BrokerId, log: &Log) -> Option<Growth> {
         let old @ Replica { log_end_offset, high_watermark, .. } = self.replica?;
         let isr = |snapshot: &ReplicaSnapshot| Some(snapshot.process.as_ref()?.as_leader()?.isr_state.isr().clone());
         let has_only_grown = self.log.as_ref()?.is_prefix_of(log)
             && old == Replica { log_end_offset, high_watermark, ..new.replica? }
-            && same(self.applied.as_ref(), new.applied.as_ref())
+            && is_same_arc(self.applied.as_ref(), new.applied.as_ref())
             && self.broker_epochs == new.broker_epochs
             && isr(self) == isr(new);
         has_only_grown.then_some(Growth { broker, log_end_offset, high_watermark })
@@ -137,7 +138,7 @@ fn in_process(
     (Some(process), image.partitions.get(&partition), image.brokers.values().map(|known| known.broker_epoch.0).sum())
 }
 
-fn same<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
+fn is_same_arc<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
     one.map(Arc::as_ptr) == other.map(Arc::as_ptr)
 }
 
@@ -181,7 +182,7 @@ impl PartitionSnapshot {
     /// Whether everything that invariants read is unchanged.
     pub(super) fn is_current(&self, world: &World, partition: TopicPartition) -> bool {
         let registration = world.cluster.metadata().and_then(|image| image.partitions.get(&partition));
-        same(self.registration.as_ref(), registration)
+        is_same_arc(self.registration.as_ref(), registration)
             && self.is_exempt == is_exempt(world, partition)
             && world.cluster.brokers().all(|(broker, _)| self.is_current_on(broker, world, partition))
     }

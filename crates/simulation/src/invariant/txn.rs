@@ -26,14 +26,14 @@ struct TxnBatch<'a> {
 
 /// The transactional batches in the leader's log. Transactions that were open when an exemption ended are left out,
 /// because they may have lost records or a marker.
-fn written(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
+fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
     let (mut open, mut all): (Map<i64, Vec<TxnBatch<'_>>>, _) = (Map::new(), Vec::new());
     let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
     let Some((leader, _)) = leader else { return all };
     let from = recovered_from(world, partition);
     let was_open_at_recovery =
         |id, offset| world.truth.txn.as_ref().is_some_and(|truth| truth.was_open_at_recovery(partition, id, offset));
-    let mut end = |batches: Vec<_>, outcome| {
+    let mut close_transaction = |batches: Vec<_>, outcome| {
         if batches.first().is_some_and(|first: &TxnBatch<'_>| first.batch.base_offset >= from) {
             all.extend(batches.into_iter().map(|written| TxnBatch { outcome, ..written }));
         }
@@ -42,20 +42,20 @@ fn written(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
         let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else { continue };
         let batches = open.entry(producer.id).or_default();
         match batch.control.map(|marker| marker.result) {
-            Some(TransactionResult::Commit) => end(std::mem::take(batches), Outcome::Committed),
-            Some(TransactionResult::Abort) => end(std::mem::take(batches), Outcome::Aborted),
+            Some(TransactionResult::Commit) => close_transaction(std::mem::take(batches), Outcome::Committed),
+            Some(TransactionResult::Abort) => close_transaction(std::mem::take(batches), Outcome::Aborted),
             // The transaction's first batches, which would show that it began before `from`, may have been deleted.
             None if was_open_at_recovery(producer.id, batch.base_offset) => {}
             None => batches.push(TxnBatch { leader, batch, producer, outcome: Outcome::Open }),
         }
     }
-    open.into_iter().for_each(|(_, batches)| end(batches, Outcome::Open));
+    open.into_iter().for_each(|(_, batches)| close_transaction(batches, Outcome::Open));
     all
 }
 
 #[inline(never)]
 pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
-    written(world, partition).iter().any(|written| written.outcome == outcome)
+    transactional_batches(world, partition).iter().any(|written| written.outcome == outcome)
 }
 
 #[inline(never)]
@@ -65,7 +65,7 @@ pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, r
         *of == partition && reads_committed(&world.cluster, *client) && !truth.read_uncommitted.contains(client)
     });
     for ((client, _), reads) in readers {
-        for TxnBatch { leader, batch, outcome, .. } in written(world, partition) {
+        for TxnBatch { leader, batch, outcome, .. } in transactional_batches(world, partition) {
             let offset = batch.last_offset();
             if outcome != Outcome::Committed && !truth.has_skipped(*client, partition, batch.base_offset) {
                 let was_read = reads
@@ -92,13 +92,13 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     }
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
     for TxnBatch { leader, batch, producer, outcome } in
-        cluster.partitions().into_iter().flat_map(|id| written(world, id))
+        cluster.partitions().into_iter().flat_map(|id| transactional_batches(world, id))
     {
         let record = batch.records[0].id;
-        let counts = outcome != Outcome::Open
+        let is_checked = outcome != Outcome::Open
             && producers.contains(&record.producer)
             && !truth.ended_by_hand.contains(&producer.id);
-        if let Some((first, reported)) = truth.transaction_of(record).filter(|_| counts) {
+        if let Some((first, reported)) = truth.transaction_of(record).filter(|_| is_checked) {
             let expected = *outcomes.entry(first).or_insert_with(|| reported.unwrap_or(outcome));
             let holds = outcome == expected || is_forgotten(world, state_partition, producer);
             report.expect(holds, &[leader], &[("producer_id", producer.id), ("record", record.n.into())]);
@@ -111,8 +111,9 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
     let cluster = &world.cluster;
     let verifies =
         |leader| cluster.slot(NodeId::Broker(leader)).is_some_and(|slot| slot.config.broker().transaction_verification);
-    for open in
-        written(world, partition).iter().filter(|written| written.outcome == Outcome::Open && verifies(written.leader))
+    for open in transactional_batches(world, partition)
+        .iter()
+        .filter(|written| written.outcome == Outcome::Open && verifies(written.leader))
     {
         // Deleted records that a crash brought back may lack a marker: it was deleted before this replica could copy it.
         if open.batch.base_offset < deleted_below(world, partition) {

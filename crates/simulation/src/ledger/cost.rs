@@ -83,12 +83,12 @@ impl Ledger<'_> {
     }
 }
 
-/// By bisection on the value, because a sort would add more code to the WebAssembly module.
+/// The lower median, found by bisecting `low..=high`, because a sort would add more code to the WebAssembly module.
 fn median(waits: &[u64], mut low: u64, mut high: u64) -> u64 {
-    let before = waits.len().div_ceil(2);
+    let half_count = waits.len().div_ceil(2);
     while low < high {
         let middle = low + (high - low) / 2;
-        if waits.iter().filter(|wait| **wait <= middle).count() >= before {
+        if waits.iter().filter(|wait| **wait <= middle).count() >= half_count {
             high = middle;
         } else {
             low = middle + 1;

@@ -159,9 +159,9 @@ impl Ledger<'_> {
 
     fn facts<'b>(&self, batch: &'b BatchTruth, partition: TopicPartition, append: &Append) -> LossFacts<'b> {
         let tracked = self.partition_truth(partition);
-        let without = |leadership: &&Leadership| {
-            let starts = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
-            starts && leadership.epoch > append.epoch
+        let began_without_record = |leadership: &&Leadership| {
+            let starts_at_or_below = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
+            starts_at_or_below && leadership.epoch > append.epoch
         };
         let decided_in_step = batch.committed.map(|(_, step)| step);
         let decided_in_step = decided_in_step.or_else(|| batch.result.map(|result| result.step));
@@ -170,7 +170,7 @@ impl Ledger<'_> {
             batch,
             partition,
             removals: self.removals(batch),
-            leadership: tracked.and_then(|tracked| tracked.leaderships.iter().find(without).copied()),
+            leadership: tracked.and_then(|tracked| tracked.leaderships.iter().find(began_without_record).copied()),
             topic: image.map_or_else(TopicConfig::default, |image| image.topic_config(partition.topic)),
             replication_factor: tracked.map_or(0, |tracked| tracked.registration.replicas.len() as i32),
             in_sync: decided_in_step.and_then(|step| self.members_in_sync(partition, step)),
@@ -196,11 +196,11 @@ impl Ledger<'_> {
             return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
         }
         let before = |removal: &&Removal| removal.step < leadership.step;
-        let own = facts.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
+        let own_removal = facts.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
         // If the new leader once had the record and its disk lost it, that is the cause, however it was elected.
         // Otherwise the election is. A clean one can lose only uncommitted records, unless a rule is off.
-        match (own.map(|removal| removal.cause), leadership.election) {
+        match (own_removal.map(|removal| removal.cause), leadership.election) {
             (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => disk_cause(facts, cause, elected),
             (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: leadership.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
@@ -268,7 +268,7 @@ impl Ledger<'_> {
     }
 
     /// The settings with which other replicas would have kept a record that disks lost.
-    fn kept_on_others(&self, facts: &LossFacts<'_>, is_led: bool) -> Vec<Vec<Setting>> {
+    fn kept_on_others(&self, facts: &LossFacts<'_>, has_new_leader: bool) -> Vec<Vec<Setting>> {
         if facts.replication_factor == 1 {
             return vec![facts.with_acks_all(Setting::ReplicationFactor(3))];
         }
@@ -281,10 +281,10 @@ impl Ledger<'_> {
         }
         let image = self.world.cluster.metadata();
         let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(facts.partition));
-        let registers_late = [Rule::UncleanShutdownLeavesElr, Rule::NewIncarnationLeavesIsr, Rule::OldSessionEndsFirst];
+        let restart_rules = [Rule::UncleanShutdownLeavesElr, Rule::NewIncarnationLeavesIsr, Rule::OldSessionEndsFirst];
         let off: Vec<Setting> =
-            self.world.cluster.rules.off().filter(|rule| registers_late.contains(rule)).map(Setting::Rule).collect();
-        if !off.is_empty() && is_led {
+            self.world.cluster.rules.off().filter(|rule| restart_rules.contains(rule)).map(Setting::Rule).collect();
+        if !off.is_empty() && has_new_leader {
             vec![off]
         } else if min_insync_replicas < 2 {
             vec![facts.with_acks_all(Setting::MinInsyncReplicas(2))]

@@ -105,8 +105,8 @@ impl<'a> Ledger<'a> {
             Some((self.world.cluster.log(broker, partition)?, replica.high_watermark))
         });
         leader.into_iter().flat_map(move |(log, high_watermark)| {
-            let here = appends(batch).filter(move |append| is_stored_in(log, batch.first, append));
-            here.map(move |append| (append, high_watermark))
+            let stored_appends = appends(batch).filter(move |append| is_stored_in(log, batch.first, append));
+            stored_appends.map(move |append| (append, high_watermark))
         })
     }
 
@@ -139,14 +139,14 @@ impl<'a> Ledger<'a> {
     pub fn removals(&self, batch: &BatchTruth) -> Vec<Removal> {
         let of_partition = self.world.truth.losses.iter();
         let of_partition = of_partition.filter(|loss| Some(loss.partition) == batch.partition);
-        let with_it = of_partition.filter(|loss| {
-            let among = |append: &Append| {
+        let losses_of_batch = of_partition.filter(|loss| {
+            let is_among_lost = |append: &Append| {
                 let at = loss.batches.partition_point(|lost| lost.base_offset < append.base_offset);
                 loss.batches
                     .get(at)
                     .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == append.epoch)
             };
-            appends(batch).any(among)
+            appends(batch).any(is_among_lost)
         });
         let removal = |loss: &std::sync::Arc<crate::ground_truth::Loss>| Removal {
             broker: loss.broker,
@@ -154,7 +154,7 @@ impl<'a> Ledger<'a> {
             at: loss.at,
             step: loss.step,
         };
-        with_it.map(removal).collect()
+        losses_of_batch.map(removal).collect()
     }
 
     /// The outcome of the batch's transaction in the leader's log; `None` if it is not transactional.
@@ -167,14 +167,15 @@ impl<'a> Ledger<'a> {
 
     /// The consumers that have received a record.
     pub fn readers(&self, partition: TopicPartition, append: &Append, offset: Offset) -> Vec<ClientId> {
-        let here = self.world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
-        let got = here.filter(|(_, reads)| {
+        let reads_of_partition = self.world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
+        let covering_reads = reads_of_partition.filter(|(_, reads)| {
             let covers = |read: &crate::ground_truth::Read| {
                 read.epoch == append.epoch && (read.from..read.next).contains(&offset)
             };
             reads.iter().any(covers)
         });
-        got.map(|(key, _)| key.0)
+        covering_reads
+            .map(|(key, _)| key.0)
             .filter(|reader| !self.world.truth.has_skipped(*reader, partition, append.base_offset))
             .collect()
     }
@@ -227,15 +228,15 @@ impl<'a> Ledger<'a> {
         let leaderships = self.partition_truth(partition).map_or(&[][..], |tracked| &tracked.leaderships);
         let last = leaderships.iter().rev().find(|leadership| leadership.start_offset.is_some());
         let was_superseded = last.is_some_and(|leadership| {
-            let later = batch.append.is_some_and(|append| append.epoch < leadership.epoch);
-            let without = leadership.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
+            let is_later_epoch = batch.append.is_some_and(|append| append.epoch < leadership.epoch);
+            let lacks_batch = leadership.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
                 Some(_) => !held_by(leader),
                 // A reassignment has removed its replica since.
                 None => appends(batch).all(|append| leadership.start_offset <= Some(append.base_offset)),
             });
-            let had_it =
+            let lost_it_afterwards =
                 |removal: &Removal| Some(removal.broker) == leadership.leader && removal.step > leadership.step;
-            later && without && !self.removals(batch).iter().any(had_it)
+            is_later_epoch && lacks_batch && !self.removals(batch).iter().any(lost_it_afterwards)
         });
         !was_superseded
     }

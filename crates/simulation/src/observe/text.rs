@@ -40,20 +40,20 @@ pub fn plural(records: u64) -> String {
 }
 
 pub fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
-    let of =
+    let name_of =
         |partition: &Option<TopicPartition>| partition.map_or("no partition".into(), |p| partition_name(cluster, p));
     match completion {
         Completion::Sent { records, partition, outcome, .. } => {
             let count = plural(records.len() as u64);
             match outcome {
                 SendOutcome::Acknowledged { base_offset: Some(base) } => {
-                    format!("is told: {count} acknowledged, from {base} of {}", of(partition))
+                    format!("is told: {count} acknowledged, from {base} of {}", name_of(partition))
                 }
                 SendOutcome::Acknowledged { base_offset: None } => {
-                    format!("calls {count} sent to {} done", of(partition))
+                    format!("calls {count} sent to {} done", name_of(partition))
                 }
                 SendOutcome::Failed { error, .. } => {
-                    format!("is told: {count} to {} failed, {}", of(partition), send_error(*error))
+                    format!("is told: {count} to {} failed, {}", name_of(partition), send_error(*error))
                 }
             }
         }

@@ -87,6 +87,7 @@ impl Cluster {
             Some(other) => vec![node.min(other), node.max(other)],
             None => vec![node],
         };
+        // The same roles, without the broker of a combined node if that has already exited.
         let running = |node| {
             let mut roles = roles(node);
             roles.pop_if(|role| {
@@ -172,6 +173,7 @@ impl Cluster {
 }
 
 impl Setup {
+    /// A node's freshly formatted disk. The first leader's original disk has already voted for it in `first_epoch`.
     fn format(&self, node: NodeId, directory: DirectoryId) -> RaftDisk {
         let first_disk = DirectoryId::default();
         let voters = self.voters.iter().map(|&id| Voter { id, directory: self.dynamic.then_some(first_disk) });

@@ -29,6 +29,7 @@ impl Cluster {
     }
 }
 
+/// What a running process still has to do with the quorum, as a phrase; `None` if it is idle.
 fn pending_work(cluster: &Cluster, node: NodeId, active: Option<ControllerId>) -> Option<&'static str> {
     let reaches_active = |purpose| active.is_some_and(|id| cluster.can_talk(node, NodeId::Controller(id), purpose));
     if let Node::Admin(admin) = cluster.node(node)? {

@@ -165,6 +165,7 @@ pub fn is_delivered(log: &Log, batch: &RecordBatch) -> bool {
     batch.control.is_none() && outcome(log, batch) != Some(Outcome::Aborted)
 }
 
+/// The transaction that holds back this replica's last stable offset, if any, and why it has not ended.
 #[inline(never)]
 pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<Holder> {
     let (log, high_watermark) = (cluster.log(broker, partition)?, cluster.replica(broker, partition)?.high_watermark);
@@ -182,6 +183,7 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
     };
     // A follower may only lack the marker that its leader has.
     let leaders_log = cluster.acting_leader(partition).and_then(|(leader, _)| cluster.log(leader, partition));
+    // If a coordinator still owes a marker: the result that it has decided, and the transaction's deadline.
     let owed = known
         .filter(|known| !known.markers_cancelled)
         .map(|known| (known.metadata.prepared(), known.metadata.deadline()));
