@@ -37,6 +37,7 @@ pub enum Act {
         records: Vec<(Option<String>, Option<String>)>,
         timeout_ms: i32,
         patience_ms: u32,
+        /// Set for an idempotent batch.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         numbered: Option<Numbered>,
         /// Each value is padded with zero bytes to this size. A recording omits the padding.
@@ -122,6 +123,7 @@ pub enum Act {
         broker: i32,
         bytes: Option<u64>,
     },
+    /// Makes the proxy queue the messages on these links, until `Release` or `Step`.
     Hold {
         links: Vec<Link>,
     },
@@ -135,6 +137,7 @@ pub enum Act {
     Heal {
         links: Vec<Link>,
     },
+    /// Closes the current connections on these links. New ones are allowed.
     Reset {
         links: Vec<Link>,
     },
@@ -304,8 +307,8 @@ pub struct Link {
 impl Link {
     /// Whether a message in flight is on this link.
     pub fn covers(&self, from: i32, to: i32, purpose: Purpose) -> bool {
-        let way = (self.from, self.to) == (from, to) || self.both_ways && (self.to, self.from) == (from, to);
-        way && self.purpose.is_none_or(|only| only == purpose)
+        let has_same_ends = (self.from, self.to) == (from, to) || self.both_ways && (self.to, self.from) == (from, to);
+        has_same_ends && self.purpose.is_none_or(|only| only == purpose)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Compares two recordings of one story field by field: Kafka's with the engine's, or two of Kafka's.
 //!
 //! Fields that depend on timing or chance are excluded. `exclusion` lists their kinds, and each exclusion is counted.
+//! Throughout, `kafka` is the value from the first recording and `ours` the value from the second.
 
 mod quorum;
 mod timing;
@@ -85,13 +86,13 @@ impl Comparison {
 /// Replays a recording on the engine and compares the two. Tests switch a rule off to prove that the comparison can
 /// fail.
 pub fn with_engine(kafka: &Recording, without: Option<Rule>) -> Result<Comparison, Unsupported> {
-    if pauses(kafka) {
+    if pauses_a_process(kafka) {
         return Ok(compare(kafka, kafka));
     }
     Ok(compare(kafka, &replay(kafka, without)?))
 }
 
-fn pauses(recording: &Recording) -> bool {
+fn pauses_a_process(recording: &Recording) -> bool {
     let pause = |line: &Line| matches!(line, Line::Act(recorded_act) if matches!(recorded_act.act, Act::Pause { .. }));
     recording.lines.iter().any(pause)
 }
@@ -114,7 +115,7 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
             move_durations: Vec::new(),
         },
     };
-    if pauses(kafka) {
+    if pauses_a_process(kafka) {
         for _ in &kafka.lines {
             comparer.exclude(Exclusion::PausedProcess);
         }
@@ -157,11 +158,13 @@ struct Comparer {
     fenced: [BTreeMap<i64, bool>; 2],
     /// The last AlterPartition proposal, by broker and partition.
     proposed: [BTreeMap<String, Value>; 2],
+    /// The act, wait or snapshot that is being compared, as `Difference::point` names it.
     point: String,
     line: u32,
     is_first_snapshot: bool,
     /// The quorum's epoch at the previous snapshot.
     quorum_epochs: [i32; 2],
+    /// Group members whose generation is not compared; see `joining_below_min_isr`.
     joined_below_min_isr: BTreeSet<String>,
     result: Comparison,
 }
@@ -171,6 +174,7 @@ impl Comparer {
         *self.result.left_out.entry(kind).or_default() += 1;
     }
 
+    /// Compares one field, and counts it under its own name.
     fn field(&mut self, field: &str, kafka: &Value, ours: &Value) {
         self.counted_field(field, field, kafka, ours);
     }
@@ -257,6 +261,7 @@ impl Comparer {
             let lines: Vec<String> = lines.filter_map(|line| Some(line.as_str()?.to_string())).collect();
             comparable(command, &lines)
         });
+        // Each side is now a pair: its normalised lines, and what was left out of them.
         for kind in kafka.1 {
             self.exclude(kind);
         }
@@ -272,15 +277,15 @@ impl Comparer {
 
     /// Compares the request and response of a Fetch that was stepped through a held link.
     fn step(&mut self, partition: &str, kafka: &Value, ours: &Value) {
-        let of = |name: &str| format!("{partition} {name}");
-        self.counted_field("step: request", &of("request"), &kafka["req"], &ours["req"]);
+        let label = |name: &str| format!("{partition} {name}");
+        self.counted_field("step: request", &label("request"), &kafka["req"], &ours["req"]);
         // An unchanged partition is omitted from the response.
         if kafka["resp"].is_null() || ours["resp"].is_null() {
-            self.counted_field("step: answer", &of("answer"), &kafka["resp"], &ours["resp"]);
+            self.counted_field("step: answer", &label("answer"), &kafka["resp"], &ours["resp"]);
             return;
         }
         for name in field_names(&[&kafka["resp"], &ours["resp"]]) {
-            self.counted_field("step: answer", &of(name), &kafka["resp"][name], &ours["resp"][name]);
+            self.counted_field("step: answer", &label(name), &kafka["resp"][name], &ours["resp"][name]);
         }
     }
 
@@ -320,6 +325,7 @@ impl Comparer {
             }
         }
         self.exclude(Exclusion::UnheldFetches);
+        // For each side: how many repeated records were dropped, and the remaining records.
         let changes = [(&kafka.changes, 0), (&ours.changes, 1)].map(|(changes, side)| {
             let kept = without_second_fencing(changes, &mut self.fenced[side]);
             (changes.len() - kept.len(), with_sorted_sets(kept))
@@ -328,9 +334,9 @@ impl Comparer {
             self.exclude(Exclusion::SecondFencing);
         }
         // Brokers register in any order at start-up, so the first snapshot compares only the records of partitions.
-        let first = std::mem::take(&mut self.is_first_snapshot);
+        let is_first_snapshot = std::mem::take(&mut self.is_first_snapshot);
         let [(_, mut records), (_, mut our_records)] = changes;
-        if kafka.quorum.is_some() && !first && records.len() != our_records.len() {
+        if kafka.quorum.is_some() && !is_first_snapshot && records.len() != our_records.len() {
             self.exclude(Exclusion::FencingOvertaken);
             drop_fencing_before_registration(&mut records);
             drop_fencing_before_registration(&mut our_records);
@@ -347,8 +353,8 @@ impl Comparer {
             if kafka.partitions.len() > 1 {
                 self.exclude(Exclusion::OrderBetweenPartitions);
             }
-            let of_cluster = |record: &Value| !first && record.get("partition").is_none();
-            let is_relevant = |record: &&Value| of_cluster(record) || record["partition"] == **name;
+            let is_cluster_wide = |record: &Value| !is_first_snapshot && record.get("partition").is_none();
+            let is_relevant = |record: &&Value| is_cluster_wide(record) || record["partition"] == **name;
             let [kafka, ours] =
                 [&records, &our_records].map(|records| records.iter().filter(is_relevant).cloned().collect());
             self.records("metadata record", name, kafka, ours);
@@ -402,17 +408,17 @@ impl Comparer {
                 self.counted_field("replica", &format!("{name} on b{broker}"), &json!(kafka), &Value::Null);
                 continue;
             };
-            let of = |field: &str| format!("{name} on b{broker}, {field}");
-            self.counted_field("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
+            let label = |field: &str| format!("{name} on b{broker}, {field}");
+            self.counted_field("process state", &label("state"), &json!(kafka.state), &json!(ours.state));
             if is_unsettled {
-                self.growing_log(&of("log end offset"), kafka.leo, ours.leo);
+                self.growing_log(&label("log end offset"), kafka.leo, ours.leo);
                 continue;
             }
             if name.starts_with(OFFSETS_TOPIC) {
                 self.exclude(Exclusion::OffsetsLog);
                 self.counted_field(
                     "offset commits",
-                    &of("offset commits"),
+                    &label("offset commits"),
                     &json!(commits(&kafka.log)),
                     &json!(commits(&ours.log)),
                 );
@@ -423,12 +429,12 @@ impl Comparer {
                 self.exclude(Exclusion::OrderOfAdding);
                 logs = [&kafka.log, &ours.log].map(|log| json!(without_order_of_adding(log)));
             }
-            self.counted_field("log", &of("log"), &logs[0], &logs[1]);
-            self.counted_field("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
-            self.counted_field("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
+            self.counted_field("log", &label("log"), &logs[0], &logs[1]);
+            self.counted_field("log end offset", &label("log end offset"), &json!(kafka.leo), &json!(ours.leo));
+            self.counted_field("leader epochs", &label("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
             self.exclude(Exclusion::HighWatermarkCheckpoint);
             if kafka.hw.is_number() {
-                self.counted_field("high watermark", &of("high watermark"), &kafka.hw, &ours.hw);
+                self.counted_field("high watermark", &label("high watermark"), &kafka.hw, &ours.hw);
             }
         }
     }

@@ -33,7 +33,7 @@ impl StoryResult {
         self.compared.as_ref().map_or(0, Comparison::fields)
     }
 
-    fn agree(&self) -> u32 {
+    fn agreeing_fields(&self) -> u32 {
         let differ = self.compared.as_ref().map_or(0, |comparison| comparison.differences.len());
         self.fields() - differ as u32
     }
@@ -50,7 +50,7 @@ impl StoryResult {
 pub fn summary(results: &[StoryResult]) -> String {
     let stories = results.iter().filter(|result| result.compared.is_ok()).count();
     let fields: u32 = results.iter().map(StoryResult::fields).sum();
-    let agree: u32 = results.iter().map(StoryResult::agree).sum();
+    let agree: u32 = results.iter().map(StoryResult::agreeing_fields).sum();
     let versions = versions(results);
     let paused = results.iter().filter(|result| result.compared.is_ok() && !result.is_exact()).count();
     let paused = match paused {
@@ -112,7 +112,7 @@ fn row(result: &StoryResult) -> String {
         Ok(comparison) => {
             row.extend(comparison.describe_moves().map(|sentence| format!("<p>{sentence}</p>")));
             row.push_str(&details(comparison));
-            (with_separators(comparison.fields()), with_separators(result.agree()))
+            (with_separators(comparison.fields()), with_separators(result.agreeing_fields()))
         }
         Err(why) => {
             let _ = write!(row, "<p>The engine cannot replay it: {}</p>", escaped(why));

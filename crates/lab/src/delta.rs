@@ -2,19 +2,21 @@
 //!
 //! An omitted field is unchanged, and a removed replica is null. A changed log is its first `kept` entries followed by
 //! `log`.
+//!
+//! The JSON maps each partition's name to its fields. The field `on` maps each broker's id to the fields of its replica.
 
 use serde_json::{Map, Value, json};
 
 type Fields = Map<String, Value>;
 
-/// The delta from `before` to `now`.
-pub fn diff(before: &Fields, now: &Fields) -> Fields {
-    diff_by_name(before, now, |before, now| {
+/// The delta from `before` to `after`.
+pub fn diff(before: &Fields, after: &Fields) -> Fields {
+    diff_by_name(before, after, |before, after| {
         let mut delta = Fields::new();
-        for (name, value) in now {
+        for (name, value) in after {
             match (name.as_str(), before.get(name)) {
                 ("on", Some(Value::Object(replicas_before))) => {
-                    let replicas = value.as_object().map(|now| diff_by_name(replicas_before, now, diff_replica));
+                    let replicas = value.as_object().map(|after| diff_by_name(replicas_before, after, diff_replica));
                     let replicas = replicas.filter(|replicas| !replicas.is_empty());
                     delta.extend(replicas.map(|replicas| (name.clone(), replicas.into())));
                 }
@@ -31,23 +33,23 @@ pub fn diff(before: &Fields, now: &Fields) -> Fields {
 /// Applies a delta.
 pub fn apply(before: &Fields, delta: &Fields) -> Fields {
     apply_by_name(before, delta, |before, delta| {
-        let mut whole = before.clone();
+        let mut result = before.clone();
         for (name, value) in delta {
             match (name.as_str(), before.get(name), value) {
                 ("on", Some(Value::Object(replicas_before)), Value::Object(replicas)) => {
-                    whole.insert(name.clone(), apply_by_name(replicas_before, replicas, apply_to_replica).into());
+                    result.insert(name.clone(), apply_by_name(replicas_before, replicas, apply_to_replica).into());
                 }
                 _ => {
-                    whole.insert(name.clone(), value.clone());
+                    result.insert(name.clone(), value.clone());
                 }
             }
         }
-        whole
+        result
     })
 }
 
-fn diff_replica(before: &Fields, now: &Fields) -> Fields {
-    let changed = now.iter().filter(|(name, value)| before.get(*name) != Some(value));
+fn diff_replica(before: &Fields, after: &Fields) -> Fields {
+    let changed = after.iter().filter(|(name, value)| before.get(*name) != Some(value));
     let mut delta: Fields = changed.map(|(name, value)| (name.clone(), value.clone())).collect();
     if let (Some(Value::Array(old)), Some(Value::Array(log))) = (before.get("log"), delta.get("log")) {
         let kept = old.iter().zip(log).take_while(|(old, new)| old == new).count();
@@ -59,28 +61,28 @@ fn diff_replica(before: &Fields, now: &Fields) -> Fields {
 }
 
 fn apply_to_replica(before: &Fields, delta: &Fields) -> Fields {
-    let mut whole = before.clone();
-    whole.extend(delta.clone());
-    if let Some(kept) = whole.remove("kept").and_then(|kept| kept.as_u64())
+    let mut result = before.clone();
+    result.extend(delta.clone());
+    if let Some(kept) = result.remove("kept").and_then(|kept| kept.as_u64())
         && let (Some(Value::Array(old)), Some(Value::Array(rest))) = (before.get("log"), delta.get("log"))
     {
         let log: Vec<Value> = old.iter().take(kept as usize).chain(rest).cloned().collect();
-        whole.insert("log".into(), log.into());
+        result.insert("log".into(), log.into());
     }
-    whole
+    result
 }
 
 /// The delta of each entry that changed; null for one that was removed.
-fn diff_by_name(before: &Fields, now: &Fields, diff_entry: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
+fn diff_by_name(before: &Fields, after: &Fields, diff_entry: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
     let mut delta: Fields =
-        before.keys().filter(|name| !now.contains_key(*name)).map(|name| (name.clone(), Value::Null)).collect();
-    for (name, value) in now {
-        let new = match (before.get(name), value) {
-            (Some(Value::Object(before)), Value::Object(now)) => Value::Object(diff_entry(before, now)),
+        before.keys().filter(|name| !after.contains_key(*name)).map(|name| (name.clone(), Value::Null)).collect();
+    for (name, value) in after {
+        let entry_delta = match (before.get(name), value) {
+            (Some(Value::Object(before)), Value::Object(after)) => Value::Object(diff_entry(before, after)),
             _ => value.clone(),
         };
-        if new.as_object().is_none_or(|fields| !fields.is_empty()) {
-            delta.insert(name.clone(), new);
+        if entry_delta.as_object().is_none_or(|fields| !fields.is_empty()) {
+            delta.insert(name.clone(), entry_delta);
         }
     }
     delta
@@ -88,21 +90,21 @@ fn diff_by_name(before: &Fields, now: &Fields, diff_entry: impl Fn(&Fields, &Fie
 
 /// The inverse of `diff_by_name`.
 fn apply_by_name(before: &Fields, delta: &Fields, apply_entry: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
-    let mut whole = before.clone();
+    let mut result = before.clone();
     for (name, value) in delta {
         match (before.get(name), value) {
             (_, Value::Null) => {
-                whole.remove(name);
+                result.remove(name);
             }
             (Some(Value::Object(before)), Value::Object(delta)) => {
-                whole.insert(name.clone(), apply_entry(before, delta).into());
+                result.insert(name.clone(), apply_entry(before, delta).into());
             }
             _ => {
-                whole.insert(name.clone(), value.clone());
+                result.insert(name.clone(), value.clone());
             }
         }
     }
-    whole
+    result
 }
 
 #[cfg(test)]
@@ -126,22 +128,22 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_was_cut_and_grew_keeps_what_is_the_same() {
+    fn a_changed_log_stores_only_what_follows_the_common_prefix() {
         let replica = |log: Value, hw: Value| json!({"state": "up", "log": log, "hw": hw});
         let before = partition(&[1, 2], json!({"1": replica(json!([[0, 0], [1, 0]]), json!(2))}));
-        let now = partition(&[1], json!({"1": replica(json!([[0, 0], [1, 1]]), Value::Null)}));
+        let after = partition(&[1], json!({"1": replica(json!([[0, 0], [1, 1]]), Value::Null)}));
         let delta = fields(json!({"t-0": {"isr": [1], "on": {"1": {"kept": 1, "log": [[1, 1]], "hw": null}}}}));
-        assert_eq!(diff(&before, &now), delta);
-        assert_eq!(apply(&before, &delta), now);
+        assert_eq!(diff(&before, &after), delta);
+        assert_eq!(apply(&before, &delta), after);
     }
 
     #[test]
-    fn replicas_come_and_go() {
+    fn a_removed_replica_is_null_and_an_added_one_is_stored_in_full() {
         let replica = json!({"state": "up", "log": [], "hw": 0});
         let before = partition(&[1], json!({"1": replica, "2": replica}));
-        let now = partition(&[1], json!({"1": replica, "3": replica}));
+        let after = partition(&[1], json!({"1": replica, "3": replica}));
         let delta = fields(json!({"t-0": {"on": {"2": null, "3": replica}}}));
-        assert_eq!(diff(&before, &now), delta);
-        assert_eq!(apply(&before, &delta), now);
+        assert_eq!(diff(&before, &after), delta);
+        assert_eq!(apply(&before, &delta), after);
     }
 }

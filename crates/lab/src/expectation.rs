@@ -127,8 +127,8 @@ impl fmt::Display for Expect {
             }
         }
         for (n, (why, names)) in reasons.iter().enumerate() {
-            let before = if n == 0 && !self.is_checked() { "" } else { "; " };
-            write!(f, "{before}{} not checked: {why}", names.join(", "))?;
+            let separator = if n == 0 && !self.is_checked() { "" } else { "; " };
+            write!(f, "{separator}{} not checked: {why}", names.join(", "))?;
         }
         Ok(())
     }
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_is_read_as_it_is_written() {
+    fn an_expect_line_round_trips_through_json() {
         let text = r#"{"kind":"expect","n":3,"line":12,"text":"expect t-0 leader=2","facts":[{"fact":"leader","wanted":"2","so":false,"found":"3"},{"fact":"at","wanted":"1s","not_checked":"model-time"}]}"#;
         let line: Line = serde_json::from_str(text).expect("a line of a recording");
         assert_eq!(serde_json::to_string(&line).expect("it is JSON"), text);

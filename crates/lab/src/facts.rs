@@ -1,6 +1,6 @@
-//! The state of groups, transactions and their clients, under the names that the story language has for it.
+//! Facts: the named values that a story can `expect` of groups, transactions and their clients.
 //!
-//! Kafka and the engine are read and waited for by the same rules, which this module defines.
+//! The lab and the replay share the time-outs and rules here, so that both wait for facts in the same way.
 
 use std::collections::BTreeMap;
 

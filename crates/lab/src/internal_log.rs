@@ -23,19 +23,20 @@ pub fn transaction_value(state: &str, producer_epoch: i16, mut partitions: Vec<S
 /// Normalises a transaction log. Two partitions may be added in either order, so an `Ongoing` record that is followed
 /// by another keeps only the number of its partitions.
 pub fn without_order_of_adding(log: &[Entry]) -> Vec<Entry> {
-    let ongoing = |entry: &Entry| entry.3.clone().filter(|value| value.starts_with("Ongoing "));
-    let counted = |at: usize| {
-        ongoing(log[at + 1..].iter().find(|next| next.2 == log[at].2)?)?;
-        let value = ongoing(&log[at])?;
+    let ongoing_value = |entry: &Entry| entry.3.clone().filter(|value| value.starts_with("Ongoing "));
+    let value_with_count = |at: usize| {
+        // An entry is (offset, epoch, key, value). Go on only if the next record with this key is `Ongoing` too.
+        ongoing_value(log[at + 1..].iter().find(|next| next.2 == log[at].2)?)?;
+        let value = ongoing_value(&log[at])?;
         let (head, partitions) = value.rsplit_once('=')?;
         Some(format!("{head}={}", partitions.split(',').count()))
     };
     let entries = log.iter().cloned().enumerate();
-    entries.map(|(at, (offset, epoch, key, value))| (offset, epoch, key, counted(at).or(value))).collect()
+    entries.map(|(at, (offset, epoch, key, value))| (offset, epoch, key, value_with_count(at).or(value))).collect()
 }
 
-/// The offsets committed for each key in order, and under `markers` the ends of transactions. An automatic commit repeats
-/// the last offset as often as there is time for, so repeats are dropped.
+/// The offsets committed for each key in order, and under `markers` the ends of transactions. Repeats are dropped, because
+/// automatic commits write the same offset again at every interval.
 pub fn commits(log: &[Entry]) -> BTreeMap<&str, Vec<&str>> {
     let mut commits: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (_, _, key, value) in log {

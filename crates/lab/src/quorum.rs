@@ -22,6 +22,7 @@ pub struct Quorum {
     pub voters: Vec<i32>,
     /// The topics whose creation is committed.
     pub topics: Vec<String>,
+    /// The state of each controller, by node id.
     #[serde(deserialize_with = "by_node")]
     pub on: BTreeMap<i32, Controller>,
 }

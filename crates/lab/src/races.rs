@@ -1,7 +1,7 @@
 //! Distinguishes a bug in the engine from a race.
 //!
-//! A difference is the engine's only if both sides repeat themselves: Kafka in a second run, and the engine with other
-//! latencies. Otherwise the story has more than one outcome.
+//! A difference counts as a bug only if it appears again when Kafka runs a second time, and when the engine runs with
+//! other latencies. Otherwise the story has more than one outcome.
 
 use crate::compare::{Comparison, Difference, compare};
 use crate::recording::Recording;
@@ -15,7 +15,8 @@ pub fn with_other_latencies(kafka: &Recording) -> Vec<Comparison> {
     replays.map(|ours| compare(kafka, &ours)).collect()
 }
 
-/// Whether one of the other comparisons of the same story lacks a difference. The numbers of acts may vary between runs.
+/// Whether one of the other comparisons of the same story lacks this difference. Differences are matched by story line
+/// and field, because act numbers may vary between runs.
 pub fn is_race(difference: &Difference, others: &[Comparison]) -> bool {
     let is_same = |other: &Difference| (other.line, &other.field) == (difference.line, &difference.field);
     others.iter().any(|comparison| !comparison.differences.iter().any(is_same))

@@ -1,5 +1,12 @@
 //! Normalises metadata records and AlterPartition requests for comparison. It removes what depends on timing: repeats
 //! that change nothing, and the order in which two brokers did the same thing.
+//!
+//! Both are JSON objects, as a snapshot stores them:
+//!
+//! - A *change* is a metadata record, and `rec` is its type. A broker's record has `broker`, and `fenced` if it sets that
+//!   flag. A partition's record has `partition`, the lists that it sets (such as `isr`), and under the key `->` the
+//!   resulting `[leader, leader epoch, partition epoch]`.
+//! - A *proposal* is one partition of an AlterPartition request. It has `broker`, `partition`, `leader_epoch` and `new_isr`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,23 +16,26 @@ use serde_json::{Value, json};
 /// registers again if the response was late. `fenced` carries each broker's state from one snapshot to the next.
 pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool>) -> Vec<Value> {
     let mut kept = Vec::new();
-    // Brokers whose latest record is their registration.
-    let mut registered = BTreeSet::new();
+    // The brokers whose latest record is their registration.
+    let mut just_registered = BTreeSet::new();
     for change in changes {
         if let Some(broker) = change["broker"].as_i64() {
             if change["rec"] == "RegisterBrokerRecord" {
                 fenced.insert(broker, true);
-                if !registered.insert(broker) {
+                // Drop a second registration in a row.
+                if !just_registered.insert(broker) {
                     continue;
                 }
             } else if change["rec"] == "UnregisterBrokerRecord" {
-                registered.remove(&broker);
+                just_registered.remove(&broker);
                 fenced.remove(&broker);
-            } else if registered.remove(&broker) {
+            } else if just_registered.remove(&broker) {
+                // The first change after a registration is always kept.
                 fenced.insert(broker, change["fenced"].as_bool().unwrap_or(true));
-            } else if let Some(now) = change["fenced"].as_bool()
-                && fenced.insert(broker, now).unwrap_or(false) == now
+            } else if let Some(is_fenced) = change["fenced"].as_bool()
+                && fenced.insert(broker, is_fenced).unwrap_or(false) == is_fenced
             {
+                // The record sets the flag to the value that it already had.
                 continue;
             }
         }
@@ -38,21 +48,22 @@ pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool
 /// has noticed the end of the old session changes the partitions in the same way, but no fencing is written.
 /// Source: ClusterControlManager.registerBroker.
 pub fn drop_fencing_before_registration(changes: &mut Vec<Value>) {
-    let is_pair = |two: &[Value]| {
-        two[0]["fenced"] == true && two[1]["rec"] == "RegisterBrokerRecord" && two[0]["broker"] == two[1]["broker"]
+    let is_fenced_then_registered = |pair: &[Value]| {
+        pair[0]["fenced"] == true && pair[1]["rec"] == "RegisterBrokerRecord" && pair[0]["broker"] == pair[1]["broker"]
     };
-    while let Some(at) = changes.windows(2).position(is_pair) {
+    while let Some(at) = changes.windows(2).position(is_fenced_then_registered) {
         changes.remove(at);
     }
 }
 
-/// Drops retries: AlterPartition proposals that equal the previous one from the same broker.
-pub fn without_repeats(proposals: &[Value], last: &mut BTreeMap<String, Value>) -> Vec<Value> {
-    let new = |proposal: &&Value| {
-        let by = format!("{} {}", proposal["broker"], proposal["partition"]);
-        last.insert(by, (*proposal).clone()).as_ref() != Some(proposal)
+/// Drops retries: AlterPartition proposals that equal the previous one from the same broker for the same partition.
+/// `last_proposals` carries those previous ones from one snapshot to the next.
+pub fn without_repeats(proposals: &[Value], last_proposals: &mut BTreeMap<String, Value>) -> Vec<Value> {
+    let is_new = |proposal: &&Value| {
+        let key = format!("{} {}", proposal["broker"], proposal["partition"]);
+        last_proposals.insert(key, (*proposal).clone()).as_ref() != Some(proposal)
     };
-    proposals.iter().filter(new).cloned().collect()
+    proposals.iter().filter(is_new).cloned().collect()
 }
 
 /// If two followers join the ISR in a different order on the two sides, replaces the intermediate ISR by its size.
@@ -61,9 +72,11 @@ pub fn without_order_of_joining(kafka: &mut [Value], ours: &mut [Value]) -> u32 
     if kafka.len() != ours.len() {
         return 0;
     }
-    let mut found = 0;
+    let mut replacements = 0;
     for at in 0..kafka.len().saturating_sub(1) {
-        let (Some(size), Some(our_size)) = (joining(&kafka[at..=at + 1]), joining(&ours[at..=at + 1])) else {
+        let (Some(size), Some(our_size)) =
+            (isr_size_before_expansion(&kafka[at..=at + 1]), isr_size_before_expansion(&ours[at..=at + 1]))
+        else {
             continue;
         };
         // Metadata records call the list `isr`, AlterPartition requests `new_isr`.
@@ -73,39 +86,42 @@ pub fn without_order_of_joining(kafka: &mut [Value], ours: &mut [Value]) -> u32 
         if size == our_size && kafka[at][field] != ours[at][field] {
             kafka[at][field] = json!(size);
             ours[at][field] = json!(our_size);
-            found += 1;
+            replacements += 1;
         }
     }
-    found
+    replacements
 }
 
-/// If the second of two records only adds members to the ISR, the size of the ISR in the first.
-fn joining(two: &[Value]) -> Option<usize> {
+/// Takes two consecutive changes or proposals. If the second only adds members to the ISR, in the same leader epoch,
+/// returns the size of the first one's ISR.
+fn isr_size_before_expansion(pair: &[Value]) -> Option<usize> {
     let isr = |record: &Value| -> Option<BTreeSet<i64>> {
         let list = record["isr"].as_array().or(record["new_isr"].as_array())?;
         Some(list.iter().filter_map(Value::as_i64).collect())
     };
-    let epoch = |record: &Value| (record["->"][1].clone(), record["leader_epoch"].clone());
-    let (before, after) = (isr(&two[0])?, isr(&two[1])?);
-    (epoch(&two[0]) == epoch(&two[1]) && after.is_superset(&before) && after != before).then_some(before.len())
+    // A change has its leader epoch in `["->"][1]` and a proposal in `leader_epoch`; the other value is null.
+    let leader_epoch = |record: &Value| (record["->"][1].clone(), record["leader_epoch"].clone());
+    let (before, after) = (isr(&pair[0])?, isr(&pair[1])?);
+    (leader_epoch(&pair[0]) == leader_epoch(&pair[1]) && after.is_superset(&before) && after != before)
+        .then_some(before.len())
 }
 
 /// Sorts the ISR, ELR and last known ELR in each record, because their order depends on timing.
 pub fn with_sorted_sets(changes: Vec<Value>) -> Vec<Value> {
-    let with_sorted_sets = |change: Value| match change {
+    let sort_sets = |change: Value| match change {
         Value::Object(fields) => fields
             .into_iter()
             .map(|(name, value)| match name.as_str() {
-                "isr" | "elr" | "last_known_elr" | "new_isr" => (name, set_of(&value)),
+                "isr" | "elr" | "last_known_elr" | "new_isr" => (name, sorted_ids(&value)),
                 _ => (name, value),
             })
             .collect(),
         other => other,
     };
-    changes.into_iter().map(with_sorted_sets).collect()
+    changes.into_iter().map(sort_sets).collect()
 }
 
-fn set_of(value: &Value) -> Value {
+fn sorted_ids(value: &Value) -> Value {
     let Value::Array(members) = value else {
         return value.clone();
     };
@@ -117,33 +133,33 @@ fn set_of(value: &Value) -> Value {
 mod tests {
     use super::*;
 
-    fn joined(epoch: i32, isr: &[i32]) -> Value {
-        json!({"->": [1, epoch, 0], "isr": isr})
+    fn isr_change(leader_epoch: i32, isr: &[i32]) -> Value {
+        json!({"->": [1, leader_epoch, 0], "isr": isr})
     }
 
     #[test]
     fn followers_may_join_in_any_order() {
         let (mut kafka, mut ours) =
-            ([joined(1, &[1, 2]), joined(1, &[1, 2, 3])], [joined(1, &[1, 3]), joined(1, &[1, 2, 3])]);
+            ([isr_change(1, &[1, 2]), isr_change(1, &[1, 2, 3])], [isr_change(1, &[1, 3]), isr_change(1, &[1, 2, 3])]);
         assert_eq!(without_order_of_joining(&mut kafka, &mut ours), 1);
         assert_eq!(kafka, ours);
         assert_eq!(kafka[0]["isr"], 2);
     }
 
     #[test]
-    fn who_is_in_at_the_end_counts() {
+    fn a_different_final_isr_is_still_a_difference() {
         let (mut kafka, mut ours) =
-            ([joined(1, &[1, 2]), joined(1, &[1, 2, 4])], [joined(1, &[1, 3]), joined(1, &[1, 2, 3])]);
+            ([isr_change(1, &[1, 2]), isr_change(1, &[1, 2, 4])], [isr_change(1, &[1, 3]), isr_change(1, &[1, 2, 3])]);
         without_order_of_joining(&mut kafka, &mut ours);
         assert_ne!(kafka, ours);
     }
 
     #[test]
-    fn leaving_and_other_epochs_are_compared_as_they_are() {
+    fn only_an_expansion_within_one_leader_epoch_is_normalised() {
         let cases = [
-            ([joined(1, &[1, 2]), joined(1, &[1])], [joined(1, &[1, 3]), joined(1, &[1])]),
-            ([joined(1, &[1, 2]), joined(2, &[1, 2, 3])], [joined(1, &[1, 3]), joined(2, &[1, 2, 3])]),
-            ([joined(1, &[1, 2]), joined(1, &[1, 2])], [joined(1, &[1, 3]), joined(1, &[1, 3])]),
+            ([isr_change(1, &[1, 2]), isr_change(1, &[1])], [isr_change(1, &[1, 3]), isr_change(1, &[1])]),
+            ([isr_change(1, &[1, 2]), isr_change(2, &[1, 2, 3])], [isr_change(1, &[1, 3]), isr_change(2, &[1, 2, 3])]),
+            ([isr_change(1, &[1, 2]), isr_change(1, &[1, 2])], [isr_change(1, &[1, 3]), isr_change(1, &[1, 3])]),
         ];
         for (mut kafka, mut ours) in cases {
             assert_eq!(without_order_of_joining(&mut kafka, &mut ours), 0);
@@ -152,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broker_registers_once_in_a_row() {
+    fn a_second_registration_in_a_row_is_dropped() {
         let registers = |broker: i32| json!({"rec": "RegisterBrokerRecord", "broker": broker});
         let unfenced = json!({"rec": "BrokerRegistrationChangeRecord", "broker": 1, "fenced": false});
         let changes = [registers(1), registers(2), registers(1), unfenced, registers(1)];
@@ -164,9 +180,9 @@ mod tests {
     fn a_proposal_repeated_by_its_leader_is_a_retry() {
         let proposal = |broker: i32, isr: &[i32]| json!({"broker": broker, "partition": "t-0", "new_isr": isr});
         let sent = [proposal(1, &[1]), proposal(2, &[2]), proposal(1, &[1]), proposal(1, &[1, 2])];
-        let mut last = BTreeMap::new();
-        let kept = without_repeats(&sent, &mut last);
+        let mut last_proposals = BTreeMap::new();
+        let kept = without_repeats(&sent, &mut last_proposals);
         assert_eq!(kept, [proposal(1, &[1]), proposal(2, &[2]), proposal(1, &[1, 2])]);
-        assert!(without_repeats(&sent[3..], &mut last).is_empty(), "also in the next snapshot");
+        assert!(without_repeats(&sent[3..], &mut last_proposals).is_empty(), "also in the next snapshot");
     }
 }

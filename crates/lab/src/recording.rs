@@ -171,6 +171,7 @@ pub struct Partition {
     pub isr: Vec<i32>,
     pub elr: Vec<i32>,
     pub last_known_elr: Vec<i32>,
+    /// The leader recovery state: 0 is recovered, 1 is recovering.
     pub recovery: i32,
     #[serde(deserialize_with = "by_node")]
     pub on: BTreeMap<i32, Replica>,
@@ -204,6 +205,7 @@ pub struct End {
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct SecondRun {
     pub fields: u32,
+    /// How often each field differed from the first run.
     pub differed: BTreeMap<String, u32>,
 }
 
@@ -232,7 +234,7 @@ impl Recording {
             }
         };
         let mut before = Map::new();
-        let mut read = |line: &str| -> Result<Line, serde_json::Error> {
+        let mut parse_line = |line: &str| -> Result<Line, serde_json::Error> {
             let mut line: Value = serde_json::from_str(line)?;
             if let Some(Value::Object(partitions)) = line.get_mut("partitions") {
                 before = apply(&before, partitions);
@@ -240,7 +242,7 @@ impl Recording {
             }
             serde_json::from_value(line)
         };
-        let lines = lines.map(&mut read).collect::<Result<_, _>>()?;
+        let lines = lines.map(&mut parse_line).collect::<Result<_, _>>()?;
         Ok(Recording { header, lines })
     }
 

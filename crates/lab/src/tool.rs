@@ -70,20 +70,17 @@ impl Tool {
 /// One run of a tool, in the engine's types.
 #[derive(Clone, Debug)]
 pub enum Invocation {
+    /// A tool that only reads.
     Query(Printed),
-    Change {
-        request: Request,
-        additional: bool,
-    },
+    /// A tool that sends one request. `additional` is the `--additional` flag of a reassignment.
+    Change { request: Request, additional: bool },
     /// A command line that may send several requests, and the content of its `plan.json`.
-    Reassignment {
-        command: String,
-        plan: String,
-    },
+    Reassignment { command: String, plan: String },
 }
 
 impl Invocation {
-    /// The line was checked with its story when it was recorded, so it is enough to declare the topics again.
+    /// Parses a story line on its own. It was checked with its story when it was recorded, so the parser needs only the
+    /// cluster and the topics to be declared.
     fn parse<'a>(line: &str, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
         let mut declared = Declarations::default();
         declared.declare_despite_error("cluster");

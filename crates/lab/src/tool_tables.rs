@@ -8,9 +8,9 @@ use crate::exclusion::Exclusion::{
 };
 
 const MASK: &str = "…";
-const NONE: [&str; 4] = ["-1", "-", "None", "AAAAAAAAAAAAAAAAAAAAAA"];
+const NONE_VALUES: [&str; 4] = ["-1", "-", "None", "AAAAAAAAAAAAAAAAAAAAAA"];
 
-/// Columns of a table, and labels of `describe --status`.
+/// Why a table's column, or a label of `describe --status`, is masked; `None` if it is compared.
 fn masked_field(name: &str) -> Option<Exclusion> {
     Some(match name {
         "ClusterId" | "DirectoryId" | "CONSUMER-ID" => RandomId,
@@ -25,7 +25,7 @@ fn masked_field(name: &str) -> Option<Exclusion> {
     })
 }
 
-/// What follows the first group is masked, in running text and in command lines.
+/// Patterns for running text and command lines. Of each match, the first capture group is kept and the rest is masked.
 const PATTERNS: [(&str, Exclusion); 3] = [
     (r#"(directory[ -]id |directoryId=|"directoryId": ")[\w-]{22}"#, RandomId),
     (r"(//|\s)[\w.-]+:\d{4,5}\b", Address),
@@ -38,7 +38,8 @@ pub fn prints_tables(command: &str) -> bool {
         .any(|tool| command.starts_with(tool))
 }
 
-/// Cells are joined by one blank, because a column is as wide as its masked values were.
+/// Masks a tool's output, and adds the reason for each mask to `left_out`. Cells are joined by a single blank, because
+/// the width of a column depends on the values that were masked.
 pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> {
     let patterns = PATTERNS.map(|(pattern, kind)| (Regex::new(pattern).expect("a valid pattern"), kind));
     let mut columns: Vec<Option<Exclusion>> = Vec::new();
@@ -53,12 +54,14 @@ pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> 
             line = pattern.replace_all(&line, mask).into_owned();
         }
         let mut cells: Vec<&str> = line.split_whitespace().collect();
+        // A heading decides which columns of the rows below it are masked. An empty line ends the table.
         if cells.is_empty() || cells.iter().any(|cell| masked_field(cell).is_some()) {
             columns = cells.iter().map(|cell| masked_field(cell)).collect();
         } else {
+            // In a line such as `LeaderEpoch: 3`, the label decides instead.
             let labelled = cells[0].strip_suffix(':').map(|label| vec![None, masked_field(label)]);
             for (cell, kind) in cells.iter_mut().zip(labelled.as_ref().unwrap_or(&columns)) {
-                if kind.is_some() && !NONE.contains(cell) {
+                if kind.is_some() && !NONE_VALUES.contains(cell) {
                     left_out.extend(kind);
                     *cell = MASK;
                 }
@@ -66,7 +69,7 @@ pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> 
         }
         lines.push(with_sorted_replicas(cells.join(" "), left_out));
     }
-    // A table of members, of offsets by member, or of replicas with the leader first; it ends at an empty line.
+    // Sort the rows whose order is random: group members, quorum replicas after the leader, and offsets by member.
     for table in lines.split_mut(String::is_empty).filter(|table| table.len() > 2) {
         for (header, first_row) in [("GROUP CONSUMER-ID ", 1), ("NodeId ", 2)] {
             if table[0].starts_with(header) {
@@ -85,10 +88,10 @@ pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> 
 /// keep their order.
 fn sort_by_member(rows: &mut [String], left_out: &mut Vec<Exclusion>) {
     let client = |row: &String| row.rsplit(' ').next().map(String::from);
-    let owned = rows.iter().take_while(|row| !row.ends_with(" -")).count();
-    if rows[..owned].iter().any(|row| client(row) != client(&rows[0])) {
+    let rows_with_member = rows.iter().take_while(|row| !row.ends_with(" -")).count();
+    if rows[..rows_with_member].iter().any(|row| client(row) != client(&rows[0])) {
         left_out.push(OrderOfRows);
-        rows[..owned].sort_by_key(client);
+        rows[..rows_with_member].sort_by_key(client);
     }
 }
 

@@ -10,8 +10,8 @@ use crate::tool_tables::{masked, prints_tables};
 pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclusion>) {
     let mut left_out = Vec::new();
     let mut lines = Vec::new();
-    let proposes = command.contains(" --generate ");
-    let mut proposed = false;
+    let is_generate = command.contains(" --generate ");
+    let mut is_in_proposed_plan = false;
     for line in printed {
         if line.split_whitespace().eq(["Option", "Description"]) {
             left_out.push(Exclusion::UsageText);
@@ -26,11 +26,11 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             left_out.push(Exclusion::WallTime);
             line = format!("[…] {message}");
         }
-        if let Some(kept) = without(&line, "\tTopicId: ", &['\t']) {
+        if let Some(kept) = without_section(&line, "\tTopicId: ", &['\t']) {
             left_out.push(Exclusion::TopicId);
             line = kept;
         }
-        if let Some(kept) = without(&line, " --bootstrap-server ", &['\'', ' ']) {
+        if let Some(kept) = without_section(&line, " --bootstrap-server ", &['\'', ' ']) {
             left_out.push(Exclusion::Address);
             line = kept;
         }
@@ -50,8 +50,8 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             line = format!("{before} for partitions {}", names.join(", "));
             left_out.push(Exclusion::OrderOfTopics);
         }
-        proposed |= line == "Proposed partition reassignment configuration";
-        if proposes && proposed && line.starts_with('{') {
+        is_in_proposed_plan |= line == "Proposed partition reassignment configuration";
+        if is_generate && is_in_proposed_plan && line.starts_with('{') {
             left_out.push(Exclusion::RandomPlan);
             line = with_sorted_replicas(&line);
         }
@@ -72,8 +72,8 @@ pub fn is_same_output(command: &str, printed: &[String], wanted: &[String]) -> b
 pub fn has_line(command: &str, printed: &[String], wanted: &str) -> bool {
     let (lines, _) = comparable(command, printed);
     // What is masked in a row depends on the heading above it, so the line is tried under each printed one.
-    let under = |heading: &String| comparable(command, &[heading.clone(), wanted.into()]).0.into_iter().nth(1);
-    printed.iter().filter_map(under).any(|wanted| lines.contains(&wanted))
+    let masked_under = |heading: &String| comparable(command, &[heading.clone(), wanted.into()]).0.into_iter().nth(1);
+    printed.iter().filter_map(masked_under).any(|wanted| lines.contains(&wanted))
 }
 
 /// Pairs the lines of two outputs by a diff, so that a line which only one of them has does not shift the rest.
@@ -97,7 +97,7 @@ fn is_stack_trace(message: &str) -> bool {
     class.is_some_and(|class| class.ends_with("Exception"))
 }
 
-/// A tool's own time-out, worded as if its broker had answered REQUEST_TIMED_OUT a moment earlier.
+/// Rewords a tool's own time-out as the message it prints when its broker answers REQUEST_TIMED_OUT. The two race.
 pub fn as_broker_timeout(lines: &[String]) -> Vec<String> {
     let kept = lines.iter().filter(|line| !line.contains("DisconnectException: Cancelled "));
     let reworded = |line: &String| match line.split_once("Call(callName=") {
@@ -108,7 +108,7 @@ pub fn as_broker_timeout(lines: &[String]) -> Vec<String> {
 }
 
 /// Removes the text from `start` up to the next of `ends`, or to the end of the line. `None` if `start` does not occur.
-fn without(line: &str, start: &str, ends: &[char]) -> Option<String> {
+fn without_section(line: &str, start: &str, ends: &[char]) -> Option<String> {
     let (before, after) = line.split_once(start)?;
     let end = after.find(ends).unwrap_or(after.len());
     Some(format!("{before}{}", &after[end..]))
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tool_that_says_so_has_failed() {
+    fn an_error_message_means_exit_status_1() {
         assert_eq!(exit(&["Error while executing topic command : no"]), 1);
         assert_eq!(exit(&["Successfully started"]), 0);
         assert_eq!(exit(&["Skip getting offsets for topic-partition t-0 due to error: x"]), 0);

@@ -1,4 +1,6 @@
 //! Sends administrative requests to a real broker, and converts each response to the JSON that a recording keeps.
+//!
+//! The number in each call of `ask` is the version of the request.
 
 use std::collections::BTreeMap;
 
@@ -141,9 +143,10 @@ pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> L
     })
 }
 
-const TOPIC: i8 = 2;
-const BROKER: i8 = 4;
+const TOPIC_RESOURCE_TYPE: i8 = 2;
+const BROKER_RESOURCE_TYPE: i8 = 4;
 
+/// Changes the settings of a topic, of a broker, or with neither the cluster-wide defaults.
 pub async fn config(
     port: u16,
     topic: Option<&str>,
@@ -158,7 +161,7 @@ pub async fn config(
             .with_value(value.as_deref().map(text))
     });
     let resource = AlterConfigsResource::default()
-        .with_resource_type(if topic.is_some() { TOPIC } else { BROKER })
+        .with_resource_type(if topic.is_some() { TOPIC_RESOURCE_TYPE } else { BROKER_RESOURCE_TYPE })
         .with_resource_name(text(&broker.map_or(topic.unwrap_or_default().into(), |id| id.to_string())))
         .with_configs(configs.collect());
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);

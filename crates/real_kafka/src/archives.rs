@@ -27,9 +27,9 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
     };
     let mut cluster = Cluster::prepare(kafka, spec).await?;
     // Write under temporary names, and rename when complete.
-    let new = |path: &std::path::Path| path.with_extension("new");
-    cluster.processes.start_archiving(FIRST_CONTROLLER, &new(&controller))?;
-    cluster.processes.start_archiving(1, &new(&broker))?;
+    let temporary = |path: &std::path::Path| path.with_extension("new");
+    cluster.processes.start_archiving(FIRST_CONTROLLER, &temporary(&controller))?;
+    cluster.processes.start_archiving(1, &temporary(&broker))?;
     cluster.ready().await?;
     let topic = Act::CreateTopic {
         partitions: None,
@@ -53,6 +53,6 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
     cluster.act(2, &produce).await?;
     cluster.processes.stop(1).await?;
     cluster.processes.stop(FIRST_CONTROLLER).await?;
-    std::fs::rename(new(&controller), controller).context("the controllers' archive")?;
-    std::fs::rename(new(&broker), broker).context("the brokers' archive")
+    std::fs::rename(temporary(&controller), controller).context("the controllers' archive")?;
+    std::fs::rename(temporary(&broker), broker).context("the brokers' archive")
 }

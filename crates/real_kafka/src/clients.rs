@@ -203,6 +203,7 @@ impl Clients {
         self.producers.get(name).is_some_and(|producer| !producer.batches.is_empty())
     }
 
+    /// Whether a producer has a batch to send, or a response has arrived that is not handled yet.
     pub fn have_work(&self, cluster: &Cluster) -> bool {
         let waiting = |producer: &Producer| producer.batches.iter().any(|batch| batch.pending_act.is_none());
         self.producers.values().any(waiting) || cluster.pending_produces().iter().any(|(_, answered)| *answered)
@@ -236,7 +237,8 @@ impl Producer {
         }
     }
 
-    /// In the next epoch sequences begin at 0 again. Source: TransactionManager.canRetry, bumpIdempotentProducerEpoch; KIP-360.
+    /// Bumps the producer epoch, so that sequence numbers begin at 0 again.
+    /// Source: TransactionManager.canRetry, bumpIdempotentProducerEpoch; KIP-360.
     pub(crate) fn bump_epoch(&mut self) {
         self.id = self.id.map(|(id, epoch)| (id, epoch + 1));
         self.next.clear();

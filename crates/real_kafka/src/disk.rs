@@ -30,11 +30,11 @@ pub fn batches(bytes: &Bytes) -> Vec<Vec<Record>> {
     let mut found = Vec::new();
     while rest.len() > BATCH_PREFIX {
         let length = (&rest[8..BATCH_PREFIX]).get_i32();
-        let whole = BATCH_PREFIX + usize::try_from(length).unwrap_or(0);
-        if length <= 0 || whole > rest.len() {
+        let batch_size = BATCH_PREFIX + usize::try_from(length).unwrap_or(0);
+        if length <= 0 || batch_size > rest.len() {
             break;
         }
-        let mut batch = rest.split_to(whole);
+        let mut batch = rest.split_to(batch_size);
         match RecordBatchDecoder::decode(&mut batch) {
             Ok(set) => found.push(set.records),
             Err(_) => break,
@@ -49,6 +49,7 @@ fn text(bytes: &Option<Bytes>) -> Option<String> {
     Some(String::from_utf8_lossy(bytes.split(|byte| *byte == 0).next()?).into_owned())
 }
 
+/// A record as a recording stores it. A transaction marker has no key, and the value `commit` or `abort`.
 pub fn entry(record: &Record) -> Entry {
     let (key, value) = match record.control {
         // A marker's key is a version and a type, of two bytes each. Source: ControlRecordType.

@@ -26,7 +26,7 @@ use serde_json::Value;
 use crate::clients::Clients;
 
 /// Long enough for messages in flight to arrive, and shorter than a session or lag time. In µs.
-const ARRIVAL: u64 = 3_000_000;
+const ARRIVAL_TIME: u64 = 3_000_000;
 /// How many seconds the engine is run ahead, so that sessions and lag times end.
 const LOOKAHEAD_SECONDS: u64 = 60;
 
@@ -61,11 +61,11 @@ impl Engine {
 
     /// Whether the engine has fenced a broker.
     pub fn has_fenced(&self, broker: i32) -> bool {
-        let image = self.runner.as_ref().and_then(|runner| {
+        let is_fenced = self.runner.as_ref().and_then(|runner| {
             let cluster = &runner.history.world().cluster;
             cluster.metadata()?.brokers.get(&BrokerId(broker)).map(|known| known.fenced)
         });
-        image == Some(true)
+        is_fenced == Some(true)
     }
 
     /// The unmet facts of a line: now, and after the messages in flight have arrived.
@@ -74,7 +74,7 @@ impl Engine {
             return Default::default();
         };
         let mut later = runner.clone();
-        let settle = StoryLine { command: Command::Settle { max: ARRIVAL }, ..line.clone() };
+        let settle = StoryLine { command: Command::Settle { max: ARRIVAL_TIME }, ..line.clone() };
         // If the engine does not settle in time, its current state is used.
         let _ = later.line(&settle, false);
         [unmet_by_name(condition, runner), unmet_by_name(condition, &later)]
@@ -89,7 +89,7 @@ impl Engine {
         let second = StoryLine { command: Command::Run(1_000_000), ..line.clone() };
         (0..LOOKAHEAD_SECONDS).any(|_| {
             later.line(&second, false).is_ok()
-                && unmet_by_name(condition, &later).get(name).is_some_and(|there| there == found)
+                && unmet_by_name(condition, &later).get(name).is_some_and(|on_engine| on_engine == found)
         })
     }
 }
@@ -135,7 +135,7 @@ pub fn requests_for(condition: &Condition, lines: &[Line]) -> Vec<Act> {
     if replica.state != "up" {
         return Vec::new();
     }
-    let asks = condition.facts.iter().filter_map(|(spec, wanted)| match (spec.name, wanted) {
+    let requests = condition.facts.iter().filter_map(|(spec, wanted)| match (spec.name, wanted) {
         ("role", _) => Some(Act::ListOffsets { partition: name.clone(), to: *broker, at: -1, epoch: None }),
         ("epoch", ExpectedValue::Numbers(from, to)) if from == to => Some(Act::Fetch {
             partition: name.clone(),
@@ -150,7 +150,7 @@ pub fn requests_for(condition: &Condition, lines: &[Line]) -> Vec<Act> {
         }),
         _ => None,
     });
-    asks.collect()
+    requests.collect()
 }
 
 /// The reason in a trailing `# Lab: …` comment, which excuses a line that fails on Kafka.
@@ -173,7 +173,7 @@ pub fn judge(
         .collect();
     let met = |wanted: &ExpectedValue, found: &Observation| found.as_ref().is_ok_and(|found| wanted.is_met_by(found));
     let all_met = observations.iter().all(|(_, wanted, found)| found.is_err() || met(wanted, found));
-    let [now, later] = match all_met {
+    let [unmet_now, unmet_later] = match all_met {
         true => Default::default(),
         false => engine.unmet(line, condition),
     };
@@ -198,12 +198,13 @@ pub fn judge(
                 not_checked: SkipReason::WithoutRule,
                 why: Some(format!("it is {}; Kafka runs with all its rules", shown(&found))),
             },
-            Ok(found) if !now.contains_key(name) && later.contains_key(name) => FactResult::Skipped {
+            // The engine meets the fact now, but no longer once messages in flight have arrived.
+            Ok(found) if !unmet_now.contains_key(name) && unmet_later.contains_key(name) => FactResult::Skipped {
                 not_checked: SkipReason::Transient,
-                why: Some(transient_note(&shown(&found), &later[name])),
+                why: Some(transient_note(&shown(&found), &unmet_later[name])),
             },
             Ok(found)
-                if !now.contains_key(name) && engine.reaches_later(line, condition, name, &found.to_string()) =>
+                if !unmet_now.contains_key(name) && engine.reaches_later(line, condition, name, &found.to_string()) =>
             {
                 FactResult::Skipped {
                     not_checked: SkipReason::RunningSession,
@@ -216,7 +217,7 @@ pub fn judge(
             Ok(found) => FactResult::Observed {
                 holds: false,
                 found: found.to_string(),
-                engine: now.get(name).cloned(),
+                engine: unmet_now.get(name).cloned(),
             },
         },
     });
@@ -335,6 +336,7 @@ impl Observed<'_> {
         let record = last_partition_state(self.lines, partition);
         let replica = record.and_then(|record| record.on.get(&broker));
         let up = replica.is_some_and(|replica| replica.state == "up");
+        // The error code of the latest matching request since the last snapshot; `requests_for` has sent it.
         let error_of = |wanted: &dyn Fn(&Act) -> bool| {
             let since_snapshot = self.lines.iter().rev().take_while(|line| !matches!(line, Line::Snapshot(_)));
             let mut acts = since_snapshot.filter_map(|line| match line {
@@ -534,7 +536,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_s_comment_says_that_it_is_not_for_the_lab() {
+    fn only_a_lab_comment_gives_a_reason() {
         assert_eq!(lab_comment("expect t-0 hw=2   # Lab: a step ends first"), Some("a step ends first"));
         assert_eq!(lab_comment("expect t-0 hw=2   # the second"), None);
     }

@@ -17,15 +17,15 @@ const STATES: [&str; 6] = ["Empty", "Ongoing", "PrepareCommit", "PrepareAbort", 
 /// A record of any topic, as a recording has it.
 pub fn entry(topic: &str, record: &Record) -> Entry {
     let decoded = record.key.clone().filter(|_| !record.control).and_then(|key| match topic {
-        OFFSETS_TOPIC => group_record(key, record.value.clone()),
-        TRANSACTIONS_TOPIC => Some((text(&mut key.slice(2..)), record.value.clone().and_then(transaction))),
+        OFFSETS_TOPIC => decode_group_record(key, record.value.clone()),
+        TRANSACTIONS_TOPIC => Some((text(&mut key.slice(2..)), record.value.clone().and_then(decode_transaction))),
         _ => None,
     });
     decoded
         .map_or_else(|| disk::entry(record), |(key, value)| (record.offset, record.partition_leader_epoch, key, value))
 }
 
-fn group_record(mut key: Bytes, value: Option<Bytes>) -> Option<(Option<String>, Option<String>)> {
+fn decode_group_record(mut key: Bytes, value: Option<Bytes>) -> Option<(Option<String>, Option<String>)> {
     let kind = key.try_get_i16().ok()?;
     if kind != OFFSET_COMMIT {
         return Some((None, Some(format!("type {kind}{}", if value.is_none() { " deleted" } else { "" }))));
@@ -35,7 +35,7 @@ fn group_record(mut key: Bytes, value: Option<Bytes>) -> Option<(Option<String>,
     Some((Some(key), offset.map(|offset| offset.to_string())))
 }
 
-fn transaction(mut value: Bytes) -> Option<String> {
+fn decode_transaction(mut value: Bytes) -> Option<String> {
     let fields = &mut value;
     let (version, _producer_id) = (fields.try_get_i16().ok()?, fields.try_get_i64().ok()?);
     let (epoch, _timeout) = (fields.try_get_i16().ok()?, int(fields)?);
@@ -49,11 +49,13 @@ fn transaction(mut value: Bytes) -> Option<String> {
     Some(transaction_value(state, epoch, partitions.collect()))
 }
 
+/// A string whose length is a 16-bit integer.
 fn text(bytes: &mut Bytes) -> Option<String> {
     let length = usize::from(bytes.try_get_u16().ok()?);
     (bytes.len() >= length).then(|| String::from_utf8_lossy(&bytes.split_to(length)).into_owned())
 }
 
+/// An array whose length is a 32-bit integer, as in versions that are not flexible.
 fn plain_array<T>(bytes: &mut Bytes, item: fn(&mut Bytes) -> Option<T>) -> Option<Vec<T>> {
     (0..int(bytes)?).map(|_| item(bytes)).collect()
 }

@@ -30,6 +30,7 @@ pub struct JavaClient {
     /// Its place among the story's clients, from 0.
     pub rank: usize,
     pub config: BTreeMap<String, String>,
+    /// The story crashes it at some point, so it runs in `own_host`, a JVM of its own.
     pub will_crash: bool,
     /// The calls that its application makes each time it starts.
     pub start_calls: Vec<Value>,
@@ -40,7 +41,7 @@ pub struct JavaClient {
     pub earlier_counts: BTreeMap<&'static str, i64>,
 }
 
-/// Dropping it kills the JVM with SIGKILL.
+/// A running JVM, which takes requests and gives replies as lines of JSON. Dropping it kills the JVM with SIGKILL.
 #[derive(Debug)]
 pub struct JavaHost {
     _process: Child,
@@ -50,9 +51,10 @@ pub struct JavaHost {
 
 impl JavaHost {
     pub async fn start(kafka: &Kafka) -> LabResult<JavaHost> {
-        let classes = compiled(kafka).await?;
+        let classes = compile_host(kafka).await?;
         let mut java = Command::new(&kafka.java);
-        // The brokers' class archive fits any class path that begins with theirs. JVM warnings would go among the replies.
+        // The brokers' class archive fits any class path that begins with theirs. JVM logging is off, because
+        // its warnings would get mixed with the replies.
         java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
         java.args(["-Xlog:disable", &kafka.tool_logging(), "-cp"]);
         java.arg(format!("{}:{}", kafka.class_path(), classes.display())).arg("Host");
@@ -82,8 +84,8 @@ impl JavaHost {
     }
 }
 
-/// The folder of the compiled classes. Its name changes with the sources.
-async fn compiled(kafka: &Kafka) -> LabResult<PathBuf> {
+/// Compiles the sources unless they are cached, and returns the folder of the classes. Its name has a hash of the sources.
+async fn compile_host(kafka: &Kafka) -> LabResult<PathBuf> {
     let mut hasher = DefaultHasher::new();
     SOURCES.hash(&mut hasher);
     let folder = kafka.cache.join(format!("host-{:016x}", hasher.finish()));
@@ -92,14 +94,14 @@ async fn compiled(kafka: &Kafka) -> LabResult<PathBuf> {
     if folder.exists() {
         return Ok(folder);
     }
-    let new = folder.with_extension("new");
-    fs::create_dir_all(&new).context(new.display())?;
+    let temporary = folder.with_extension("new");
+    fs::create_dir_all(&temporary).context(temporary.display())?;
     let mut javac = Command::new(&kafka.java);
     javac.args(JVM).args(["-cp", &kafka.class_path(), "com.sun.tools.javac.Main"]);
     javac.args(["--release", "17", "-proc:none", "-Xlint:all,-path,-classfile"]);
     for (name, text) in SOURCES {
-        fs::write(new.join(name), text).context(name)?;
-        javac.arg(new.join(name));
+        fs::write(temporary.join(name), text).context(name)?;
+        javac.arg(temporary.join(name));
     }
     let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.context("java")?;
     if !output.status.success() {
@@ -109,6 +111,6 @@ async fn compiled(kafka: &Kafka) -> LabResult<PathBuf> {
             String::from_utf8_lossy(&output.stderr)
         )));
     }
-    fs::rename(&new, &folder).context(folder.display())?;
+    fs::rename(&temporary, &folder).context(folder.display())?;
     Ok(folder)
 }

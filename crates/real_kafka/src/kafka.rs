@@ -44,7 +44,7 @@ pub struct Kafka {
 impl Kafka {
     /// Finds Kafka in the cache, or downloads it.
     pub async fn find() -> LabResult<Kafka> {
-        let java = java().await?;
+        let java = find_java().await?;
         let cache = cache_folder()?.join(format!("kafka-{VERSION}"));
         let cache_error = |what: &dyn fmt::Display| {
             format!("Kafka cannot be kept in {} ({what}); XDG_CACHE_HOME may name another folder", cache.display())
@@ -56,8 +56,8 @@ impl Kafka {
         kafka.fetch_jars().await?;
         kafka.write("log4j2.xml", LOG4J)?;
         kafka.write("tools-log4j2.xml", TOOLS_LOG4J)?;
-        kafka.format(true).await?;
-        kafka.format(false).await?;
+        kafka.cache_bootstrap_checkpoint(true).await?;
+        kafka.cache_bootstrap_checkpoint(false).await?;
         Ok(kafka)
     }
 
@@ -98,19 +98,19 @@ impl Kafka {
 
     /// Downloads to a temporary folder and renames it when complete.
     async fn fetch_jars(&self) -> LabResult<()> {
-        let (libs, done) = (self.cache.join("libs"), self.cache.join("libs.complete"));
+        let (libs, complete_marker) = (self.cache.join("libs"), self.cache.join("libs.complete"));
         let broker = format!("kafka_2.13-{VERSION}.jar");
-        if done.exists() && libs.join(&broker).exists() {
+        if complete_marker.exists() && libs.join(&broker).exists() {
             return Ok(());
         }
         eprintln!("fetching Kafka {VERSION} into {} (55 MB, once) …", self.cache.display());
         self.write("pom.xml", &pom())?;
-        self.forget_broken_downloads();
-        let new = self.cache.join(format!("libs.{}.new", std::process::id()));
+        self.remove_partial_downloads();
+        let temporary = self.cache.join(format!("libs.{}.new", std::process::id()));
         let mut maven = Command::new("mvn");
         maven.args(["-B", "-q", "-f"]).arg(self.cache.join("pom.xml"));
         maven.args(["dependency:copy-dependencies", "-DincludeScope=runtime"]);
-        maven.arg(format!("-DoutputDirectory={}", new.display()));
+        maven.arg(format!("-DoutputDirectory={}", temporary.display()));
         let output = maven.stdin(Stdio::null()).kill_on_drop(true).output().await;
         let output = output.map_err(|error| {
             LabError(format!(
@@ -118,8 +118,8 @@ impl Kafka {
                  maven, macOS: brew install maven) so that `mvn --version` works."
             ))
         })?;
-        if !output.status.success() || !new.join(&broker).exists() {
-            let _ = fs::remove_dir_all(&new);
+        if !output.status.success() || !temporary.join(&broker).exists() {
+            let _ = fs::remove_dir_all(&temporary);
             let printed = String::from_utf8_lossy(&output.stdout);
             return Err(LabError(format!("Maven could not get Kafka {VERSION} ({}):\n{printed}", output.status)));
         }
@@ -128,12 +128,12 @@ impl Kafka {
         for old in [self.archive("controller"), self.archive("broker")] {
             let _ = fs::remove_file(old);
         }
-        fs::rename(&new, &libs).context("libs")?;
-        fs::write(done, "").context("libs.complete")
+        fs::rename(&temporary, &libs).context("libs")?;
+        fs::write(complete_marker, "").context("libs.complete")
     }
 
     /// Removes partial downloads of labs that were killed.
-    fn forget_broken_downloads(&self) {
+    fn remove_partial_downloads(&self) {
         let entries = fs::read_dir(&self.cache).into_iter().flatten();
         for path in entries.filter_map(|entry| Some(entry.ok()?.path())) {
             if path.extension().is_some_and(|extension| extension == "new") && path.is_dir() {
@@ -142,8 +142,8 @@ impl Kafka {
         }
     }
 
-    /// The records that a controller's metadata log begins with, as Kafka's own tool writes them.
-    async fn format(&self, elr: bool) -> LabResult<()> {
+    /// Runs StorageTool once, and caches the records that it writes for the start of a controller's metadata log.
+    async fn cache_bootstrap_checkpoint(&self, elr: bool) -> LabResult<()> {
         if self.bootstrap_checkpoint(elr).exists() {
             return Ok(());
         }
@@ -171,9 +171,9 @@ impl Kafka {
             let printed = String::from_utf8_lossy(&output.stdout);
             return Err(LabError(format!("StorageTool could not format:\n{printed}")));
         }
-        let new = self.cache.join("bootstrap.checkpoint.new");
-        fs::copy(written, &new).context("bootstrap.checkpoint")?;
-        fs::rename(new, self.bootstrap_checkpoint(elr)).context("bootstrap.checkpoint")?;
+        let temporary = self.cache.join("bootstrap.checkpoint.new");
+        fs::copy(written, &temporary).context("bootstrap.checkpoint")?;
+        fs::rename(temporary, self.bootstrap_checkpoint(elr)).context("bootstrap.checkpoint")?;
         fs::remove_dir_all(&folder).context(folder.display())
     }
 }
@@ -215,7 +215,7 @@ pub async fn acquire_lock(lock: &File) -> LabResult<()> {
 }
 
 /// Finds Java 17 or newer, in JAVA_HOME or else on the path.
-async fn java() -> LabResult<PathBuf> {
+async fn find_java() -> LabResult<PathBuf> {
     let advice = "install a Java runtime of version 17 or newer (Debian: apt install openjdk-17-jre-headless, macOS: brew \
                install openjdk@17) so that `java -version` works, or let JAVA_HOME name one";
     let home = std::env::var_os("JAVA_HOME").filter(|home| !home.is_empty());
@@ -244,9 +244,9 @@ fn major_version(printed: &str) -> Option<u32> {
 }
 
 fn cache_folder() -> LabResult<PathBuf> {
-    let set = |name: &str| std::env::var(name).ok().filter(|text| Path::new(text).is_absolute());
-    let cache = set("XDG_CACHE_HOME").map(PathBuf::from);
-    let cache = cache.or_else(|| Some(PathBuf::from(set("HOME")?).join(".cache")));
+    let absolute_path_in = |name: &str| std::env::var(name).ok().filter(|text| Path::new(text).is_absolute());
+    let cache = absolute_path_in("XDG_CACHE_HOME").map(PathBuf::from);
+    let cache = cache.or_else(|| Some(PathBuf::from(absolute_path_in("HOME")?).join(".cache")));
     let cache = cache.ok_or_else(|| LabError("neither XDG_CACHE_HOME nor HOME says where Kafka can be kept".into()))?;
     Ok(cache.join("highwater"))
 }

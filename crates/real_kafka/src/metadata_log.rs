@@ -2,6 +2,9 @@
 //!
 //! A record is a frame version, a type and a version as varints, then its fields. Source: MetadataRecordSerde,
 //! PartitionRegistration.merge, ReplicationControlManager.replay(ClearElrRecord).
+//!
+//! Each change is kept as JSON. `rec` is the type of the record, and `->` a partition's resulting
+//! `[leader, leader epoch, partition epoch]`. Record types and the numbers of tagged fields are those of Kafka's schemas.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -68,6 +71,7 @@ impl MetadataLog {
 
     fn replay(&mut self, mut bytes: Bytes, timestamp: i64) -> Option<()> {
         let fields = &mut bytes;
+        // Skip the frame version.
         varint(fields)?;
         let (kind, version) = (varint(fields)?, varint(fields)?);
         match kind {
@@ -81,7 +85,7 @@ impl MetadataLog {
                 self.brokers.remove(&broker);
                 self.changes.push(json!({"rec": "UnregisterBrokerRecord", "broker": broker}));
             }
-            BROKER_REGISTRATION_CHANGE => self.broker_changed(fields)?,
+            BROKER_REGISTRATION_CHANGE => self.replay_broker_change(fields)?,
             TOPIC => {
                 let name = compact_text(fields)?;
                 self.topics.insert(name, uuid(fields)?);
@@ -93,8 +97,8 @@ impl MetadataLog {
                     .retain(|partition, _| partition.rsplit_once('-').is_none_or(|(topic, _)| topic != name));
                 self.changes.push(json!({"rec": "RemoveTopicRecord"}));
             }
-            PARTITION => self.partition(fields, version)?,
-            PARTITION_CHANGE => self.partition_changed(fields, timestamp)?,
+            PARTITION => self.replay_partition(fields, version)?,
+            PARTITION_CHANGE => self.replay_partition_change(fields, timestamp)?,
             CLEAR_ELR => {
                 let topic = compact_text(fields)?;
                 self.clear_elr(&topic);
@@ -104,8 +108,9 @@ impl MetadataLog {
         Some(())
     }
 
-    fn broker_changed(&mut self, fields: &mut Bytes) -> Option<()> {
+    fn replay_broker_change(&mut self, fields: &mut Bytes) -> Option<()> {
         let broker = int(fields)?;
+        // Skip the broker epoch.
         fields.try_get_i64().ok()?;
         let tags = tags(fields)?;
         let mut change = json!({"rec": "BrokerRegistrationChangeRecord", "broker": broker});
@@ -117,13 +122,14 @@ impl MetadataLog {
         if let Some(stopping) = byte(1) {
             change["in_controlled_shutdown"] = json!(stopping == 1);
         }
+        // Keep the change only if it has more than `rec` and `broker`.
         if change.as_object()?.len() > 2 {
             self.changes.push(change);
         }
         Some(())
     }
 
-    fn partition(&mut self, fields: &mut Bytes, version: u32) -> Option<()> {
+    fn replay_partition(&mut self, fields: &mut Bytes, version: u32) -> Option<()> {
         let number = int(fields)?;
         let topic = self.topic_of(uuid(fields)?)?;
         let (replicas, isr, removing, adding) = (ints(fields)?, ints(fields)?, ints(fields)?, ints(fields)?);
@@ -154,7 +160,7 @@ impl MetadataLog {
         Some(())
     }
 
-    fn partition_changed(&mut self, fields: &mut Bytes, timestamp: i64) -> Option<()> {
+    fn replay_partition_change(&mut self, fields: &mut Bytes, timestamp: i64) -> Option<()> {
         let number = int(fields)?;
         let topic = self.topic_of(uuid(fields)?)?;
         let tags = tags(fields)?;

@@ -3,6 +3,11 @@
 //! Ports come in blocks of a hundred below the ephemeral range. A lab reserves a block by binding its first port, so
 //! two labs never collide. A watchdog shell reads a pipe from the lab: however the lab dies, the pipe closes, and the
 //! shell kills the nodes and removes the folder.
+//!
+//! A `node` is the lab's number for a broker (below 100) or a controller (from `FIRST_CONTROLLER`, 100). Usually each has
+//! its own JVM. With combined nodes, controller 100 runs in the JVM of broker 1, controller 101 in that of broker 2, and so
+//! on. `spec.process(node)` is the `node.id` of the JVM that a node runs in, and names its folder. `spec.raft_node(id)` goes
+//! the other way: the controller in that JVM, or the id itself if there is none.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -24,14 +29,15 @@ use crate::spec::{ClusterSpec, ELR_VERSION, FEATURES};
 use crate::tmpfs;
 
 const FIRST_PORT: u16 = 20_000;
-const BLOCK: u16 = 100;
-const BLOCKS: u16 = 120;
+const PORTS_PER_BLOCK: u16 = 100;
+const BLOCK_COUNT: u16 = 120;
 /// A broker logs this once each time it starts. Source: KafkaRaftServer.startup.
 const START_MESSAGE: &str = "Kafka Server started";
 /// The time allowed for a controlled shutdown.
 const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A block of ports, reserved for as long as the first one is bound.
+/// A block of ports, reserved for as long as the first one is bound. Client ports are counted from offset 10, the
+/// ports behind the proxy from 30, and the proxy's ports from 60.
 #[derive(Debug)]
 struct Ports {
     first: u16,
@@ -40,13 +46,13 @@ struct Ports {
 
 impl Ports {
     fn claim() -> LabResult<Ports> {
-        for block in 0..BLOCKS {
-            let first = FIRST_PORT + block * BLOCK;
+        for block in 0..BLOCK_COUNT {
+            let first = FIRST_PORT + block * PORTS_PER_BLOCK;
             let Ok(held) = TcpListener::bind(("127.0.0.1", first)) else {
                 continue;
             };
-            let free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
-            if (first + 1..first + BLOCK).all(free) {
+            let is_free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
+            if (first + 1..first + PORTS_PER_BLOCK).all(is_free) {
                 return Ok(Ports { first, _held: held });
             }
         }
@@ -66,6 +72,7 @@ pub struct Processes {
     pub spec: ClusterSpec,
     pub folder: PathBuf,
     ports: Ports,
+    /// The JVMs that were started, by their `node.id`.
     running: BTreeMap<i32, Process>,
     watchdog: Option<Child>,
 }
@@ -80,7 +87,7 @@ impl Processes {
         fs::create_dir(&folder).context(folder.display())?;
         let mut processes =
             Processes { kafka: kafka.clone(), spec, ports, running: BTreeMap::new(), watchdog: None, folder };
-        processes.watchdog = Some(watchdog(&processes.folder)?);
+        processes.watchdog = Some(start_watchdog(&processes.folder)?);
         for broker in &processes.spec.on_tmpfs {
             tmpfs::mount(&processes.mount_point(*broker))?;
         }
@@ -113,6 +120,7 @@ impl Processes {
         self.folder.join(format!("n{}", self.spec.process(node)))
     }
 
+    /// The node's log directory (`log.dirs`).
     pub fn data(&self, node: i32) -> PathBuf {
         match self.spec.on_tmpfs.contains(&self.spec.process(node)) {
             true => self.mount_point(node).join("data"),
@@ -140,6 +148,7 @@ impl Processes {
         log.rsplit(START_MESSAGE).next().is_some_and(|last_run| last_run.contains("No space left on device"))
     }
 
+    /// The directory of one partition's log on a broker.
     pub fn replica(&self, broker: i32, topic: &str, partition: i32) -> PathBuf {
         self.data(broker).join(format!("{topic}-{partition}"))
     }
@@ -158,19 +167,20 @@ impl Processes {
         fs::write(self.node_folder(node).join("server.properties"), text).context("server.properties")
     }
 
+    /// The `server.properties` of the JVM whose `node.id` is `node`.
     fn properties(&self, node: i32) -> BTreeMap<String, String> {
         let mut properties = self.spec.properties.clone();
         properties.retain(|name, _| !FEATURES.contains(&name.as_str()));
         let mut set = |name: &str, value: String| properties.insert(name.into(), value);
-        let each_controller = |address: &dyn Fn(i32, u16) -> String| {
+        let controller_list = |address: &dyn Fn(i32, u16) -> String| {
             let addresses =
                 self.spec.controllers.iter().map(|id| address(self.spec.process(*id), self.proxy_port(*id)));
             Vec::from_iter(addresses).join(",")
         };
         set("node.id", node.to_string());
         match self.spec.has_dynamic_voters() {
-            true => set("controller.quorum.bootstrap.servers", each_controller(&|_, port| format!("127.0.0.1:{port}"))),
-            false => set("controller.quorum.voters", each_controller(&|id, port| format!("{id}@127.0.0.1:{port}"))),
+            true => set("controller.quorum.bootstrap.servers", controller_list(&|_, port| format!("127.0.0.1:{port}"))),
+            false => set("controller.quorum.voters", controller_list(&|id, port| format!("{id}@127.0.0.1:{port}"))),
         };
         set("controller.listener.names", "CONTROLLER".into());
         let protocols = "CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT";
@@ -179,6 +189,7 @@ impl Processes {
         let mut roles = Vec::new();
         // Name, real port and advertised port.
         let mut listeners = Vec::new();
+        // A combined node has both of the following roles.
         if let controller @ FIRST_CONTROLLER.. = self.spec.raft_node(node) {
             roles.push("controller");
             listeners.push(("CONTROLLER", self.inner_port(controller), self.proxy_port(controller)));
@@ -247,17 +258,18 @@ impl Processes {
             (Ok(None), true) => "paused",
             (Ok(None), false) => "up",
             _ => {
-                self.forget(node);
+                self.mark_as_exited(node);
                 "down"
             }
         }
     }
 
+    /// Those of `nodes` that are up and not paused.
     pub fn live(&mut self, nodes: &[i32]) -> Vec<i32> {
         nodes.iter().copied().filter(|node| self.state(*node) == "up").collect()
     }
 
-    fn forget(&mut self, node: i32) {
+    fn mark_as_exited(&mut self, node: i32) {
         let _ = fs::remove_file(self.node_folder(node).join("pid"));
         self.running.remove(&self.spec.process(node));
     }
@@ -268,11 +280,12 @@ impl Processes {
         kill(Pid::from_raw(process.child.id() as i32), signal).context(format!("signal to node {node}"))
     }
 
+    /// Kills the node's JVM with SIGKILL.
     pub fn crash(&mut self, node: i32) -> LabResult<()> {
         let process =
             self.running.get_mut(&self.spec.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
         process.child.kill().and_then(|()| process.child.wait()).context("kill")?;
-        self.forget(node);
+        self.mark_as_exited(node);
         Ok(())
     }
 
@@ -286,6 +299,7 @@ impl Processes {
         self.format(node)
     }
 
+    /// Sends SIGTERM, and waits for the controlled shutdown to end.
     pub async fn stop(&mut self, node: i32) -> LabResult<()> {
         self.signal(node, Signal::SIGTERM)?;
         let begin = Instant::now();
@@ -322,7 +336,7 @@ impl Drop for Processes {
             let _ = process.child.wait();
         }
         for node in self.nodes() {
-            self.forget(node);
+            self.mark_as_exited(node);
         }
         // The watchdog unmounts and removes the folder.
         if let Some(mut watchdog) = self.watchdog.take() {
@@ -344,7 +358,7 @@ fn port_offset(node: i32) -> u16 {
 
 /// Waits until the lab's end of the pipe closes; then kills the nodes whose pid files are left, unmounts
 /// their tmpfs and removes the folder.
-fn watchdog(folder: &Path) -> LabResult<Child> {
+fn start_watchdog(folder: &Path) -> LabResult<Child> {
     let script = r#"while read -r line; do :; done
 for pid in "$1"/n*/pid; do [ -f "$pid" ] && kill -9 "$(cat "$pid")" 2>/dev/null; done
 for disk in "$1"/n*/"$2"; do [ -d "$disk" ] && umount -l "$disk"; done

@@ -1,8 +1,8 @@
 //! Records a story on a real cluster.
 //!
 //! A comment can set node properties: `# Lab: controllers=3 replica.lag.time.max.ms=3600000`. The settings of the
-//! `cluster_line` line apply too. Only a story that cuts a link between brokers has a lag time: in the others the ISR must not shrink
-//! by the clock.
+//! `cluster` line apply too. Only a story that cuts a link between brokers gets a short `replica.lag.time.max.ms`. In the
+//! others it is an hour, so that the ISR does not shrink merely because real time passes.
 
 use std::collections::BTreeMap;
 
@@ -37,7 +37,7 @@ fn lab_settings(text: &str) -> BTreeMap<String, String> {
     words.filter_map(|word| word.split_once('=')).map(|(name, value)| (name.into(), value.into())).collect()
 }
 
-fn spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<ClusterSpec> {
+fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<ClusterSpec> {
     let mut overrides = lab_settings(text);
     let controllers: i32 = match overrides.remove("controllers") {
         Some(count) => count.parse().context("controllers")?,
@@ -53,7 +53,7 @@ fn spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<ClusterSpec>
             .extend(["log.initial.task.delay.ms", RETENTION_CHECK_INTERVAL].map(|name| (name.into(), "1000".into())));
     }
     if let Some(quorum) = &line.quorum {
-        // Kafka's own time-outs: an election on a busy machine must not cost a broker its session.
+        // Use Kafka's default time-outs: an election on a busy machine must not cost a broker its session.
         properties.retain(|name, _| !name.starts_with("controller.quorum.") && name != "broker.session.timeout.ms");
         properties.insert("broker.heartbeat.interval.ms".into(), "500".into());
         properties.insert(KRAFT_VERSION.into(), u8::from(quorum.dynamic).to_string());
@@ -132,7 +132,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         _ => None,
     });
     let cluster_line = cluster_line.ok_or_else(|| LabError(format!("{name} has no cluster")))?;
-    let spec = spec(cluster_line, &story, text)?;
+    let spec = cluster_spec(cluster_line, &story, text)?;
     let mut recorder = Recorder::new(watch);
     if watch.is_some() {
         eprintln!("starting {} …", describe_nodes(&spec));
@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_story_says_how_the_lab_runs_it() {
+    fn settings_are_read_from_a_lab_comment() {
         let text = "# Three controllers.\n# Lab: controllers=3 replica.lag.time.max.ms=5\ncluster brokers=3\n";
         let overrides = lab_settings(text);
         assert_eq!(overrides["controllers"], "3");

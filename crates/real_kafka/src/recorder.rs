@@ -10,6 +10,7 @@ pub struct Recorder {
     lines: Vec<Line>,
     number: u32,
     begun: Instant,
+    /// Is called with each line as it is written.
     watch: Option<fn(&Line)>,
 }
 
@@ -18,12 +19,13 @@ impl Recorder {
         Recorder { watch, lines: Vec::new(), number: 0, begun: Instant::now() }
     }
 
-    /// The number of the next act or wait.
+    /// Allocates the number of the next act or wait.
     pub fn next_number(&mut self) -> u32 {
         self.number += 1;
         self.number
     }
 
+    /// The number of the latest act or wait.
     pub fn number(&self) -> u32 {
         self.number
     }

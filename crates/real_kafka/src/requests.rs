@@ -1,5 +1,5 @@
 //! Sends produce, fetch and offset requests to a real broker, and converts each response to the JSON that a recording
-//! keeps.
+//! keeps. The number in each call of `ask` is the version of the request.
 
 use std::time::{Duration, Instant};
 
@@ -138,12 +138,13 @@ pub async fn fetch(port: u16, partition: &str, params: FetchParams<'_>) -> LabRe
         json["diverging"] = json!([part.diverging_epoch.epoch, part.diverging_epoch.end_offset]);
     }
     if params.max_wait_ms > 0 {
+        // A Fetch counts as parked if the broker held it for at least 80 % of its maximum wait.
         json["parked"] = json!(waited >= i64::from(params.max_wait_ms) * 8 / 10);
     }
     Ok(json)
 }
 
-/// `session` is the id of the session granted last.
+/// Sends a Fetch in a fetch session. `session` holds the id of the session granted last, and is updated.
 pub async fn session_fetch(
     port: u16,
     partition: &str,
@@ -152,7 +153,7 @@ pub async fn session_fetch(
     offset: Option<i64>,
 ) -> LabResult<Value> {
     let (topic, number) = partition_of(partition)?;
-    let named = offset.map(|offset| {
+    let requested_topic = offset.map(|offset| {
         let part = FetchPartition::default()
             .with_partition(number)
             .with_fetch_offset(offset)
@@ -163,7 +164,7 @@ pub async fn session_fetch(
         .with_replica_id(BrokerId(CONSUMER))
         .with_session_id(if epoch == 0 { 0 } else { *session })
         .with_session_epoch(epoch)
-        .with_topics(Vec::from_iter(named));
+        .with_topics(Vec::from_iter(requested_topic));
     let answer = ask(port, 12, &request).await?;
     let in_session = answer.session_id != 0;
     if in_session {

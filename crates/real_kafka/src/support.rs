@@ -58,7 +58,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
         }
-        Command::Cluster(cluster) if cluster.quorum.as_ref().is_some_and(|quorum| !is_new(quorum)) => {
+        Command::Cluster(cluster) if cluster.quorum.as_ref().is_some_and(|quorum| !is_default_quorum(quorum)) => {
             "controller-ids=, active= or quorum-epoch=: a new quorum in the lab is c1 onwards, led by c1"
         }
         Command::Print(Tool::DescribeConfigs { all: true, .. }) => {
@@ -81,12 +81,14 @@ fn refused_form(command: &Command) -> Option<&'static str> {
     })
 }
 
-/// `every` is the interval between records in µs.
+/// Whether a steady writer sends at most 10,000 records and ends within 10 minutes. `every` is the interval
+/// between records in µs.
 fn is_short_write(count: i64, every: u64) -> bool {
     count <= 10_000 && every.saturating_mul(count as u64) <= 600_000_000
 }
 
-fn is_new(quorum: &Setup) -> bool {
+/// Whether the voters are c1, c2 and so on, with c1 leading in epoch 1.
+fn is_default_quorum(quorum: &Setup) -> bool {
     (quorum.first_leader.0, quorum.first_epoch.0) == (1, 1) && quorum.voters.iter().zip(1..).all(|(id, n)| id.0 == n)
 }
 
@@ -210,8 +212,8 @@ pub fn refusals(story: &Story) -> Vec<String> {
         }
         let random_placement = match &line.command {
             Command::Produce(produce) if produce.partition.is_none() && produce.records.key.is_none() => {
-                let many = partitions.get(produce.topic.as_str()).is_some_and(|count| *count > 1);
-                many.then_some(
+                let has_several_partitions = partitions.get(produce.topic.as_str()).is_some_and(|count| *count > 1);
+                has_several_partitions.then_some(
                     "produce without key: the record goes to a random partition; name one with partition=0",
                 )
             }

@@ -32,7 +32,7 @@ pub fn resize(folder: &Path, bytes: Option<u64>) -> LabResult<()> {
     })
 }
 
-/// Always names the source. Otherwise a remount repeats the current options, whose `uid` a user namespace rejects.
+/// Runs `mount`, always with a source name. Otherwise a remount repeats the current options, whose `uid` a user namespace rejects.
 fn run_mount(arguments: &[&str], folder: &Path) -> Result<(), String> {
     let output = Command::new("mount").args(arguments).arg("highwater-lab").arg(folder).stdin(Stdio::null()).output();
     let output = output.map_err(|error| format!("mount: {error}"))?;

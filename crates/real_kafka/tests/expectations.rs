@@ -45,17 +45,17 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
         let Command::Expect(condition) = &line.command else {
             continue;
         };
-        let at = |line: &Line| match line {
+        let story_line_of = |line: &Line| match line {
             Line::Act(recorded_act) => recorded_act.line,
             Line::Wait(wait) => wait.line,
             Line::Snapshot(snapshot) => snapshot.line,
             Line::Expect(expect) => expect.line,
             Line::Header(_) | Line::End(_) => u32::MAX,
         };
-        let so_far = recording.lines.iter().take_while(|recorded| at(recorded) <= line.at.0).count();
+        let so_far = recording.lines.iter().take_while(|recorded| story_line_of(recorded) <= line.at.0).count();
         let lines = &recording.lines[..so_far];
         let since_snapshot = lines.iter().rev().take_while(|line| !matches!(line, Line::Snapshot(_)));
-        let moves = |line: &Line| match line {
+        let may_change_cluster = |line: &Line| match line {
             Line::Expect(_) => false,
             Line::Act(recorded_act) => {
                 !matches!(recorded_act.act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. })
@@ -68,7 +68,7 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
             roles: &BTreeMap::new(),
             clients: &Clients::default(),
             controllers: recording.header.controllers.len(),
-            is_stale: since_snapshot.filter(|line| moves(line)).count() > 0,
+            is_stale: since_snapshot.filter(|line| may_change_cluster(line)).count() > 0,
         };
         let source = text.lines().nth(line.at.0 as usize - 1).unwrap_or_default();
         found.push(judge((line, source), condition, &observed, &engine, 0));

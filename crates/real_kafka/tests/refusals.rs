@@ -22,7 +22,7 @@ fn stories() -> Vec<Story> {
 }
 
 #[test]
-fn the_grammar_says_of_a_real_cluster_what_the_lab_does() {
+fn the_reference_and_the_lab_agree_on_supported_commands() {
     // By command: whether the reference says that the lab runs it, and how many lines it runs and refuses.
     let mut found: BTreeMap<&str, (bool, u32, u32)> = BTreeMap::new();
     for story in stories() {
@@ -74,7 +74,7 @@ fn everything_the_lab_cannot_do_is_reported_at_once() {
 }
 
 #[test]
-fn every_mistake_of_a_story_has_its_place() {
+fn every_mistake_is_reported_with_its_line() {
     let text = "# Mistakes.\ncluster brokers=3\ntopic t assignment=1,2,3\ncrash b9\nexpect t-0 leadr=1\n# Act: {\"do\":\"crush\"}\n";
     let Err(mistakes) = runnable_story("mine", text) else {
         panic!("a story with mistakes");

@@ -67,6 +67,7 @@ pub fn meanings() -> Vec<&'static str> {
 
 pub fn annotate(output: &str) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
+    // Adjacent pieces without a meaning are merged into one span.
     let mut add = |text: &str, meaning: Option<&'static str>, values: &[&str]| match spans.last_mut() {
         Some(last) if last.meaning.or(meaning).is_none() => last.text += text,
         _ if text.is_empty() => {}
@@ -74,6 +75,7 @@ pub fn annotate(output: &str) -> Vec<Span> {
     };
     for terminated in output.split_inclusive('\n') {
         let line = terminated.trim_end_matches('\n');
+        // A line is `topic:partition:offset`, or one of `LINES`, or else tab-separated `Name: value` cells.
         let parts = Vec::from_iter(line.splitn(3, ':'));
         if matches!(parts[..], [topic, partition, offset] if topic.chars().all(is_name_char) && is_digits(partition) && is_digits(offset))
         {

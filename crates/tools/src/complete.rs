@@ -63,12 +63,14 @@ pub fn starters(cluster: &Cluster) -> Completion {
     Completion { typed: String::new(), candidates: all.0 }
 }
 
-/// The words that begin with what is typed, or failing that, those that contain it.
+/// Completes the word before the cursor: offers the candidates that begin with it, or if there are none, those that
+/// contain it.
 pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> Completion {
     let text = before_cursor.replace("\\\n", " ");
     let command = paste::strip_prompt(text.rsplit(['|', ';', '&', '\n']).next().unwrap_or_default());
     let (earlier, last) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
     let mut words = Vec::from_iter(earlier.split_whitespace());
+    // `--flag=value` counts as two words.
     let attached = last.split_once('=').filter(|_| last.starts_with("--"));
     words.extend(attached.map(|(flag, _)| flag));
     let typed =
@@ -87,9 +89,11 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
     Completion { typed: typed.into(), candidates }
 }
 
+/// Adds the candidates for a line that names none of Kafka's tools: programs, story commands and their first argument.
 fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut Candidates) {
     let commands = host.story_commands();
     let split = |name: &'static str| split_while(name, |c| c != ' ');
+    // A story command's name may have two words. These are the commands whose first word has been typed.
     let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
     if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
         return all.add_files(shell);
@@ -135,12 +139,16 @@ fn add_tool_arguments(
     }
 }
 
+/// Adds the candidates for a flag's value: settings, names from the cluster or the shell, and the flag's fixed choices.
 fn add_flag_values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
-    let rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
-    for setting in
-        flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)).chain(rates)
+    let throttle_rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
+    for setting in flag
+        .settings
+        .iter()
+        .filter(|setting| !is_about_brokers || has_cluster_default(setting.name))
+        .chain(throttle_rates)
     {
         let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };
         let text = [name, if flag.value.contains('=') { "=" } else { "" }].concat();

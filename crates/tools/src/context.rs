@@ -175,8 +175,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// A tool calls this after it has checked its arguments and before it reads the cluster. In `Mode::Check` it records
-    /// the effect and returns an empty failure, which ends the tool.
+    /// Declares what the command will do. A tool calls this after it has checked its arguments and before it reads the cluster.
+    /// In `Mode::Check` it records the effect and returns an empty failure, which ends the tool.
     pub fn announce(&mut self, effect: Effect) -> Outcome {
         if self.mode != Mode::Check {
             return Ok(());

@@ -80,6 +80,7 @@ pub enum FirstArgument {
     Other,
 }
 
+/// Lets model time pass until the last change is a second old.
 /// A real tool takes about a second to start, and scripts rely on the brokers knowing of the previous change by then.
 pub(crate) fn wait_for_last_change(host: &mut dyn Host) -> Result<(), String> {
     match host.last_action() {

@@ -12,7 +12,8 @@ use crate::failure::{Failure, Outcome};
 use crate::text::nearest;
 
 const KAFKA_VERSION: &str = "4.3.1";
-/// Arguments and the items of the lists in them, other than JSON. That is enough to place every partition of the largest cluster.
+/// The limit on arguments and the items of lists in them, not counting JSON.
+/// It is enough to place every partition of the largest cluster.
 pub const MAX_ITEMS: usize = 10_000;
 
 #[derive(Clone, Copy)]
@@ -228,7 +229,7 @@ impl<'a> Options<'a> {
         Ok(options)
     }
 
-    /// With argparse4j the last of several values counts.
+    /// Fails if a flag that takes one value is given twice. Tools with subcommands allow it, and the last value counts.
     fn check_repetitions(&self) -> Outcome {
         let is_single =
             |flag: &&Flag| self.tool.subcommands.is_empty() && !flag.is_repeatable && !flag.value.is_empty();
@@ -289,6 +290,7 @@ impl<'a> Options<'a> {
         }
     }
 
+    /// Fails with a usage error if `is_error` is true.
     pub fn check(&self, is_error: bool, message: &str) -> Outcome {
         if is_error { Err(self.usage_error(message)) } else { Ok(()) }
     }
@@ -323,6 +325,7 @@ impl<'a> Options<'a> {
         let word = self.operands.first();
         let chosen = subcommands.iter().find(|(name, _)| Some(name) == word);
         let owns = |(_, flags): &(&str, &str), flag: &str| flags.split(' ').any(|own| own == flag);
+        // A given flag that belongs only to other subcommands.
         let foreign = self.given.iter().find(|(flag, _)| {
             subcommands.iter().any(|other| owns(other, flag)) && !chosen.is_some_and(|chosen| owns(chosen, flag))
         });

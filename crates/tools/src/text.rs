@@ -39,6 +39,7 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
 pub fn duplicates(items: &[String]) -> Vec<&str> {
     let mut sorted = Vec::from_iter(items.iter().zip(0usize..));
     sort(&mut sorted);
+    // Report each item in the order of its second occurrence.
     let mut second_places = Vec::from_iter(sorted.chunk_by(|a, b| a.0 == b.0).filter_map(|same| Some(same.get(1)?.1)));
     sort(&mut second_places);
     second_places.into_iter().map(|place| &*items[place]).collect()

@@ -33,14 +33,15 @@ impl Replay {
                 batch.records[n].value().as_deref().map(String::from),
             ),
             Some(CoordinatorRecords::Group(records)) => match &records[n].entry {
-                GroupEntry::Offset(of, committed) => (
-                    Some(offset_key(&records[n].group, &of.topic, of.partition)),
+                GroupEntry::Offset(partition, committed) => (
+                    Some(offset_key(&records[n].group, &partition.topic, partition.partition)),
                     committed.map(|committed| committed.offset.0.to_string()),
                 ),
                 _ => (None, None),
             },
             Some(CoordinatorRecords::Transaction(id, txn)) => {
-                let partitions = txn.partitions.iter().map(|of| partition_name(self.cluster(), *of)).collect();
+                let partitions =
+                    txn.partitions.iter().map(|partition| partition_name(self.cluster(), *partition)).collect();
                 (Some(id.to_string()), Some(transaction_value(txn.state.name(), txn.producer.epoch, partitions)))
             }
         }

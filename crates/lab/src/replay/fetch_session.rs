@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use super::{Replay, ReplayResult, Unsupported};
 
 impl Replay {
+    /// `epoch` is the session epoch; 0 opens a new session. Without an `offset`, the request lists no partition.
     pub(super) fn session_fetch(
         &mut self,
         partition: &str,
@@ -19,7 +20,7 @@ impl Replay {
         offset: Option<i64>,
     ) -> ReplayResult<Value> {
         let partition = self.partition(partition)?;
-        let named = offset.map(|offset| FetchPartition {
+        let requested_partition = offset.map(|offset| FetchPartition {
             partition,
             fetch_offset: Offset(offset),
             current_leader_epoch: None,
@@ -33,7 +34,7 @@ impl Replay {
             min_bytes: 0,
             max_bytes: i32::MAX,
             session: FetchMetadata { id: if epoch == 0 { SessionId::NONE } else { self.fetch_session }, epoch },
-            partitions: Vec::from_iter(named),
+            partitions: Vec::from_iter(requested_partition),
             forgotten: Vec::new(),
         };
         let Some(Response::Fetch(answer)) = self.ask(self.node(to), Request::Fetch(request)) else {

@@ -1,4 +1,6 @@
-//! The engine's metadata log in the recording's format.
+//! The engine's metadata log in the recording's format: one JSON object for each change of a broker or partition.
+//!
+//! `rec` is the type of the record. `->` is the partition's resulting `[leader, leader epoch, partition epoch]`.
 
 use std::collections::BTreeMap;
 
@@ -15,9 +17,9 @@ pub fn changes<'a>(
     let mut state = BTreeMap::new();
     let mut found = Vec::new();
     for (n, record) in records.enumerate() {
-        let new = change(record, names, &mut state);
+        let new_changes = apply_record(record, names, &mut state);
         if n >= from {
-            found.extend(new);
+            found.extend(new_changes);
         }
     }
     found
@@ -25,7 +27,8 @@ pub fn changes<'a>(
 
 type State = BTreeMap<TopicPartition, PartitionRegistration>;
 
-fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state: &mut State) -> Vec<Value> {
+/// Applies a record to `state`, and returns the changes that it makes.
+fn apply_record(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state: &mut State) -> Vec<Value> {
     match record {
         MetadataRecord::Partition { partition, registration } => {
             state.insert(*partition, registration.clone());

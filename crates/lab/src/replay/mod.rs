@@ -73,6 +73,7 @@ pub struct Replay {
     controller_config: ControllerConfig,
     /// The controllers at Kafka's last snapshot.
     last_on_kafka: BTreeMap<i32, Controller>,
+    /// A combined controller won an election that an equal one won on Kafka, so the replay must start again; see `quorum`.
     needs_another_seed: bool,
     /// Partitions by name.
     partitions: BTreeMap<String, TopicPartition>,
@@ -107,8 +108,12 @@ pub fn replay(recording: &Recording, without: Option<Rule>) -> ReplayResult<Reco
 }
 
 /// The seed decides the engine's latencies and random time-outs.
-pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, first: u64) -> ReplayResult<Recording> {
-    for seed in first..first + SEEDS {
+pub(crate) fn replay_from_seed(
+    recording: &Recording,
+    without: Option<Rule>,
+    first_seed: u64,
+) -> ReplayResult<Recording> {
+    for seed in first_seed..first_seed + SEEDS {
         let mut replay = Replay::new(recording, without, seed)?;
         let replayed = play(&mut replay, recording);
         if !replay.needs_another_seed {
@@ -189,7 +194,7 @@ impl Replay {
             let links = Links {
                 from: self.node(link.from),
                 to: self.node(link.to),
-                purpose: link.purpose.map(purpose),
+                purpose: link.purpose.map(model_purpose),
                 both_ways: link.both_ways,
             };
             if links.from != links.to && !found.contains(&links) {
@@ -202,6 +207,7 @@ impl Replay {
     /// Runs an act on the engine and returns its result in the recording's format.
     fn act(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
         match act {
+            // Kafka had several controllers where the engine has one, so a fault of one of them is ignored.
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
                 if *node >= FIRST_CONTROLLER && self.controllers.len() > 1 && self.cluster().quorum.is_none() => {}
             Act::Crash { node } => self.operate(Operation::Crash(self.node(*node)))?,
@@ -262,8 +268,11 @@ impl Replay {
     fn stop(&mut self, node: i32) -> ReplayResult<()> {
         let node = self.node(node);
         self.operate(Operation::Stop(node))?;
-        let process = [Some(node), self.cluster().other_half(node)];
-        self.until(|replay| process.iter().flatten().all(|node| replay.cluster().slots[node].process.is_none()));
+        // A combined node is a broker and a controller in one process.
+        let nodes_in_process = [Some(node), self.cluster().other_half(node)];
+        self.until(|replay| {
+            nodes_in_process.iter().flatten().all(|node| replay.cluster().slots[node].process.is_none())
+        });
         Ok(())
     }
 
@@ -375,7 +384,7 @@ impl Replay {
         self.settle_with(&Facts::new());
     }
 
-    /// Also waits for the groups, transactions and clients that `watched` has facts of.
+    /// Like `settle`, and also waits until the facts named in `watched` have stopped changing.
     fn settle_with(&mut self, watched: &Facts) {
         let quiet = if watched.is_empty() { SETTLE_TIME } else { Millis(facts::SETTLE_TIME_MS.into()) };
         let state = |replay: &Self| (without_idle_changes(&replay.read_state()), replay.facts_like(watched));
@@ -416,7 +425,7 @@ impl Replay {
     }
 }
 
-fn purpose(purpose: Purpose) -> ModelPurpose {
+fn model_purpose(purpose: Purpose) -> ModelPurpose {
     match purpose {
         Purpose::Fetch => ModelPurpose::Fetch,
         Purpose::Heartbeat => ModelPurpose::Heartbeat,

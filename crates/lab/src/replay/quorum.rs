@@ -1,4 +1,4 @@
-//! Replays a quorum by role.
+//! Replays a controller quorum. Controllers are matched with Kafka's by their role, not by their id.
 //!
 //! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap names
 //! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last snapshot
@@ -26,7 +26,7 @@ impl Replay {
         }
         if let Some((kafka, ours)) = on_kafka.zip(self.active())
             && kafka != ours
-            && self.are_equal(kafka, ours)
+            && self.are_interchangeable(kafka, ours)
         {
             if self.cluster().other_half(self.node(ours)).is_some() {
                 self.needs_another_seed = true;
@@ -37,7 +37,8 @@ impl Replay {
         self.active() == on_kafka
     }
 
-    /// With a majority, everybody who can reach the leader has a record of its epoch. Without one, nobody leads.
+    /// Stable means: there is one leader, and the log of every node that it reaches ends in the leader's epoch. Without a
+    /// majority it means that there is no leader.
     fn is_quorum_stable(&self) -> bool {
         let cluster = self.cluster();
         let leaders = cluster.controllers().filter(|id| cluster.raft_role(*id) == Some("leader")).count();
@@ -54,7 +55,7 @@ impl Replay {
         cluster.slots.keys().copied().filter(move |other| cluster.can_talk(node, *other, Purpose::Metadata))
     }
 
-    fn are_equal(&self, one: i32, other: i32) -> bool {
+    fn are_interchangeable(&self, one: i32, other: i32) -> bool {
         let log = |id| self.last_on_kafka.get(&id).map(|of| (of.behind, &of.uncommitted));
         let is_voter = |id| self.cluster().voters().contains(&self.controllers[&id]);
         log(one) == log(other)
@@ -71,8 +72,8 @@ impl Replay {
         self.recorded_id(self.cluster().active_controller()?)
     }
 
-    /// What kafka-metadata-quorum printed, with the recording's numbers for separate controllers. An offset of the same value
-    /// changes too, but offsets are not compared.
+    /// Replaces the engine's controller ids (100 to 109) in kafka-metadata-quorum's output by the recording's. An offset in
+    /// that range is replaced too, which is harmless because offsets are not compared.
     pub(super) fn with_recorded_ids(&self, text: &str) -> String {
         let rename = |found: &Captures<'_>| {
             let recorded = found[0].parse().ok().and_then(|id| self.recorded_id(ControllerId(id)));
@@ -102,16 +103,17 @@ impl Replay {
 
     fn read_controller(&self, node: NodeId) -> Option<Controller> {
         let (own, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
-        let shared = own.common_end(committed);
-        let [uncommitted, lacking] = [own, committed]
-            .map(|log| changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), shared as usize));
-        let topics = own.records(shared, i64::MAX).into_iter().filter_map(|record| match &*record {
+        let common_end = own.common_end(committed);
+        let [uncommitted, missing_changes] = [own, committed].map(|log| {
+            changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), common_end as usize)
+        });
+        let topics = own.records(common_end, i64::MAX).into_iter().filter_map(|record| match &*record {
             MetadataRecord::Topic { name, .. } => Some(name.to_string()),
             _ => None,
         });
         Some(Controller {
             state: self.process_state(node).into(),
-            behind: !lacking.is_empty(),
+            behind: !missing_changes.is_empty(),
             uncommitted: uncommitted.iter().filter_map(|change| change["rec"].as_str().map(String::from)).collect(),
             uncommitted_topics: sorted(topics),
         })

@@ -33,11 +33,12 @@ fn disconnected() -> Value {
 }
 
 impl Replay {
+    /// Sends the request of act number `n`, and returns its result in the recording's format.
     pub(super) fn request(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
         match act {
             Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let partition = self.partition(partition)?;
-                let (client, before) = (self.client(), self.closed_connections);
+                let (client, closed_before) = (self.client(), self.closed_connections);
                 let request = Request::Produce(ProduceRequest {
                     transactional_id: None,
                     acks: acks_of(*acks),
@@ -47,7 +48,7 @@ impl Replay {
                 let tag = self.send(client, self.node(*to), request);
                 if *acks == 0 {
                     self.run_for(ACKS_0_WAIT);
-                    return Ok(json!({"connection_closed": self.closed_connections > before}));
+                    return Ok(json!({"connection_closed": self.closed_connections > closed_before}));
                 }
                 self.run_until_answered(tag, Millis((*patience_ms).into()));
                 if self.answers.contains_key(&tag) {
@@ -132,7 +133,9 @@ impl Replay {
             }
             Response::CreatePartitions(created) => (created.error, created.message),
             // Kafka's text is never null here, but empty where there is nothing to say.
-            Response::UnregisterBroker(forgotten) => (forgotten.error, forgotten.message.or(Some(String::new()))),
+            Response::UnregisterBroker(unregistered) => {
+                (unregistered.error, unregistered.message.or(Some(String::new())))
+            }
             _ => return Err(Unsupported(act.name())),
         };
         Ok(json!({"error": error.name(), "message": message}))
@@ -146,6 +149,7 @@ impl Replay {
         }
     }
 
+    /// Registers the name of every partition in the controller's metadata.
     pub(super) fn name_partitions(&mut self) {
         let Some(image) = self.runner.history.world().cluster.metadata() else { return };
         for id in image.partitions.keys() {
@@ -155,6 +159,7 @@ impl Replay {
         }
     }
 
+    /// Adds a new client to the cluster.
     pub(super) fn client(&mut self) -> ClientId {
         let name = format!("lab-{}", self.next_tag + 1);
         let added = self.operate(Operation::AddClient { name: name.as_str().into(), kind: ClientKind::Admin });
@@ -162,6 +167,7 @@ impl Replay {
         self.cluster().client_named(&name).expect("it was just added")
     }
 
+    /// Sends a request without waiting, and returns the tag under which its answer will arrive.
     pub(super) fn send(&mut self, client: ClientId, to: NodeId, request: Request) -> u32 {
         self.next_tag += 1;
         let command = Command::Request { to, request: Box::new(request), tag: self.next_tag };
@@ -272,6 +278,7 @@ impl Replay {
             json["diverging"] = json!([end.epoch.0, end.end_offset.0]);
         }
         if *max_wait_ms > 0 {
+            // A Fetch counts as parked if the broker held it for at least 80 % of its maximum wait.
             let nearly_max_wait = asked_at + Millis(i64::from(*max_wait_ms) * 8 / 10);
             json["parked"] = json!(self.cluster().now >= nearly_max_wait);
         }

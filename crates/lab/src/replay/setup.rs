@@ -1,4 +1,4 @@
-//! Builds the engine's cluster as the recorded one was, from its header.
+//! Sets up the engine with the brokers, controllers and settings in a recording's header.
 
 use replication::base::config::{BrokerConfig, ControllerConfig};
 use replication::base::epoch::LeaderEpoch;
@@ -23,9 +23,10 @@ const NOT_MODELLED: &[&str] = &[
 
 pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     let header = &recording.header;
-    let (controller, broker) = configs(header)?;
+    let (controller, broker) = parse_configs(header)?;
     replay.controller_config = controller;
-    controllers(replay, recording)?;
+    add_controllers(replay, recording)?;
+    // Story lines in the recording are parsed later, and the parser needs a declared cluster.
     replay.declared.declare_despite_error("cluster");
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
@@ -45,31 +46,33 @@ fn runs_console_tool(line: &Line) -> bool {
     matches!(line, Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { .. }), .. }))
 }
 
-fn controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
+fn add_controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     let header = &recording.header;
     let Some(version) = header.properties.get(KRAFT_VERSION) else {
         // The console's tools send their requests to c1. Otherwise the controller keeps its recorded id.
-        let only = ControllerId(if recording.lines.iter().any(runs_console_tool) { 1 } else { FIRST_CONTROLLER });
-        replay.controllers = header.controllers.iter().map(|id| (*id, only)).collect();
-        return replay.add_controller(FIRST_CONTROLLER, only);
+        let only_controller =
+            ControllerId(if recording.lines.iter().any(runs_console_tool) { 1 } else { FIRST_CONTROLLER });
+        replay.controllers = header.controllers.iter().map(|id| (*id, only_controller)).collect();
+        return replay.add_controller(FIRST_CONTROLLER, only_controller);
     };
     // A combined controller has the id of its broker.
     let combined = header.properties.contains_key(PROCESS_ROLES);
-    let ours = |id: &i32| ControllerId(if combined { id - FIRST_CONTROLLER + 1 } else { *id });
+    let engine_id = |id: &i32| ControllerId(if combined { id - FIRST_CONTROLLER + 1 } else { *id });
     replay.operate(Operation::FormatQuorum(Box::new(Setup {
-        voters: header.controllers.iter().map(ours).collect(),
-        first_leader: ours(&FIRST_CONTROLLER),
+        voters: header.controllers.iter().map(engine_id).collect(),
+        first_leader: engine_id(&FIRST_CONTROLLER),
         first_epoch: LeaderEpoch(1),
         dynamic: version != "0",
         combined,
     })))?;
-    header.controllers.iter().try_for_each(|id| replay.add_controller(*id, ours(id)))
+    header.controllers.iter().try_for_each(|id| replay.add_controller(*id, engine_id(id)))
 }
 
-fn configs(header: &Header) -> ReplayResult<(ControllerConfig, BrokerConfig)> {
+fn parse_configs(header: &Header) -> ReplayResult<(ControllerConfig, BrokerConfig)> {
     let mut controller = ControllerConfig::default();
     let mut broker = BrokerConfig::default();
     for (name, value) in &header.properties {
+        // `|` and not `||`: a property may apply to both.
         let is_known = broker.set(name, value).is_ok() | controller.set(name, value).is_ok();
         if !is_known && name != KRAFT_VERSION && name != PROCESS_ROLES && !NOT_MODELLED.contains(&name.as_str()) {
             return Err(Unsupported(format!("{name}={value}")));

@@ -37,13 +37,13 @@ impl Replay {
             return Ok(Value::Null);
         }
         self.until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
-        let back = Links { from: link.to, to: link.from, ..link };
-        let back_is_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
+        let reverse_link = Links { from: link.to, to: link.from, ..link };
+        let is_reverse_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
             condition.held
-                && (path.from, path.to) == (back.from, back.to)
+                && (path.from, path.to) == (reverse_link.from, reverse_link.to)
                 && (path.purpose.is_none() || path.purpose == link.purpose)
         });
-        if !back_is_held {
+        if !is_reverse_held {
             self.until(|replay| replay.held(link).is_some());
         }
         let (_, response) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
@@ -61,7 +61,7 @@ impl Replay {
     /// The first message queued on a held link; requests come before responses.
     pub(super) fn held(&self, link: Links) -> Option<Envelope> {
         let now = self.cluster().now;
-        let mut answers = None;
+        let mut held_response = None;
         for candidate in self.cluster().network.links() {
             let connection = candidate.connection;
             let ends = (connection.from, connection.to);
@@ -80,11 +80,11 @@ impl Replay {
             if let Content::Message(envelope) = &head.content {
                 match direction {
                     Direction::Request => return Some(envelope.clone()),
-                    Direction::Response => answers = Some(envelope.clone()),
+                    Direction::Response => held_response = Some(envelope.clone()),
                 }
             }
         }
-        answers
+        held_response
     }
 
     /// Records the messages of interest that a step sent: AlterPartition requests, and the response to a stepped Fetch.
@@ -92,7 +92,7 @@ impl Replay {
         self.note_messages(sent_in_step(self.cluster(), step));
     }
 
-    /// The same for all steps since a position, which a tool has taken on its own.
+    /// Like `note_sent`, for all steps since a position. A console tool advances the engine without calling `note_sent`.
     pub(super) fn note_sent_since(&mut self, from: Position) {
         let (mut sent, to) = (Vec::new(), self.runner.history.position());
         self.runner

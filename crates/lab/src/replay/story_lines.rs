@@ -16,15 +16,17 @@ use super::{Replay, ReplayResult, Unsupported};
 use crate::facts::{Facts, is_met};
 
 /// The lab waits for a call to return before it goes on. This is enough for one that is not stuck.
-const CALL: Millis = Millis(500);
+const CALL_DURATION: Millis = Millis(500);
 
 impl Replay {
+    /// Runs one story line. Returns the tool's result if the line runs a tool, and otherwise null.
     pub(super) fn story_line(&mut self, text: &str) -> ReplayResult<Value> {
         let unsupported = |error| Unsupported(format!("{text}: {error}"));
         let Some(line) = scenario::language::line(1, text, &mut self.declared).map_err(unsupported)? else {
             return Ok(Value::Null);
         };
         self.runner.line(&line, false).map_err(unsupported)?;
+        // Freeze a consumer's assignment while it does not poll; see `read_assignment`.
         match &line.command {
             Command::Group(GroupCommand::Polling { by, on: true }) => drop(self.at_last_poll.remove(by)),
             Command::Group(GroupCommand::Polling { by, .. }) => self.read_assignment(by),
@@ -43,13 +45,13 @@ impl Replay {
                 return Ok(self.tool_result(Printout::of(command.command_line().unwrap_or_default(), Ok(output))));
             }
             _ => {
-                self.run_for(CALL);
+                self.run_for(CALL_DURATION);
                 return Ok(Value::Null);
             }
         };
         let end = self.cluster().now + API_TIMEOUT;
         while !self.runner.print(&tool).done && self.cluster().now <= end {
-            self.run_for(CALL);
+            self.run_for(CALL_DURATION);
         }
         let printout = self.runner.print(&tool);
         Ok(self.tool_result(printout))
@@ -68,6 +70,7 @@ impl Replay {
         self.at_last_poll.insert(consumer.into(), facts);
     }
 
+    /// The engine's value of one fact, as a story would write it.
     fn fact(&self, subject: &str, name: &str) -> Option<String> {
         if let Some(value) = self.at_last_poll.values().find_map(|facts| facts.get(subject)?.get(name)) {
             return Some(value.clone());

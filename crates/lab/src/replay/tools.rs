@@ -16,7 +16,7 @@ impl Replay {
     pub(super) fn tool(&mut self, tool: &Tool) -> ReplayResult<Value> {
         let printout = match tool.invocation(self.partitions.keys()) {
             Some(Invocation::Query(tool)) => query(self.cluster(), &tool),
-            Some(Invocation::Change { request, additional }) => self.changing_tool(&request, additional),
+            Some(Invocation::Change { request, additional }) => self.run_admin_tool(&request, additional),
             Some(Invocation::Reassignment { command, plan }) => return self.reassignment_tool(&command, &plan),
             None => None,
         };
@@ -36,7 +36,7 @@ impl Replay {
     }
 
     pub(super) fn change_voter(&mut self, node: i32, add: bool) -> ReplayResult<Value> {
-        let printout = self.voter_request(node, add).and_then(|request| self.changing_tool(&request, true));
+        let printout = self.voter_request(node, add).and_then(|request| self.run_admin_tool(&request, true));
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("voter {node}")))
     }
 
@@ -46,14 +46,16 @@ impl Replay {
         }
         let printed: Vec<&str> = output.lines().collect();
         let exit = match command.starts_with("kafka-consumer-groups") {
-            // It reports an error of the cluster and still exits with 0. This one is a usage error.
+            // This tool exits with 0 even after an error of the cluster. Only this usage error makes it exit with 1.
             true => i32::from(output.starts_with("Cannot shift offset ")),
             false => exit(&printed),
         };
         json!({"command": command, "printed": printed, "exit": exit})
     }
 
-    fn changing_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
+    /// Sends a request to the controller as Kafka's tool would, and returns what the tool prints. `additional` is the
+    /// `--additional` flag of a reassignment.
+    fn run_admin_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
         let before = self.cluster().clone();
         if let Request::AlterPartitionReassignments(plan) = request {
             let targets = plan.partitions.iter().flat_map(|partition| partition.replicas.iter().flatten());

@@ -1,4 +1,4 @@
-//! The engine against the project's recordings. The tests share one replay of each.
+//! Compares the engine with every recording of a real Kafka. Each recording is replayed once, and the tests share the result.
 
 mod page;
 mod recordings;

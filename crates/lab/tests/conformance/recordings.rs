@@ -1,4 +1,4 @@
-//! The engine reproduces what a real Kafka 4.3.1 cluster did, and would not without Kafka's rules.
+//! Checks that the engine reproduces what a real Kafka 4.3.1 cluster did, and that the comparison fails when it should.
 
 use lab::act::{Act, Tool};
 use lab::compare::with_engine;
@@ -140,7 +140,7 @@ fn differences_with_throttle(story: &str, rate: u64) -> Vec<String> {
     differences.into_iter().filter(|found| !found.point.contains("(tool")).map(|found| found.field).collect()
 }
 
-/// Kafka had 1 MB/s.
+/// The recording was made with a throttle of 1 MB/s.
 #[test]
 fn the_tolerance_for_a_move_does_not_hide_a_wrong_rate() {
     for rate in [700_000, 1_500_000] {
@@ -149,7 +149,7 @@ fn the_tolerance_for_a_move_does_not_hide_a_wrong_rate() {
     }
 }
 
-/// Kafka had 250 KB/s.
+/// The recording was made with a throttle of 250 KB/s.
 #[test]
 fn the_tolerance_for_growing_logs_does_not_hide_a_wrong_rate() {
     let differences = differences_with_throttle("a_throttled_move_falls_behind_a_steady_writer", 400_000);

@@ -17,7 +17,8 @@ use crate::requests::{FetchParams, fetch};
 use crate::wire::{ask, error_name, text};
 
 impl Cluster {
-    /// Empty for a story without groups and transactions.
+    /// Reads the facts (the named values that a story can `expect`) of clients, groups and transactions. Empty for a story
+    /// without Java clients.
     pub(crate) async fn facts(&mut self, partitions: &BTreeMap<String, Partition>) -> LabResult<Facts> {
         if self.java_clients.is_empty() {
             return Ok(Facts::new());
@@ -48,20 +49,20 @@ impl Cluster {
                 let answer = fetch(port, name, FetchParams::at(state.on[&broker].leo)).await.unwrap_or_default();
                 if answer["error"] == "NONE" {
                     let offset = answer["last_stable_offset"].to_string();
-                    facts.insert(name.to_string(), named([("last-stable-offset", offset)]));
+                    facts.insert(name.to_string(), fact_map([("last-stable-offset", offset)]));
                 }
             }
         }
         Ok(facts)
     }
 
-    /// How a story names a group.
+    /// How a story names a group: with the prefix `group:` if a client has the same name.
     pub(crate) fn group_subject(&self, group: &str) -> String {
         if self.java_clients.contains_key(group) { format!("group:{group}") } else { group.into() }
     }
 }
 
-fn named<const N: usize>(facts: [(&str, String); N]) -> BTreeMap<String, String> {
+fn fact_map<const N: usize>(facts: [(&str, String); N]) -> BTreeMap<String, String> {
     facts.map(|(name, value)| (name.into(), value)).into()
 }
 
@@ -71,7 +72,7 @@ fn partition_names(topic: &TopicName, numbers: &[i32]) -> Vec<String> {
 
 struct Group {
     state: String,
-    /// Only the consumer protocol reports one.
+    /// The group epoch. Only the consumer protocol reports one.
     epoch: Option<i32>,
     /// Client id and assigned partitions.
     members: Vec<(String, Vec<String>)>,
@@ -111,7 +112,7 @@ impl Group {
     }
 
     fn facts(&self, coordinator: i32) -> BTreeMap<String, String> {
-        let mut facts = named([
+        let mut facts = fact_map([
             ("coordinator", coordinator.to_string()),
             ("state", self.state.clone()),
             ("protocol", if self.epoch.is_some() { "consumer" } else { "classic" }.into()),
@@ -124,7 +125,7 @@ impl Group {
     fn partition_facts(&self, name: &String, partition: &Partition) -> BTreeMap<String, String> {
         let owner = self.members.iter().find(|(_, assigned)| assigned.contains(name));
         let saved = self.offsets.get(name);
-        let mut facts = named([
+        let mut facts = fact_map([
             ("owner", owner.map_or("none", |(client, _)| client).into()),
             ("saved", saved.unwrap_or(&-1).to_string()),
         ]);
@@ -150,13 +151,13 @@ async fn transaction_facts(port: u16, broker: i32, id: &str) -> Option<BTreeMap<
     let partitions = transaction.topics.iter().flat_map(|of| partition_names(&of.topic, &of.partitions));
     let partitions = Vec::from_iter(BTreeSet::from_iter(partitions));
     match error_name(transaction.error_code).as_str() {
-        "NONE" => Some(named([
+        "NONE" => Some(fact_map([
             ("coordinator", broker.to_string()),
             ("transaction-state", transaction.transaction_state.to_string()),
             ("transaction-epoch", transaction.producer_epoch.to_string()),
             ("transaction-partitions", if partitions.is_empty() { "none".into() } else { partitions.join(",") }),
         ])),
-        "TRANSACTIONAL_ID_NOT_FOUND" => Some(named([("transaction-state", "none".into())])),
+        "TRANSACTIONAL_ID_NOT_FOUND" => Some(fact_map([("transaction-state", "none".into())])),
         _ => None,
     }
 }

@@ -23,6 +23,7 @@ impl Cluster {
         self.java_clients.get_mut(name).ok_or_else(|| LabError(format!("{name} has not been started yet")))
     }
 
+    /// Sends a JSON request to the JVM that runs this client (see `java/Host.java`). The field `do` names the operation.
     async fn ask_client(&mut self, name: &str, mut request: Value) -> LabResult<Value> {
         let client = self.java_clients.get_mut(name).filter(|client| client.is_running);
         let host = client.and_then(|client| client.own_host.as_mut().or(self.java_host.as_mut()));
@@ -53,6 +54,7 @@ impl Cluster {
     pub(crate) async fn call_client(&mut self, name: &str, call: Value) -> LabResult<()> {
         self.ask_client(name, call).await?;
         let begin = Instant::now();
+        // `calls` is the number of calls that have not returned yet.
         while self.client_status(name).await?["calls"] != 0 && begin.elapsed() < CALL_TIMEOUT {
             sleep(POLL).await;
         }

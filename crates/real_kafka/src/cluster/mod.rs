@@ -34,7 +34,7 @@ use crate::wire::partition_of;
 /// How long anything is waited for.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(40);
 /// Longer than `replica.high.watermark.checkpoint.interval.ms` below.
-const CHECKPOINT: Duration = Duration::from_millis(450);
+const CHECKPOINT_WAIT: Duration = Duration::from_millis(450);
 
 /// The cluster counts as settled after this long without a change.
 pub const SETTLE_TIME: Duration = Duration::from_millis(500);
@@ -98,7 +98,7 @@ pub struct Cluster {
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: i32,
     pub(crate) quorum: KnownQuorum,
-    /// Only stories with a quorum, Java clients or throttles have one, so that the others need no JDK.
+    /// The JVM for tools and clients. Only stories with a quorum, Java clients or throttles start it, so the others need no JDK.
     pub(crate) java_host: Option<JavaHost>,
     pub(crate) java_clients: BTreeMap<String, JavaClient>,
 }
@@ -132,7 +132,7 @@ impl Cluster {
         if spec.has_dynamic_voters() || spec.properties.contains_key(TRANSACTION_VERSION) {
             cluster.format_controllers().await?;
         }
-        // A story begins with c1 active. All later elections are free.
+        // A story begins with c1 active. Any controller may win later elections.
         cluster.proxy.allow_only_candidate(Some(FIRST_CONTROLLER));
         for node in cluster.processes.nodes().into_iter().filter(|node| spec.process(*node) == *node) {
             cluster.processes.start(node)?;
@@ -142,18 +142,20 @@ impl Cluster {
             cluster.await_quorum().await?;
         }
         if spec.has_quorum() || needs_java_host {
-            // The first tool in a JVM takes seconds: longer than a leader lasts without its majority, or a short move.
+            // Warm up the JVM. Its first tool takes seconds, which is longer than a short move, or than a leader lasts
+            // without its majority.
             cluster.output_of("kafka-topics.sh --list").await?;
         }
         cluster.proxy.allow_only_candidate(None);
         Ok(cluster)
     }
 
+    /// Waits until every broker lists all brokers as alive. Fails if a node exits.
     pub async fn ready(&mut self) -> LabResult<()> {
         let brokers = self.processes.spec.brokers.clone();
         let begin = Instant::now();
         for node in brokers.iter().copied() {
-            while !self.lists(node, &brokers).await {
+            while !self.lists_brokers(node, &brokers).await {
                 for node in self.processes.nodes() {
                     if self.processes.state(node) == "down" {
                         return Err(LabError(format!("node {node} ended{}", self.processes.log_tail(node))));
@@ -169,7 +171,7 @@ impl Cluster {
     }
 
     /// Whether a broker answers and lists these brokers as alive.
-    async fn lists(&self, broker: i32, wanted: &[i32]) -> bool {
+    async fn lists_brokers(&self, broker: i32, wanted: &[i32]) -> bool {
         let pending = requests::metadata(self.processes.client_port(broker));
         match timeout(Duration::from_secs(5), pending).await {
             Ok(Ok(metadata)) => {
@@ -209,6 +211,7 @@ impl Cluster {
                 .iter()
                 .any(|link| [(link.from, link.to), (link.to, link.from)].contains(&(broker, controller)))
         };
+        // A broker counts as isolated if it is cut from at least half of the controllers.
         let isolated =
             |id: &i32| 2 * controllers.iter().filter(|other| is_cut(*id, **other)).count() >= controllers.len();
         let found = live.iter().find(|id| !isolated(id)).or(live.first());
@@ -270,7 +273,7 @@ impl Cluster {
             Act::Describe { topic } => return self.describe(topic).await,
             Act::Crash { node } => {
                 if self.processes.spec.process(*node) < FIRST_CONTROLLER {
-                    sleep(CHECKPOINT).await;
+                    sleep(CHECKPOINT_WAIT).await;
                 }
                 self.processes.crash(*node)?;
             }
@@ -340,11 +343,11 @@ impl Cluster {
     /// Starts a node. For a broker, waits until its new incarnation is unfenced and serves metadata.
     async fn start_node(&mut self, node: i32) -> LabResult<()> {
         let node = self.processes.spec.process(node);
-        let registered = |log: &MetadataLog| {
-            let of = |change: &&Value| change["broker"] == node && change["rec"] == "RegisterBrokerRecord";
-            log.changes.iter().filter(of).count()
+        let registration_count = |log: &MetadataLog| {
+            let is_registration = |change: &&Value| change["broker"] == node && change["rec"] == "RegisterBrokerRecord";
+            log.changes.iter().filter(is_registration).count()
         };
-        let before = registered(&self.metadata());
+        let before = registration_count(&self.metadata());
         self.processes.start(node)?;
         if node >= FIRST_CONTROLLER || self.processes.spec.has_quorum() && !self.has_majority() {
             return Ok(());
@@ -352,8 +355,8 @@ impl Cluster {
         let begin = Instant::now();
         loop {
             let log = self.metadata();
-            let unfenced = registered(&log) > before && log.brokers.get(&node) == Some(&false);
-            if unfenced && self.lists(node, &[node]).await {
+            let unfenced = registration_count(&log) > before && log.brokers.get(&node) == Some(&false);
+            if unfenced && self.lists_brokers(node, &[node]).await {
                 return Ok(());
             }
             if begin.elapsed() > 2 * WAIT_TIMEOUT || self.processes.state(node) == "down" {

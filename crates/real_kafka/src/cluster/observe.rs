@@ -43,15 +43,16 @@ impl Cluster {
         while since.elapsed() < quiet || facts::is_busy(&last.1) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
         {
             sleep(POLL.max(self.poll_interval())).await;
-            let now = self.read_state().await?;
-            let [before, after] = [&last, &now].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
+            let current = self.read_state().await?;
+            let [before, after] =
+                [&last, &current].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
             if before != after {
                 since = Instant::now();
                 if begin.elapsed() > WAIT_TIMEOUT {
                     return Err(LabError(format!("the cluster does not settle: {before:?} became {after:?}")));
                 }
             }
-            last = now;
+            last = current;
         }
         Ok(last)
     }
@@ -150,7 +151,7 @@ impl Cluster {
         let quorum = self.read_quorum().await;
         let log = self.metadata();
         let (exchanges, proposals) = (self.proxy.exchanges(), self.proxy.proposals());
-        let [changes, fetches, proposed] = self.reported;
+        let [changes_before, fetches_before, proposals_before] = self.reported;
         self.reported = [log.changes.len(), exchanges.len(), proposals.len()];
         let notable_fetches = notable_fetches(&exchanges);
         let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
@@ -166,11 +167,11 @@ impl Cluster {
             renamed_logs,
             quorum,
             facts,
-            changes: log.changes[changes..].to_vec(),
-            proposals: proposals[proposed..].iter().map(|proposal| proposal.json.clone()).collect(),
+            changes: log.changes[changes_before..].to_vec(),
+            proposals: proposals[proposals_before..].iter().map(|proposal| proposal.json.clone()).collect(),
             fetches: notable_fetches
                 .into_iter()
-                .filter(|(at, _)| *at >= fetches)
+                .filter(|(at, _)| *at >= fetches_before)
                 .map(|(_, json)| json)
                 .take(MAX_FETCHES)
                 .collect(),
@@ -200,8 +201,8 @@ fn notable_fetches(exchanges: &[Exchange]) -> Vec<(usize, Value)> {
             }
             let hw = response["hw"].as_i64().unwrap_or(-1);
             let hw_changed = last_high_watermarks.insert((exchange.from, exchange.to, name), hw) != Some(hw);
-            let records = response["records"].as_array().is_some_and(|records| !records.is_empty());
-            if hw_changed || records || response["error"] != "NONE" || !response["diverging"].is_null() {
+            let has_records = response["records"].as_array().is_some_and(|records| !records.is_empty());
+            if hw_changed || has_records || response["error"] != "NONE" || !response["diverging"].is_null() {
                 let mut response = response.clone();
                 if let Some(records) = response["records"].as_array() {
                     let offsets: Vec<Value> = records.iter().map(|record| record[0].clone()).collect();

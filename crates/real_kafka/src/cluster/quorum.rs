@@ -1,6 +1,6 @@
 //! Reads a real quorum: who leads, what is committed, and what each controller has in its log.
 //!
-//! Only the leader answers DescribeQuorum without an error. What is committed is Kafka's own statement too: the highest
+//! Only the leader answers DescribeQuorum without an error. The committed records are those below the highest
 //! high watermark in any Fetch response that passed the proxy. Logs are read from disk.
 
 use std::time::{Duration, Instant};
@@ -53,8 +53,9 @@ impl Cluster {
         self.processes.live(&self.quorum.voters).into_iter().any(|voter| self.reaches_majority(voter))
     }
 
-    /// The controllers that call themselves leader; `None` while one is still starting.
-    async fn leaders(&mut self) -> Option<Vec<i32>> {
+    /// Returns the controllers that call themselves leader, and updates `self.quorum` from their answers. `None` while a
+    /// controller is still starting.
+    async fn poll_leaders(&mut self) -> Option<Vec<i32>> {
         let spec = self.processes.spec.clone();
         let mut leaders = Vec::new();
         for controller in self.processes.live(&spec.controllers) {
@@ -77,7 +78,7 @@ impl Cluster {
     pub(crate) async fn await_quorum(&mut self) -> LabResult<Option<i32>> {
         let begin = Instant::now();
         loop {
-            match self.leaders().await.as_deref() {
+            match self.poll_leaders().await.as_deref() {
                 Some([]) if !self.has_majority() => return Ok(None),
                 Some(&[leader]) if self.reaches_majority(leader) && self.is_followed(leader) => {
                     return Ok(Some(leader));
@@ -90,6 +91,7 @@ impl Cluster {
         }
     }
 
+    /// Whether the committed log, and the log of every node that reaches the leader, end in the leader's epoch.
     fn is_followed(&mut self, leader: i32) -> bool {
         self.committed_metadata();
         let epoch = self.quorum.epoch;
@@ -110,7 +112,8 @@ impl Cluster {
         if !self.processes.spec.has_quorum() {
             return None;
         }
-        let active = self.leaders().await.and_then(|leaders| leaders.into_iter().find(|id| *id == self.quorum.leader));
+        let active =
+            self.poll_leaders().await.and_then(|leaders| leaders.into_iter().find(|id| *id == self.quorum.leader));
         let committed = self.committed_metadata();
         let controllers = self.processes.spec.controllers.clone();
         Some(Quorum {
@@ -128,13 +131,13 @@ impl Cluster {
         let pairs = records.iter().zip(&self.quorum.committed);
         let shared =
             pairs.take_while(|(own, other)| own.partition_leader_epoch == other.partition_leader_epoch).count();
-        let (shared, whole) = (MetadataLog::of(&records[..shared]), MetadataLog::of(&records));
+        let (shared, full_log) = (MetadataLog::of(&records[..shared]), MetadataLog::of(&records));
         let kind = |change: &Value| change["rec"].as_str().map(String::from);
         Controller {
             state: self.processes.state(id).into(),
             behind: shared.changes.len() < committed.changes.len(),
-            uncommitted: whole.changes[shared.changes.len()..].iter().filter_map(kind).collect(),
-            uncommitted_topics: whole.existing_topics().difference(&shared.existing_topics()).cloned().collect(),
+            uncommitted: full_log.changes[shared.changes.len()..].iter().filter_map(kind).collect(),
+            uncommitted_topics: full_log.existing_topics().difference(&shared.existing_topics()).cloned().collect(),
         }
     }
 }

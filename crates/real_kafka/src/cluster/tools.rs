@@ -64,13 +64,13 @@ impl Cluster {
             Invocation::Change { request, additional } => (request, *additional),
         };
         let log = self.metadata();
-        let grown = topic_gaining_partitions(request).unwrap_or_default();
-        let of_topic = log.partitions.iter().filter(|((topic, _), _)| topic == grown);
+        let growing_topic = topic_gaining_partitions(request).unwrap_or_default();
+        let of_topic = log.partitions.iter().filter(|((topic, _), _)| topic == growing_topic);
         let assigned: Vec<Vec<BrokerId>> =
             of_topic.map(|(_, partition)| partition.replicas.iter().copied().map(BrokerId).collect()).collect();
-        let moving =
+        let is_any_reassigning =
             log.partitions.values().any(|partition| !(partition.adding.is_empty() && partition.removing.is_empty()));
-        admin::command(request, &assigned, moving && additional)
+        admin::command(request, &assigned, is_any_reassigning && additional)
     }
 
     /// Waits for the partitions that a request has created.
@@ -97,7 +97,8 @@ fn is_stack_frame(line: &str) -> bool {
 }
 
 impl Cluster {
-    /// Both of a tool's outputs, and its exit status.
+    /// Runs a command line with the lab's real paths and addresses filled in. Returns standard output and standard error
+    /// together, and the exit status.
     pub(crate) async fn output_of(&mut self, command: &str) -> LabResult<(String, i32)> {
         let mut words = command.split(' ');
         let script = words.next().unwrap_or_default();

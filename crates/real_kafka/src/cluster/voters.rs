@@ -21,6 +21,7 @@ impl Cluster {
         }
         if spec.has_dynamic_voters() {
             let voters = spec.controllers.iter().map(|id| {
+                // Any directory id will do that differs by controller and is not one of Kafka's reserved low values.
                 let directory = uuid_text((1 << 100) + *id as u128);
                 format!("{}@127.0.0.1:{}:{directory}", spec.process(*id), self.processes.proxy_port(*id))
             });

@@ -24,8 +24,8 @@ impl Driver<'_> {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
             return self.snapshot_if_stable().await;
         };
-        // It is the tool, not the controller, that refuses a second reassignment without --additional.
-        // Only the tool waits for as long as a broker tries to forward a request.
+        // Two more cases need the tool. Without --additional, it is the tool that refuses a second reassignment. Without
+        // a majority of controllers, only the tool waits for as long as a broker tries to forward the request.
         if is_printed || !admin.additional || !self.cluster.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
@@ -41,7 +41,7 @@ impl Driver<'_> {
         }
     }
 
-    /// Requests about one partition each, where possible, so that an answer has one error code.
+    /// Splits an act into requests about one partition each, where possible, so that an answer has one error code.
     fn single_requests(&self, act: &Act) -> Vec<Act> {
         match act {
             Act::Elect { unclean, partition: None } => {

@@ -15,12 +15,14 @@ impl Driver<'_> {
     pub(super) async fn expect(&mut self, line: (&StoryLine, &str), condition: &Condition) -> LabResult<()> {
         if condition.subject != Subject::Time {
             self.send_batches().await?;
-            let running = self.brokers_awaiting_fencing();
-            match running.iter().all(|broker| self.engine.has_fenced(*broker)) && !running.is_empty() {
+            let unfenced = self.brokers_awaiting_fencing();
+            // If the engine has already fenced these brokers, wait until Kafka has too.
+            match unfenced.iter().all(|broker| self.engine.has_fenced(*broker)) && !unfenced.is_empty() {
                 true => self.settle().await?,
                 false => self.snapshot_if_stable().await?,
             }
         }
+        // If the line is about a Produce whose response has arrived since, record that response first.
         if let Subject::Answer(name) = &condition.subject
             && let Some(of) = self.answers.get(name).copied()
             && self.cluster.pending_produces().contains(&(of, true))
@@ -28,6 +30,7 @@ impl Driver<'_> {
             self.act(Act::Answer { of }).await?;
         }
         let is_stale = self.is_stale;
+        // Some facts need a read-only request of their own.
         if !is_stale {
             for act in requests_for(condition, self.recorder.lines()) {
                 self.act(act).await?;

@@ -47,6 +47,7 @@ pub async fn read(driver: &mut Driver<'_>) -> LabResult<()> {
     Ok(())
 }
 
+/// Sends one Fetch. Returns true if another should follow, because it brought records or named another replica.
 async fn read_once(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabResult<bool> {
     let leader = driver.cluster.live_leader(partition)?;
     let consumer = &driver.clients.consumers[name];

@@ -1,4 +1,4 @@
-//! The lines that go to Kafka's Java clients and their tools. In a story with groups, transactions or a steady writer,
+//! Runs story lines on Kafka's Java clients and their tools. In a story with groups, transactions or a steady writer,
 //! all clients are Java clients. Each line is recorded as it is written, and the engine is later given the same text.
 
 use std::collections::BTreeMap;
@@ -165,16 +165,19 @@ impl Driver<'_> {
     async fn copy(&mut self, producer: &str, consumer: &str, to: &str) -> LabResult<()> {
         let (group, status) = (self.group_of(consumer)?, self.cluster.client_status(consumer).await?);
         let (group, (_, facts)) = (self.cluster.group_subject(&group), self.cluster.read_state().await?);
-        let targets = self.cluster.metadata().partitions.keys().filter(|(topic, _)| topic == to).count().max(1) as i32;
-        let copied = |record: &Value| {
+        let target_partition_count =
+            self.cluster.metadata().partitions.keys().filter(|(topic, _)| topic == to).count().max(1) as i32;
+        // `record` is [partition, offset, key, value]. The result is keyed by its source partition and offset.
+        let to_output_record = |record: &Value| {
             let (partition, offset) = (record[0].as_str()?, record[1].as_i64()?);
             let saved: i64 = facts.get(&format!("{group}.{partition}"))?["saved"].parse().ok()?;
-            let target = lab::tool::named(partition)?.partition % targets;
+            let target = lab::tool::named(partition)?.partition % target_partition_count;
             let is_new = (saved..status["positions"][partition][0].as_i64()?).contains(&offset);
             is_new.then(|| ((partition.to_string(), offset), json!([to, target, record[2], record[3]])))
         };
         // A record that was read twice is sent once.
-        let records = BTreeMap::from_iter(status["records"].as_array().into_iter().flatten().filter_map(copied));
+        let records =
+            BTreeMap::from_iter(status["records"].as_array().into_iter().flatten().filter_map(to_output_record));
         self.cluster.call_client(producer, json!({"do": "begin"})).await?;
         self.cluster.call_client(producer, json!({"do": "send", "records": Vec::from_iter(records.values())})).await?;
         self.send_offsets(producer, consumer).await

@@ -44,21 +44,22 @@ impl Driver<'_> {
             return Ok(());
         }
         let (partitions, facts) = self.cluster.read_state().await?;
-        // A member that does not poll, or whose poll() throws, may or may not be in the group.
-        let mut least_and_most: BTreeMap<String, (u32, u32)> = BTreeMap::new();
+        // A member that does not poll, or whose poll() throws, may or may not be in the group. So each group has a
+        // range of member counts.
+        let mut member_ranges: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         for (name, client) in &self.cluster.java_clients {
             let is_subscribed = client.start_calls.last().is_some_and(|call| call["do"] == "subscribe");
             let group =
                 client.config.get("group.id").filter(|group| is_subscribed && has_coordinator(group, &partitions));
             if let Some(group) = group {
                 let has_failed = facts.get(name).is_some_and(|facts| facts["error"] != "none");
-                let (least, most) = least_and_most.entry(self.cluster.group_subject(group)).or_default();
+                let (least, most) = member_ranges.entry(self.cluster.group_subject(group)).or_default();
                 *least += u32::from(client.is_running && client.is_polling && !has_failed);
                 *most += u32::from(client.is_running);
             }
         }
-        for (subject, (least, most)) in least_and_most {
-            // No coordinator may know a group whose members are all gone.
+        for (subject, (least, most)) in member_ranges {
+            // If all members are gone, the group may be unknown to every coordinator, and there is nothing to wait for.
             if least > 0 || facts.contains_key(&subject) {
                 self.wait(WaitCondition::Facts {
                     subject,

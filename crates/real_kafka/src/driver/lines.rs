@@ -26,8 +26,8 @@ impl Driver<'_> {
         self.printed_requests = printed.collect();
         for (at, text) in (1..).zip(text.lines()) {
             self.line = at;
-            if let Some(done) = self.run_comment(text).await {
-                done.map_err(|error| at_line(at, text, error))?;
+            if let Some(result) = self.run_comment(text).await {
+                result.map_err(|error| at_line(at, text, error))?;
             }
             let Some(line) = story.lines.iter().find(|line| line.at.0 == at) else {
                 continue;
@@ -45,7 +45,7 @@ impl Driver<'_> {
                     self.recorder.write(Line::Expect(expect));
                     Ok(())
                 }
-                _ => self.command(line).await,
+                _ => self.run_line(line).await,
             };
             result.map_err(|error| at_line(at, &line.text, error))?;
         }
@@ -72,7 +72,7 @@ impl Driver<'_> {
         })
     }
 
-    async fn command(&mut self, line: &StoryLine) -> LabResult<()> {
+    async fn run_line(&mut self, line: &StoryLine) -> LabResult<()> {
         if self.has_java_clients && self.java_line(line).await? || self.throttle_line(line).await? {
             return Ok(());
         }
@@ -124,7 +124,7 @@ impl Driver<'_> {
             Command::Split(sides) => self.split(sides).await,
             Command::Each(commands) => {
                 for command in commands {
-                    Box::pin(self.command(&StoryLine { command: command.clone(), ..line.clone() })).await?;
+                    Box::pin(self.run_line(&StoryLine { command: command.clone(), ..line.clone() })).await?;
                 }
                 Ok(())
             }

@@ -18,6 +18,7 @@ impl Driver<'_> {
         own.into_iter().flat_map(|from| others.iter().map(move |to| link(from, *to))).collect()
     }
 
+    /// The links that a story's name stands for. `all` stands for those that are held or cut.
     pub(super) fn links(&self, name: &LinksName) -> LabResult<Vec<Link>> {
         let LinksName::One(link) = name else {
             return match name {
@@ -39,6 +40,7 @@ impl Driver<'_> {
                 return Err(LabError("clients' connections do not pass through the proxy".into()));
             }
         };
+        // In a story without a quorum, c1 stands for every controller.
         let expand = |id: i32| match id >= FIRST_CONTROLLER && !self.cluster.processes.spec.has_quorum() {
             true => self.cluster.processes.spec.controllers.clone(),
             false => vec![id],
@@ -73,12 +75,12 @@ impl Driver<'_> {
     }
 
     pub(super) async fn heal(&mut self, links: Vec<Link>) -> LabResult<()> {
-        let same = |a: &Link, b: &Link| {
+        let is_covered_by = |a: &Link, b: &Link| {
             let ends = [(b.from, b.to), (b.to, b.from)];
             ends.contains(&(a.from, a.to)) && (b.purpose.is_none() || a.purpose == b.purpose)
         };
         let healed: Vec<Link> =
-            self.cut.iter().filter(|cut| links.iter().any(|link| same(cut, link))).copied().collect();
+            self.cut.iter().filter(|cut| links.iter().any(|link| is_covered_by(cut, link))).copied().collect();
         self.cut.retain(|cut| !healed.contains(cut));
         self.act(Act::Heal { links: healed }).await.map(drop)
     }

@@ -126,6 +126,7 @@ impl<'a> Driver<'a> {
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };
         self.is_stale |= !is_read_only;
+        // Acts on processes and links are the ones that have no result.
         self.may_elect |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
         self.has_healed |= matches!(act, Act::Heal { .. });
         self.has_started_node |= matches!(act, Act::Start { .. });

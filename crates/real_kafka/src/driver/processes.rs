@@ -26,7 +26,7 @@ impl Driver<'_> {
         }
     }
 
-    /// Applies an act to each process. Of a rack, members that are already in the wanted state are skipped.
+    /// Applies an act to each process. If the names come from a rack, those already in the wanted state are skipped.
     pub(super) async fn on_nodes(
         &mut self,
         names: &[NodeName],
@@ -41,6 +41,8 @@ impl Driver<'_> {
             let mut node = self.node(name)?;
             let spec = &self.cluster.processes.spec;
             let has_broker = spec.process(node) < FIRST_CONTROLLER;
+            // The story knows only c1, but the lab runs several controllers. Crash or stop the active one; apply any other
+            // act to one that is not up.
             if !has_broker && spec.controllers.len() > 1 && !spec.has_quorum() {
                 node = match act_for(node) {
                     Act::Crash { .. } | Act::Stop { .. } => self.cluster.await_quorum().await?.unwrap_or(node),

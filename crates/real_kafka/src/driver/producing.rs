@@ -30,6 +30,7 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
         let mut blocked: Vec<String> = Vec::new();
         let mut at = 0;
         while let Some(batch) = driver.clients.producers[&name].batches.get(at) {
+            // Skip a batch that is in flight, is behind a blocked one, or has failed and may not be retried yet.
             if batch.pending_act.is_some() || blocked.contains(&batch.partition) || batch.was_sent && !retry {
                 blocked.extend((batch.was_sent && batch.pending_act.is_none()).then(|| batch.partition.clone()));
                 at += 1;
@@ -41,6 +42,7 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
                 at += 1;
                 continue;
             };
+            // A finished batch leaves the queue, so `at` then already points at the next one.
             match send_one(driver, &name, at, leader).await? {
                 true => {}
                 false => {
@@ -58,8 +60,8 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
 /// The broker that a producer sends to.
 fn leader_for(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabResult<Option<i32>> {
     let producer = &driver.clients.producers[name];
-    let (acks, cached_leaders) = (producer.acks, producer.cached_leaders.get(partition).copied());
-    if let Some(broker) = cached_leaders.filter(|broker| acks == 0 && driver.cluster.processes.state(*broker) == "up") {
+    let (acks, cached_leader) = (producer.acks, producer.cached_leaders.get(partition).copied());
+    if let Some(broker) = cached_leader.filter(|broker| acks == 0 && driver.cluster.processes.state(*broker) == "up") {
         return Ok(Some(broker));
     }
     let leader = driver.cluster.live_leader(partition)?;
@@ -102,6 +104,7 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
 /// Applies a response to its batch. Returns true if the batch has left the queue.
 fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
+    // `open` means that the response has not arrived yet.
     if result["open"] == true {
         producer.batches[at].pending_act = Some(n);
         return false;

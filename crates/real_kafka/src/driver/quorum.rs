@@ -1,4 +1,4 @@
-//! The story lines of a quorum: controllers by role and alias, elections, voters.
+//! Runs the story lines about the controller quorum, and tracks which controller has which role or alias.
 
 use lab::act::{Act, FIRST_CONTROLLER};
 use lab::recording::WaitCondition;
@@ -23,7 +23,8 @@ impl Driver<'_> {
         self.snapshot_if_stable().await
     }
 
-    /// After anything that may have started an election, waits for its end and records who won.
+    /// After anything that may have started an election, waits for its end and records who won. Then updates the
+    /// roles by which a story names controllers: `active`, `standby1` and so on, and `longest-log`.
     pub(super) async fn await_election(&mut self) -> LabResult<()> {
         if !self.cluster.processes.spec.has_quorum() || !std::mem::take(&mut self.may_elect) {
             return Ok(());

@@ -17,20 +17,20 @@ use crate::error::LabResult;
 
 type Plan = BTreeMap<String, Vec<i32>>;
 
-const PRESERVE: &str = " --preserve-throttles";
+const PRESERVE_THROTTLES: &str = " --preserve-throttles";
 
 impl Driver<'_> {
     /// Runs the line with `kafka-reassign-partitions` if it may set or clear throttles, and says whether it did.
     pub(super) async fn throttle_line(&mut self, line: &Line) -> LabResult<bool> {
         let (options, plan) = match &line.command {
             Command::VerifyReassignment { plan, preserve_throttles } => {
-                (format!("--verify{}", if *preserve_throttles { PRESERVE } else { "" }), self.targets(plan))
+                (format!("--verify{}", if *preserve_throttles { PRESERVE_THROTTLES } else { "" }), self.targets(plan))
             }
             Command::Print(Tool::ReassignmentVerify(plan)) if self.has_throttles => {
                 ("--verify".into(), self.targets(plan))
             }
             Command::Admin(admin @ AdminRequest { request: Request::AlterPartitionReassignments(request), .. }) => {
-                let Some(options) = self.options(line, admin, request) else { return Ok(false) };
+                let Some(options) = self.throttle_options(line, admin, request) else { return Ok(false) };
                 let plan = request.partitions.iter().map(|of| {
                     let name = format!("{}-{}", of.partition.topic, of.partition.partition);
                     (name, of.replicas.iter().flatten().map(|id| id.0).collect())
@@ -46,7 +46,7 @@ impl Driver<'_> {
     }
 
     /// The tool's options for a request; `None` if the request leaves throttles alone.
-    fn options(
+    fn throttle_options(
         &mut self,
         line: &Line,
         admin: &AdminRequest,
@@ -55,7 +55,9 @@ impl Driver<'_> {
         let Some(rate) = admin.throttle else {
             // Only the tool clears throttles when it cancels; the bare request does not.
             let cancels = self.has_throttles && line.tool.is_some() && request.partitions.first()?.replicas.is_none();
-            return cancels.then(|| format!("--cancel{}", if line.text.contains(PRESERVE) { PRESERVE } else { "" }));
+            return cancels.then(|| {
+                format!("--cancel{}", if line.text.contains(PRESERVE_THROTTLES) { PRESERVE_THROTTLES } else { "" })
+            });
         };
         let mut options = format!("--execute --throttle {rate}");
         if admin.additional && !self.moves_in_progress().is_empty() {
@@ -67,7 +69,7 @@ impl Driver<'_> {
         Some(options)
     }
 
-    /// A plan in which a partition without replicas has its current target.
+    /// Completes a plan: a partition that is listed without replicas gets its current target replicas.
     fn targets(&mut self, plan: &[(PartitionName, Vec<i32>)]) -> Plan {
         let log = self.cluster.metadata();
         let target = |(name, replicas): &(PartitionName, Vec<i32>)| {

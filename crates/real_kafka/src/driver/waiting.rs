@@ -92,11 +92,11 @@ impl Driver<'_> {
             return Ok(false);
         };
         let is_past = |epoch: &Value| epoch.as_i64().is_some_and(|epoch| epoch < record.leader_epoch.into());
-        let rules = || self.cut.iter().chain(&self.held);
+        let blocked_links = || self.cut.iter().chain(&self.held);
         let controllers = self.deciding_controllers();
-        let hears_nothing =
-            controllers.iter().all(|id| rules().any(|link| link.covers(*id, broker, Purpose::Metadata)));
-        Ok(!hears_nothing && !facts.get("leader_epoch").is_some_and(is_past))
+        let gets_no_metadata =
+            controllers.iter().all(|id| blocked_links().any(|link| link.covers(*id, broker, Purpose::Metadata)));
+        Ok(!gets_no_metadata && !facts.get("leader_epoch").is_some_and(is_past))
     }
 
     /// Brokers that are down or cut from every controller, and not yet fenced.
@@ -118,8 +118,8 @@ impl Driver<'_> {
         let log = self.cluster.metadata();
         let mut brokers = self.cluster.processes.spec.brokers.clone();
         brokers.retain(|broker| {
-            let serves = self.cluster.processes.state(*broker) == "up" && !self.is_cut_off(*broker);
-            log.brokers.get(broker) == Some(&fenced) && serves == fenced
+            let is_available = self.cluster.processes.state(*broker) == "up" && !self.is_cut_off(*broker);
+            log.brokers.get(broker) == Some(&fenced) && is_available == fenced
         });
         brokers
     }
@@ -149,10 +149,12 @@ impl Driver<'_> {
         self.snapshot(SETTLE_TIME).await
     }
 
+    /// Whether the broker's heartbeats are cut or held on their way to every controller that could accept them.
     pub(super) fn is_cut_off(&self, broker: i32) -> bool {
-        let rules = || self.cut.iter().chain(&self.held);
-        let lost = |controller: &i32| rules().any(|link| link.covers(broker, *controller, Purpose::Heartbeat));
-        self.deciding_controllers().iter().all(lost)
+        let blocked_links = || self.cut.iter().chain(&self.held);
+        let is_unreachable =
+            |controller: &i32| blocked_links().any(|link| link.covers(broker, *controller, Purpose::Heartbeat));
+        self.deciding_controllers().iter().all(is_unreachable)
     }
 
     /// Waits until followers that are behind and cannot fetch have left the ISR. If AlterPartition is held, waits until

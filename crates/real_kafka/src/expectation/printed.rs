@@ -11,6 +11,7 @@ use scenario::printed::Tool;
 use scenario::story::Story;
 use serde_json::Value;
 
+/// Checks that the last tool printed exactly `wanted`, or with `among_others` at least those lines.
 /// `recorded` is the recording so far, and `n` the number of its last act.
 pub fn judge(
     story: &Story,

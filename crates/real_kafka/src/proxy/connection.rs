@@ -46,11 +46,11 @@ pub async fn forward(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
     let (from_server, to_server) = server.into_split();
     let pending = Arc::new(Mutex::new(Pending::default()));
     let connection = Connection { state: state.clone(), number, pending, last_route: watch::Sender::new(None) };
-    let request = reader(state.clone(), from_client);
-    let response = reader(state, from_server);
+    let request = spawn_reader(state.clone(), from_client);
+    let response = spawn_reader(state, from_server);
     tokio::select! {
-        () = connection.requests(request, to_server, to) => {}
-        () = connection.responses(response, to_client) => {}
+        () = connection.forward_requests(request, to_server, to) => {}
+        () = connection.forward_responses(response, to_client) => {}
         () = connection.until_broken() => {}
     }
 }
@@ -64,13 +64,15 @@ struct Connection {
 }
 
 impl Connection {
-    async fn requests(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf, to: i32) {
+    async fn forward_requests(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf, to: i32) {
         while let Some(frame) = frames.recv().await {
             let Ok(header) = RequestFrame::read(&frame) else {
                 return;
             };
+            // ApiVersions always passes: it does not show what the connection is for.
             if header.api != Some(ApiKey::ApiVersions) {
                 let (process, purpose) = (sender(&header.client), purpose(header.api, to));
+                // In a combined process, KRaft requests come from its controller, and all others from its broker.
                 let from = if purpose == Purpose::Metadata { self.state.spec.raft_node(process) } else { process };
                 if header.api == Some(ApiKey::Vote) && self.state.lock().only_candidate.is_some_and(|only| only != from)
                 {
@@ -96,8 +98,8 @@ impl Connection {
             Some(ApiKey::Fetch) if route.to < FIRST_CONTROLLER => pending.session.on_request(header),
             Some(ApiKey::AlterPartition) => {
                 let mut inner = self.state.lock();
-                let new = proposals(header, &inner.names);
-                inner.proposals.extend(new);
+                let proposed = proposals(header, &inner.names);
+                inner.proposals.extend(proposed);
                 drop(inner);
                 self.state.notify();
             }
@@ -106,7 +108,7 @@ impl Connection {
         pending.by_correlation.insert(header.correlation, (header.clone(), route));
     }
 
-    async fn responses(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf) {
+    async fn forward_responses(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf) {
         while let Some(frame) = frames.recv().await {
             let correlation = (&frame[..]).try_get_i32().unwrap_or(-1);
             let request = {
@@ -140,7 +142,7 @@ impl Connection {
     /// Waits while the link is held; false if the message is dropped.
     async fn await_permission(&self, route: Route, frames: &mpsc::UnboundedReceiver<Bytes>) -> bool {
         let mut changed = self.state.changed.subscribe();
-        let mut waits = false;
+        let mut is_waiting = false;
         let passes = loop {
             changed.mark_unchanged();
             {
@@ -151,8 +153,8 @@ impl Connection {
                 match inner.rules.decide(route) {
                     Verdict::Pass => break true,
                     Verdict::Break => break false,
-                    Verdict::Wait if !waits => {
-                        waits = true;
+                    Verdict::Wait if !is_waiting => {
+                        is_waiting = true;
                         inner.rules.begin_waiting(route);
                         drop(inner);
                         self.state.notify();
@@ -161,13 +163,13 @@ impl Connection {
                 }
             }
             let waiting = HeldMessageGuard { state: &self.state, route, armed: true };
-            let more = changed.changed().await;
-            waiting.forget();
-            if more.is_err() {
+            let notified = changed.changed().await;
+            waiting.disarm();
+            if notified.is_err() {
                 break false;
             }
         };
-        if waits {
+        if is_waiting {
             self.state.lock().rules.end_waiting(route);
             self.state.notify();
         }
@@ -200,7 +202,7 @@ struct HeldMessageGuard<'a> {
 }
 
 impl HeldMessageGuard<'_> {
-    fn forget(mut self) {
+    fn disarm(mut self) {
         self.armed = false;
     }
 }
@@ -215,12 +217,12 @@ impl Drop for HeldMessageGuard<'_> {
 }
 
 /// Reads frames, without their length prefix, until the socket closes.
-fn reader(state: Arc<State>, mut from: OwnedReadHalf) -> mpsc::UnboundedReceiver<Bytes> {
+fn spawn_reader(state: Arc<State>, mut from: OwnedReadHalf) -> mpsc::UnboundedReceiver<Bytes> {
     let (to, frames) = mpsc::unbounded_channel();
     tokio::spawn(async move {
         loop {
             let read = tokio::select! {
-                read = frame(&mut from) => read,
+                read = read_frame(&mut from) => read,
                 () = to.closed() => break,
             };
             let Ok(read) = read else { break };
@@ -234,7 +236,7 @@ fn reader(state: Arc<State>, mut from: OwnedReadHalf) -> mpsc::UnboundedReceiver
     frames
 }
 
-async fn frame(from: &mut OwnedReadHalf) -> std::io::Result<Bytes> {
+async fn read_frame(from: &mut OwnedReadHalf) -> std::io::Result<Bytes> {
     let length = from.read_i32().await?;
     if !(0..=MAX_FRAME_BYTES).contains(&length) {
         return Err(std::io::ErrorKind::InvalidData.into());
@@ -245,10 +247,10 @@ async fn frame(from: &mut OwnedReadHalf) -> std::io::Result<Bytes> {
 }
 
 async fn write(to: &mut OwnedWriteHalf, frame: &Bytes) -> std::io::Result<()> {
-    let mut whole = BytesMut::with_capacity(frame.len() + 4);
-    whole.put_i32(frame.len() as i32);
-    whole.extend_from_slice(frame);
-    to.write_all(&whole).await
+    let mut framed = BytesMut::with_capacity(frame.len() + 4);
+    framed.put_i32(frame.len() as i32);
+    framed.extend_from_slice(frame);
+    to.write_all(&framed).await
 }
 
 /// `broker-2-fetcher-0`, `raft-client-2` and `2` are node 2.

@@ -44,6 +44,7 @@ pub struct Proposal {
 
 #[derive(Debug, Default)]
 pub struct Session {
+    /// What was last requested of each partition, by topic id and partition number.
     requested: BTreeMap<(u128, i32), Value>,
 }
 

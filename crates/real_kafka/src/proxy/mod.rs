@@ -27,7 +27,7 @@ use crate::spec::ClusterSpec;
 use decode::{Exchange, Proposal, TopicNames};
 use rules::{LinkRules, Route};
 
-/// How long a step may take, with the next message of its kind arriving.
+/// The time-out for each wait during a step.
 const STEP_TIMEOUT: Duration = Duration::from_secs(15);
 /// Time allowed for a broker to process a response that was stepped through.
 const RESPONSE_PROCESSING: Duration = Duration::from_millis(150);
@@ -53,6 +53,7 @@ pub struct Inner {
     /// Fetches with their answers, in order of the answers.
     exchanges: Vec<Exchange>,
     proposals: Vec<Proposal>,
+    /// How many connections were opened so far. Each gets the next number.
     connections: u64,
     /// While it is set, the Vote requests of all other controllers are dropped.
     only_candidate: Option<i32>,
@@ -119,6 +120,7 @@ impl Proxy {
     pub fn passes_metadata(&self, from: i32, to: i32) -> bool {
         let route = Inner::route(self.state.spec.raft_node(from), to, Purpose::Metadata, true);
         let rules = &self.state.lock().rules;
+        // `u64::MAX` stands for a connection that is newer than every reset.
         !(rules.is_broken(route, u64::MAX) || rules.is_held(route) || rules.is_held(route.back()))
     }
 
@@ -171,7 +173,7 @@ impl Proxy {
         if !self.held(link, STEP_TIMEOUT).await {
             return Err(LabError(format!("step {link}: no message arrived on this link")));
         }
-        let (route, answers) = {
+        let (route, exchanges_before) = {
             let mut inner = self.state.lock();
             let route = inner.rules.waiting_on(link).expect("a message waits");
             inner.rules.permit(route);
@@ -189,14 +191,14 @@ impl Proxy {
         let mut found = None;
         self.state
             .until(STEP_TIMEOUT, |inner| {
-                let mut new = inner.exchanges[answers..].iter();
-                found = new.find(|exchange| (exchange.from, exchange.to) == (route.from, route.to)).cloned();
+                let mut new_exchanges = inner.exchanges[exchanges_before..].iter();
+                found = new_exchanges.find(|exchange| (exchange.from, exchange.to) == (route.from, route.to)).cloned();
                 found.is_some()
             })
             .await;
         let exchange = found.ok_or_else(|| LabError(format!("the request on {link} was not answered")))?;
-        let back_is_open = !self.state.lock().rules.is_held(route.back());
-        if back_is_open && !self.held(link, STEP_TIMEOUT).await {
+        let responses_pass = !self.state.lock().rules.is_held(route.back());
+        if responses_pass && !self.held(link, STEP_TIMEOUT).await {
             return Err(LabError(format!("no next message came on {link}")));
         }
         Ok(exchange.partitions_json())

@@ -36,6 +36,7 @@ pub enum Verdict {
 pub struct LinkRules {
     held: Vec<Link>,
     cut: Vec<Link>,
+    /// The links whose next message is dropped.
     lose: Vec<Link>,
     /// Each reset link, with the number of connections opened before the reset. Only those are closed.
     resets: Vec<(Link, u64)>,
@@ -121,9 +122,9 @@ impl LinkRules {
 
     /// A direction of this link with a held message; requests first.
     pub fn waiting_on(&self, link: Link) -> Option<Route> {
-        let mut ways = self.waiting.iter().filter(|(route, count)| **count > 0 && route.is_on(&link));
-        let first = ways.clone().find(|(route, _)| route.is_request);
-        first.or_else(|| ways.next()).map(|(route, _)| *route)
+        let mut routes = self.waiting.iter().filter(|(route, count)| **count > 0 && route.is_on(&link));
+        let first = routes.clone().find(|(route, _)| route.is_request);
+        first.or_else(|| routes.next()).map(|(route, _)| *route)
     }
 }
 
@@ -135,13 +136,13 @@ fn subtract(rules: &[Link], removed: &[Link]) -> Vec<Link> {
         if link.both_ways { vec![forth, back] } else { vec![forth] }
     };
     let removed: Vec<Link> = removed.iter().flat_map(one_way).collect();
-    let gone = |rule: &Link| {
+    let is_removed = |rule: &Link| {
         removed.iter().any(|link| {
             let same_way = (link.from, link.to) == (rule.from, rule.to);
             same_way && (link.purpose.is_none() || link.purpose == rule.purpose)
         })
     };
-    rules.iter().flat_map(one_way).filter(|rule| !gone(rule)).collect()
+    rules.iter().flat_map(one_way).filter(|rule| !is_removed(rule)).collect()
 }
 
 #[cfg(test)]
@@ -179,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_way_breaks_connections_until_it_is_healed() {
+    fn a_cut_link_breaks_connections_until_it_is_healed() {
         let mut rules = LinkRules::default();
         rules.cut(&[link(1, 2, None, true), link(1, 3, None, true)]);
         assert_eq!(rules.decide(REQUEST), Verdict::Break);
@@ -190,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reset_ends_the_connections_there_are_and_no_later_ones() {
+    fn a_reset_closes_existing_connections_but_not_later_ones() {
         let mut rules = LinkRules::default();
         rules.reset(&[link(2, 1, None, false)], 4);
         assert!(rules.is_broken(REQUEST, 4));

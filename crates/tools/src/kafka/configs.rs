@@ -65,7 +65,7 @@ fn invalid<T>(message: &str) -> Outcome<T> {
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let action = options.action("describe alter")?;
     options.forbid("describe", "add-config delete-config")?;
-    let entities = entities(options)?;
+    let entities = parse_entities(options)?;
     if action == "alter" {
         return alter(&entities, options, context);
     }
@@ -79,9 +79,10 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(describe(context.cluster(), &entities, options.has("all"), &options.args.join(" ")))
 }
 
-fn entities(options: &Options<'_>) -> Outcome<Entities> {
+fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
     let mut types = Vec::from_iter(options.all("entity-type").into_iter().map(String::from));
+    // Turn each shorthand into its type: `topic` into `topics`, `broker-defaults` into `brokers`.
     types
         .extend(shorthands.iter().map(|flag| format!("{}s", flag.trim_end_matches("-defaults").trim_end_matches('s'))));
     let repeated = duplicates(&types);
@@ -127,7 +128,8 @@ fn entities(options: &Options<'_>) -> Outcome<Entities> {
 fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (target, settings) = match entities {
         Entities::Topics(Some(name)) if !name.is_empty() => {
-            let settings = changes(options, context)?.modelled(&|name| !is_unmodelled_topic_setting(name), context);
+            let settings =
+                parse_changes(options, context)?.modelled(&|name| !is_unmodelled_topic_setting(name), context);
             (format!("topic {}", quoted(name)), settings)
         }
         Entities::Topics(_) => return invalid("An entity name must be specified with --alter of topics"),
@@ -137,7 +139,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
             );
         }
         Entities::Brokers(Some(id)) => {
-            let settings = cluster_settings(&changes(options, context)?, options, context)?;
+            let settings = cluster_settings(&parse_changes(options, context)?, options, context)?;
             if settings.0.iter().any(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)) {
                 return Err(Failure::not_modelled(
                     "dynamic settings of a single broker other than its throttle rates (--entity-default sets them for all)",
@@ -146,7 +148,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
             (format!("broker b{id}"), settings)
         }
         Entities::BrokerDefaults => {
-            ("cluster".into(), cluster_settings(&changes(options, context)?, options, context)?)
+            ("cluster".into(), cluster_settings(&parse_changes(options, context)?, options, context)?)
         }
     };
     if settings.0.is_empty() {
@@ -156,16 +158,17 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
 
     let text = context.request(&format!("config {target}{}", settings.story_words()))?;
     // The first line of a failure repeats the arguments, and a story line does not tell how they were typed.
-    let with_arguments = |failure: String| heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
+    let with_arguments =
+        |failure: String| failure_heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
     context.finish(text.map_err(with_arguments))
 }
 
-fn heading(options: &Options<'_>) -> String {
+fn failure_heading(options: &Options<'_>) -> String {
     error_heading(&options.args.join(" "))
 }
 
-/// As in a story, an empty value deletes a setting.
-fn changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Properties> {
+/// The settings to add and to delete. As in a story, an empty value deletes a setting.
+fn parse_changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Properties> {
     let (added, path) = (options.get("add-config"), options.get("add-config-file"));
     if added.is_some() && path.is_some() {
         return invalid("Only one of --add-config or --add-config-file must be specified");
@@ -207,7 +210,8 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
     text.split(is_separator).collect()
 }
 
-/// The engine knows cluster-wide defaults by their names as topic settings.
+/// Fails if a broker setting is not dynamic. Otherwise returns the modelled ones, with cluster-wide defaults renamed to
+/// their topic settings, because the engine knows them by those names.
 fn cluster_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
@@ -216,7 +220,7 @@ fn cluster_settings(given: &Properties, options: &Options<'_>, context: &mut Con
         context.announce(Effect::Query(None))?;
         let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));
         let note = "A broker reads this when it starts. Here you can change it with: config process b1 NAME=VALUE";
-        let output = heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
+        let output = failure_heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
         return Err(Failure::from(output).with_note(note.into()));
     }
     let is_modelled = |name: &str| {

@@ -110,7 +110,7 @@ fn check_flags(options: &Options<'_>) -> Outcome {
     )
 }
 
-fn settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let mut settings = Properties::of("command", options, context)?;
     if let Some(group) = options.get("group") {
         if let Some(other) = settings.get("group.id").filter(|other| *other != group) {
@@ -137,7 +137,7 @@ fn settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Propert
     Ok(settings.modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
 }
 
-fn formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
+fn parse_formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
     let given = Properties::of("formatter", options, context)?;
     let given = given.modelled(&|name| is_listed(FORMATTER_PROPERTIES, name), context);
     let prints = |field: &str| given.is_true(&format!("print.{field}"), field == "value");
@@ -189,7 +189,7 @@ pub struct Consumer {
 
 impl Consumer {
     fn start(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
-        let (settings, formatter) = (settings(options, context)?, formatter(options, context)?);
+        let (settings, formatter) = (parse_settings(options, context)?, parse_formatter(options, context)?);
         let filter = TopicFilter::new(options.get("include"))?;
         options.integer("partition")?;
         let name = context.free_name("console-consumer");
@@ -238,7 +238,7 @@ impl Consumer {
         Ok(false)
     }
 
-    /// What it has printed by the host's position, including its last line after `--max-messages`.
+    /// What it has printed up to the run's current position, including its last line after `--max-messages`.
     pub fn output(&self, host: &mut dyn Host) -> String {
         match self.formatter.max_messages {
             Some(0) => total(0),
@@ -285,6 +285,8 @@ impl Consumer {
     /// With `--max-messages` the consumer may have read more than the tool printed. Kafka's tool seeks back before it closes;
     /// here it commits those offsets, and leaves without another commit. Source: ConsumerWrapper.resetUnconsumedOffsets.
     fn commit_unprinted(&self, unprinted: &[(TopicPartition, Offset)], context: &mut Context<'_>) -> Outcome {
+        // The arguments of each `commit` line. The first has none and commits all positions; the others then move each
+        // partition back to its first unprinted record.
         let (mut commits, mut partitions) = (vec![String::new()], Vec::new());
         for (partition, offset) in unprinted {
             if !partitions.contains(partition) {

@@ -118,7 +118,7 @@ impl Producer {
         metadata::auto_create(&self.topic, context)?;
         let acks = self.setting("acks", context.host);
         let mut unsent = String::new();
-        let read = all.iter().try_for_each(|series| -> Outcome {
+        let read_outcome = all.iter().try_for_each(|series| -> Outcome {
             let record = self.reader.read(series)?;
             unsent += &format!("produce {} {record} acks={acks} from={}\n", quoted(&self.topic), self.name);
             if self.is_sync {
@@ -128,11 +128,11 @@ impl Producer {
             Ok(())
         });
         if unsent.is_empty() {
-            return read;
+            return read_outcome;
         }
         // As in Kafka, the lines before a malformed one are sent.
         context.act(&unsent)?;
-        read?;
+        read_outcome?;
         // Skip up to a second of linger.ms, during which the slow-motion animation would show nothing.
         let linger_ms = self.setting("linger.ms", context.host).parse::<u64>().unwrap_or(0);
         context.sleep(linger_ms.min(1_000) * 1_000)
@@ -146,7 +146,7 @@ impl Producer {
         }
     }
 
-    /// Returns whether every record has its answer.
+    /// Lets model time pass, and returns whether every record has its answer.
     fn flush(&self, context: &mut Context<'_>) -> Outcome<bool> {
         context.wait_until(FLUSH_TIMEOUT, &mut |host| {
             let id = host.cluster().client_named(&self.name);
@@ -155,7 +155,7 @@ impl Producer {
         })
     }
 
-    /// Its warnings and errors by the host's position.
+    /// The warnings and errors that it has printed up to the run's current position.
     pub fn output(&self, host: &mut dyn Host) -> String {
         host.print(&Tool::ConsoleProducer(self.name.clone())).output
     }

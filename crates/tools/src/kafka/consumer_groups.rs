@@ -85,7 +85,8 @@ fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
     Ok(Set::from_iter(options.all("group")).into_iter().map(String::from).collect())
 }
 
-/// Announces the effect, which a story command has too if one group is named, and returns the groups to work on.
+/// Announces the command's effect, and returns the groups to work on: those named, or else all. `effect` gets the group's
+/// name if exactly one is named, because a story command names at most one.
 fn announce(
     groups: Vec<String>,
     effect: &dyn Fn(Option<&str>) -> Effect,
@@ -101,7 +102,8 @@ fn announce(
 }
 
 fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let (types, states) = (filter(options, "type", "types", TYPES)?, filter(options, "state", "state", STATES)?);
+    let (types, states) =
+        (parse_filter(options, "type", "types", TYPES)?, parse_filter(options, "state", "state", STATES)?);
     let (state, protocol) = (options.has("state"), options.has("type"));
     if types.is_empty() && states.is_empty() {
         return context.query(Tool::Groups(GroupsTool::List { state, protocol }));
@@ -117,7 +119,7 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
 }
 
 /// The values of `--state` or `--type` in Kafka's spelling.
-fn filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
+fn parse_filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
     let Some(given) = options.get(flag).filter(|given| !given.is_empty()) else { return Ok(Vec::new()) };
     let known = given.split(',').map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
     known.collect::<Option<_>>().ok_or_else(|| {
@@ -176,7 +178,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         context.stderr(NO_EXECUTE);
     }
     let named = named_groups("reset-offsets", options)?;
-    let (scope, to, execute) = (scope(options)?, target(options)?, options.has("execute"));
+    let (scope, to, execute) = (parse_scope(options)?, parse_target(options)?, options.has("execute"));
     // A story line spells partition 1 of `t` like the topic `t-1`, and takes it for the topic.
     let mut partitions = scope.iter().filter_map(|(topic, number)| Some(format!("{topic}-{}", (*number)?)));
     if let Some(name) = partitions.find(|name| execute && context.host.partition_count(name) > 0) {
@@ -223,7 +225,7 @@ fn story_line(reset: &Reset) -> String {
     format!("groups reset-offsets {} {scope}{to} execute=true", quoted(&reset.group))
 }
 
-fn scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
+fn parse_scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
     let mut scope = Vec::new();
     if !options.among("all-topics from-file").is_empty() {
         return Ok(scope);
@@ -243,7 +245,7 @@ fn scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
     Ok(scope)
 }
 
-fn target(options: &Options<'_>) -> Outcome<ResetTo> {
+fn parse_target(options: &Options<'_>) -> Outcome<ResetTo> {
     let Some(&target) = options.among(TARGETS).first() else {
         let all = TARGETS.replace(' ', "], [");
         return Err(options
@@ -259,15 +261,15 @@ fn target(options: &Options<'_>) -> Outcome<ResetTo> {
         "to-offset" => ResetTo::Offset(number()?),
         "shift-by" => ResetTo::ShiftBy(number()?),
         "by-duration" => ResetTo::Age(
-            milliseconds(&value.to_ascii_uppercase())
+            parse_duration_ms(&value.to_ascii_uppercase())
                 .ok_or_else(|| Failure::usage("--by-duration PnDTnHnMnS, such as PT1M30S"))?,
         ),
         _ => return Err(Failure::not_modelled(&format!("--{target}"))),
     })
 }
 
-/// Source: java.time.Duration.parse.
-fn milliseconds(text: &str) -> Option<i64> {
+/// Parses an ISO 8601 duration such as `PT1M30S`. Source: java.time.Duration.parse.
+fn parse_duration_ms(text: &str) -> Option<i64> {
     let mut rest = text.strip_prefix('P').filter(|rest| rest.ends_with(['D', 'H', 'M', 'S']))?;
     let mut total = 0i64;
     for (unit, unit_ms) in [('D', 86_400_000), ('H', 3_600_000), ('M', 60_000), ('S', 1_000)] {
@@ -289,8 +291,8 @@ mod tests {
     /// The examples of Duration.parse's documentation.
     #[test]
     fn durations_are_read_as_java_reads_them() {
-        let read =
-            ["PT20.345S", "PT15M", "PT10H", "P2D", "P2DT3H4M", "P", "PT", "P1H", "PT1S1M"].map(super::milliseconds);
+        let read = ["PT20.345S", "PT15M", "PT10H", "P2D", "P2DT3H4M", "P", "PT", "P1H", "PT1S1M"]
+            .map(super::parse_duration_ms);
         let valid = [20_345, 900_000, 36_000_000, 172_800_000, 183_840_000].map(Some);
         assert_eq!((&read[..5], &read[5..]), (&valid[..], &[None; 4][..]));
     }

@@ -59,6 +59,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     for (index, line) in lines.iter().enumerate() {
         let output = context.request(line)??;
+        // Each request prints the heading; keep only the first.
         context.stdout(output.strip_prefix(HEADING).filter(|_| index > 0).unwrap_or(&output));
     }
     Ok(())

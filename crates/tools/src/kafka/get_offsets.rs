@@ -11,7 +11,7 @@ use crate::printed::offsets::{self, OffsetsQuery, Time};
 use crate::printed::topics::is_internal;
 use crate::text::is_digits;
 
-const TERSE: &str = "org.apache.kafka.tools.TerseException";
+const TERSE_EXCEPTION: &str = "org.apache.kafka.tools.TerseException";
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-get-offsets",
@@ -31,7 +31,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ],
     removed: &[("broker-list", "bootstrap-server")],
     report: |exception, while_parsing| {
-        let is_terse = while_parsing || exception.0.class == TERSE;
+        let is_terse = while_parsing || exception.0.class == TERSE_EXCEPTION;
         format!("Error occurred: {}", if is_terse { exception.message_line() } else { exception.message_and_trace() })
     },
     run,
@@ -44,13 +44,13 @@ type Rule = (TopicFilter, Vec<Range<i32>>);
 const ALL_PARTITIONS: Range<i32> = 0..i32::MAX;
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let rules = rules(options)?;
-    let time = time(options.get("time").unwrap_or("latest"))?;
+    let rules = parse_rules(options)?;
+    let time = parse_time(options.get("time").unwrap_or("latest"))?;
     let (topic, exclude_internal) = (options.get("topic"), options.has("exclude-internal-topics"));
-    let is_plain = options.among("partitions topic-partitions").is_empty()
+    let has_story_equivalent = options.among("partitions topic-partitions").is_empty()
         && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let wanted = OffsetsQuery { topic: topic.map(String::from), partition: None, time, exclude_internal };
-    context.announce(Effect::Query(is_plain.then_some(Tool::GetOffsets(wanted))))?;
+    context.announce(Effect::Query(has_story_equivalent.then_some(Tool::GetOffsets(wanted))))?;
 
     let mut selected = Vec::new();
     for (filter, ranges) in &rules {
@@ -67,11 +67,11 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(Ok(offsets))
 }
 
-fn time(text: &str) -> Outcome<Time> {
+fn parse_time(text: &str) -> Outcome<Time> {
     Time::read(text).ok_or_else(|| match text.parse::<i64>() {
         Ok(_) => Failure::not_modelled("a negative timestamp"),
         Err(_) => Failure::exception(
-            TERSE,
+            TERSE_EXCEPTION,
             &format!(
                 "Malformed time argument {text}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or \
                  earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
@@ -80,19 +80,22 @@ fn time(text: &str) -> Outcome<Time> {
     })
 }
 
-fn rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
+fn parse_rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
     if let Some(written) = options.get("topic-partitions") {
         if !options.among("topic partitions").is_empty() {
-            return Err(Failure::exception(TERSE, "--topic-partitions cannot be used with --topic or --partitions"));
+            return Err(Failure::exception(
+                TERSE_EXCEPTION,
+                "--topic-partitions cannot be used with --topic or --partitions",
+            ));
         }
-        return written.split(',').map(rule).collect();
+        return written.split(',').map(parse_rule).collect();
     }
     let filter = TopicFilter::new(options.get("topic"))?;
     let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
     let ranges = numbers.split(',').map(|number| number.parse().ok().map(single)).collect::<Option<_>>();
     let message =
         format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
-    Ok(vec![(filter, ranges.ok_or_else(|| Failure::exception(TERSE, &message))?)])
+    Ok(vec![(filter, ranges.ok_or_else(|| Failure::exception(TERSE_EXCEPTION, &message))?)])
 }
 
 fn single(partition: i32) -> Range<i32> {
@@ -100,7 +103,7 @@ fn single(partition: i32) -> Range<i32> {
 }
 
 /// `topic`, `topic:1`, `topic:1-3`, `topic:1-` or `:-3`.
-fn rule(text: &str) -> Outcome<Rule> {
+fn parse_rule(text: &str) -> Outcome<Rule> {
     let (pattern, partitions) = text.split_once(':').unwrap_or((text, ""));
     let bound =
         |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok().filter(|_| is_digits(text)) };
@@ -110,7 +113,7 @@ fn rule(text: &str) -> Outcome<Rule> {
         None => bound(partitions, 0).map(single),
     };
     let range = range.ok_or_else(|| {
-        Failure::exception(TERSE, &format!("Invalid rule specification: {text}"))
+        Failure::exception(TERSE_EXCEPTION, &format!("Invalid rule specification: {text}"))
             .wrapped_in("java.lang.RuntimeException")
     })?;
     Ok((TopicFilter::new(Some(pattern).filter(|pattern| !pattern.is_empty()))?, vec![range]))

@@ -30,12 +30,13 @@ pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<J
         "/dev/stdin" => context.stdin.as_deref(),
         _ => context.file(path),
     };
-    let Some(text) = text else { return Err(missing(path, format, context)) };
+    let Some(text) = text else { return Err(offer_draft(path, format, context)) };
     let text = text.replace(['“', '”', '„', '″'], "\"").replace('\u{feff}', " ");
     Json::parse(&text).map_err(|note| Failure::operation_failed(format.invalid).with_note(note))
 }
 
-fn missing(path: &str, format: &Format, context: &mut Context<'_>) -> Failure {
+/// Returns the failure for a missing file. In the console it also opens the editor with a draft of that file.
+fn offer_draft(path: &str, format: &Format, context: &mut Context<'_>) -> Failure {
     if context.mode != Mode::Console {
         return Failure::refusal(format!("There is no file {path}. Write the JSON in its place, in single quotes."));
     }

@@ -49,6 +49,7 @@ pub fn separate_flags(args: &[String]) -> Vec<String> {
     separate
 }
 
+/// Refuses every mode but `-L` and help, before the flags are parsed.
 /// kcat has dozens of flags for producing and consuming, which the table leaves out.
 pub fn check_mode(args: &[String]) -> Outcome {
     let has = |flag: &str| args.iter().any(|arg| arg == flag);

@@ -57,14 +57,14 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         let cause = Failure::exception("joptsimple.ValueConversionException", &message);
         return Err(cannot_parse("election-type", written, &cause));
     }
-    let names = partitions(options, context)?;
+    let names = parse_partitions(options, context)?;
     let command = if names.len() > 1 { "elect each" } else { "elect" };
     let names = String::from_iter(names.iter().map(|name| format!(" {}", quoted(name))));
     context.finish_with_request(&format!("{command} {election}{names}"))
 }
 
-/// An empty list stands for all.
-fn partitions(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<String>> {
+/// The names of the partitions to elect a leader for. An empty list stands for all.
+fn parse_partitions(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<String>> {
     if let Some((topic, partition)) = options.get("topic").zip(options.integer("partition")?) {
         return Ok(vec![format!("{topic}-{partition}")]);
     }

@@ -43,8 +43,10 @@ impl LineReader {
         LineReader { properties, line_number: 1 }
     }
 
+    /// Groups input lines into series. Without `may_join`, each line is a series of its own.
     pub fn series<'a>(&self, lines: &[&'a str], may_join: bool) -> Vec<Series<'a>> {
-        // Stories number only keys and values.
+        // A story replaces `{n}` only in keys and values. So lines are not joined if they have headers or null markers,
+        // or if the separator could be confused with the number or with `{n}`.
         let separator = self.properties.get("key.separator").unwrap_or_default();
         let may_join = may_join
             && !self.properties.is_true("parse.headers", false)
@@ -63,6 +65,7 @@ impl LineReader {
         all
     }
 
+    /// The arguments of the `produce` line for a series, such as `key=a value=b`.
     pub fn read(&mut self, series: &Series<'_>) -> Outcome<String> {
         let Series { line, first, count } = *series;
         if line.contains("{n}") {

@@ -13,7 +13,7 @@ use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
 use crate::printed::{PartitionName, topics};
 use crate::text::quoted;
 
-/// For one filter on all topics: hundreds of times what an ordinary pattern takes on the largest cluster.
+/// The number of operations that one filter may spend on all topics: hundreds of times what an ordinary pattern takes on the largest cluster.
 const FILTER_FUEL: usize = 20_000_000;
 
 /// The first broker that serves clients.
@@ -30,6 +30,7 @@ pub fn named_broker(cluster: &Cluster, address: &str) -> Option<BrokerId> {
 /// The metadata that a tool gets. A story can read the controller's without a broker, but a tool times out then.
 pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
     let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
+    // With every broker down, ask the first one, which gives the tool's time-out.
     let asked = cluster.brokers().next().filter(|_| all_down).map(|(id, _)| id.0);
     Ok(topics::metadata(cluster, asked)?)
 }

@@ -35,13 +35,13 @@ pub static TOOL: KafkaTool = KafkaTool {
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     match options.subcommand()? {
         _ if options.has("dry-run") => Err(Failure::not_modelled("--dry-run")),
-        "describe" => context.query(Tool::DescribeQuorum(report(options).map_err(Failure::line)?)),
+        "describe" => context.query(Tool::DescribeQuorum(parse_report(options).map_err(Failure::line)?)),
         "add-controller" => add(options, context),
         _ => remove(options, context),
     }
 }
 
-fn report(options: &Options<'_>) -> Result<Report, &'static str> {
+fn parse_report(options: &Options<'_>) -> Result<Report, &'static str> {
     match (options.has("status"), options.has("replication"), options.has("human-readable")) {
         (true, true, _) => Err("Only one of --status or --replication should be specified with describe sub-command"),
         (false, false, _) => Err("One of --status or --replication must be specified with describe sub-command"),
@@ -72,6 +72,7 @@ fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     let line = format!("remove-voter {}", controller(id, context));
     context.announce_request(&line)?;
+    // Fail with the tool's time-out if the quorum cannot be described.
     context.host.print(&Tool::DescribeQuorum(Report::Status)).text()?;
     if !raft::is_voter(context.cluster(), id, directory) {
         let note = "No voter has this id and directory id. describe --replication lists both. Nothing was done.";

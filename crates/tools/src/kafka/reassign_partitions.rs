@@ -147,7 +147,7 @@ fn check_topic(cluster: &Cluster, topic: &str) -> Outcome {
 fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(PartitionName, Vec<i32>)>> {
     let file = json_file::read(options.required(PLAN_FILE)?, &PLAN_FORMAT, context)?;
     json_file::check_version(&file)?;
-    let (mut plan, mut names_directories) = (Vec::new(), false);
+    let (mut plan, mut has_log_dirs) = (Vec::new(), false);
     for item in file.list("partitions")?.unwrap_or_default() {
         let name = json_file::partition(item)?;
         let brokers = item.field("replicas")?.items()?.iter().map(Json::int).collect::<Outcome<Vec<_>>>()?;
@@ -160,7 +160,7 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
                     directories.join(", ")
                 )));
             }
-            names_directories |= directories.iter().any(|path| *path != "any");
+            has_log_dirs |= directories.iter().any(|path| *path != "any");
         }
         // The name becomes part of a story line.
         if !name.topic.chars().all(is_name_char) {
@@ -168,7 +168,7 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
         }
         plan.push((name, brokers));
     }
-    if names_directories {
+    if has_log_dirs {
         context.note_ignored(&["log_dirs".into()]);
     }
     Ok(plan)
@@ -241,9 +241,9 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     context.stdout(&(heading + throttle::VERIFY_WARNING));
     set_throttle(plan, rate, context)?;
     // The request's output begins with the current assignment, which is printed already.
-    let rest = |text: String| text.split_once("rollback\n").map_or(&*text, |(_, rest)| rest).to_string();
+    let without_heading = |text: String| text.split_once("rollback\n").map_or(&*text, |(_, rest)| rest).to_string();
     let text = context.request(&line)?;
-    context.finish(text.map(rest).map_err(rest))
+    context.finish(text.map(without_heading).map_err(without_heading))
 }
 
 /// Fails after a minute if a source broker is down. The other changes stay in effect then, as in Kafka (KAFKA-13392).

@@ -22,7 +22,7 @@ pub static STOP: KafkaTool = KafkaTool {
         if let Some(role) = options.get("process-role").filter(|role| *role != "broker") {
             return Err(Failure::not_modelled(&format!("--process-role={role}")));
         }
-        let broker = target("stop", options.integer("node-id")?, context)?;
+        let broker = choose_broker("stop", options.integer("node-id")?, context)?;
         context.act(&format!("stop {broker}")).map(drop)
     },
     ..KafkaTool::DEFAULT
@@ -47,7 +47,7 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let overrides = options.all("override");
     let overridden = overrides.iter().find_map(|pair| pair.strip_prefix("node.id=")?.parse().ok());
     let id = overridden.or_else(|| options.operands.iter().find_map(|path| id_in_file_name(path)));
-    let broker = target("start", id, context)?;
+    let broker = choose_broker("start", id, context)?;
     let others = overrides.iter().filter(|pair| !pair.starts_with("node.id="));
     context.note_ignored(&Vec::from_iter(others.map(ToString::to_string)));
     let line = format!("start {broker}");
@@ -67,12 +67,12 @@ fn is_stopping(cluster: &Cluster, id: BrokerId) -> bool {
 }
 
 /// The broker with this id; without one, the only broker that the action makes sense for.
-fn target(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcome<BrokerId> {
+fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcome<BrokerId> {
     let cluster = context.cluster();
-    let fitting = cluster
+    let candidates = cluster
         .brokers()
         .filter(|(id, slot)| (slot.node().is_none() || is_stopping(cluster, *id)) == (action == "start"));
-    let choices = match (id, &Vec::from_iter(fitting.map(|(id, _)| id))[..]) {
+    let choices = match (id, &Vec::from_iter(candidates.map(|(id, _)| id))[..]) {
         (Some(id), _) => return Ok(BrokerId(id)),
         (None, [only]) => return Ok(*only),
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),

@@ -108,15 +108,15 @@ fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
     PARTITION_FILTERS.split(' ').try_for_each(|filter| options.forbid(filter, "topics-with-overrides"))
 }
 
-fn matching(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
+fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
     context.require_broker()?;
     let mut names = filter.select(metadata::topic_names(context.cluster()))?;
     names.retain(|name| !(options.has("exclude-internal") && topics::is_internal(name)));
     Ok(names.into_iter().map(String::from).collect())
 }
 
-fn existing(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
-    let names = matching(filter, options, context)?;
+fn require_matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
+    let names = matching_topics(filter, options, context)?;
     match options.get("topic") {
         Some(topic) if names.is_empty() && !topic.is_empty() && !options.has("if-exists") => {
             Err(Failure::illegal_argument(&format!("Topic '{topic}' does not exist as expected")))
@@ -128,7 +128,7 @@ fn existing(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) 
 fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let exclude_internal = options.has("exclude-internal");
     context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
-    let names = matching(filter, options, context)?;
+    let names = matching_topics(filter, options, context)?;
     context.finish(Ok(join_lines(&Vec::from_iter(names.iter().map(String::as_str)))))
 }
 
@@ -136,7 +136,7 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
     let filters =
         Vec::from_iter(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
-    let is_plain =
+    let has_story_equivalent =
         filters.len() <= 1 && id.is_none() && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let described = DescribeOptions {
         topic: topic.map(String::from),
@@ -144,11 +144,11 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
         exclude_internal: options.has("exclude-internal"),
         from: address.and_then(|address| address.strip_prefix('b')?.parse().ok()),
     };
-    context.announce(Effect::Query(is_plain.then_some(Tool::Describe(described))))?;
+    context.announce(Effect::Query(has_story_equivalent.then_some(Tool::Describe(described))))?;
 
     let cluster = context.cluster();
     let names = match id {
-        None => existing(filter, options, context)?,
+        None => require_matching_topics(filter, options, context)?,
         Some(id) => {
             let found = metadata::image(cluster)?.topic_ids.iter().find(|(_, known)| topics::uuid(**known) == id);
             if found.is_none() && !options.has("if-exists") {
@@ -168,8 +168,12 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
 fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (partitions, factor) = (options.integer("partitions")?, options.integer("replication-factor")?);
     let topic = options.required("topic")?;
-    let mut line =
-        format!("topic {}{}{}", quoted(topic), assignment(options, 0)?, configs(options, context)?.story_words());
+    let mut line = format!(
+        "topic {}{}{}",
+        quoted(topic),
+        assignment_argument(options, 0)?,
+        parse_configs(options, context)?.story_words()
+    );
     if factor.is_some_and(|factor| !(1..=32767).contains(&factor)) {
         return Err(Failure::illegal_argument("The replication factor must be between 1 and 32767 inclusive"));
     }
@@ -188,7 +192,7 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish_with_request(&line)
 }
 
-fn configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+fn parse_configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let is_modelled = |name: &str| is_among(TopicConfig::SETTINGS, name);
     let mut properties = Properties::default();
     for pair in options.all("config") {
@@ -207,7 +211,7 @@ fn configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properti
 }
 
 /// ` assignment=…` for a story line. The flag lists all partitions; the request has only those after the `present` ones.
-fn assignment(options: &Options<'_>, present: usize) -> Outcome<String> {
+fn assignment_argument(options: &Options<'_>, present: usize) -> Outcome<String> {
     let Some(written) = options.get("replica-assignment").filter(|written| !written.is_empty()) else {
         return Ok(String::new());
     };
@@ -221,8 +225,8 @@ fn assignment(options: &Options<'_>, present: usize) -> Outcome<String> {
     if lists.len() <= present {
         return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
     }
-    let new = lists.iter().skip(present).map(|replicas| topics::ids(replicas));
-    Ok(format!(" assignment={}", Vec::from_iter(new).join("/")))
+    let added = lists.iter().skip(present).map(|replicas| topics::ids(replicas));
+    Ok(format!(" assignment={}", Vec::from_iter(added).join("/")))
 }
 
 /// Kafka asks for all matching topics at once, so a refusal of one does not keep the others from changing.
@@ -230,7 +234,7 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
     let count = options.integer("partitions")?;
     let line = |topic: &str, context: &Context<'_>| -> Outcome<String> {
         let Some(count) = count else { return Ok(format!("delete-topic {}", quoted(topic))) };
-        let assignment = assignment(options, context.host.partition_count(topic))?;
+        let assignment = assignment_argument(options, context.host.partition_count(topic))?;
         Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))
     };
     let (written, known) = (options.required("topic")?, context.host.topic_names());
@@ -240,7 +244,7 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         _ => context.announce(Effect::Change(None))?,
     }
     let mut result = Ok(String::new());
-    for topic in existing(filter, options, context)? {
+    for topic in require_matching_topics(filter, options, context)? {
         result = result.and(context.request(&line(&topic, context)?)?);
     }
     context.finish(result)

@@ -74,6 +74,7 @@ enum Inner {
 enum Assertion {
     Start,
     End,
+    /// `\b` if true, `\B` if false.
     WordBoundary(bool),
     NoWordBefore,
     NoWordAfter,

@@ -76,8 +76,8 @@ impl<'a> Parser<'a> {
         Ok(c)
     }
 
-    /// The text after one of `|+?(){}`, if that operator comes next.
-    fn after_operator(&self, sign: char) -> Option<usize> {
+    /// If the operator `sign`, one of `|+?(){}`, comes next: its length in bytes, including the backslash of basic syntax.
+    fn operator_length(&self, sign: char) -> Option<usize> {
         let rest = match self.syntax {
             Syntax::Fixed => return None,
             Syntax::Basic => self.rest.strip_prefix('\\')?,
@@ -87,13 +87,14 @@ impl<'a> Parser<'a> {
     }
 
     fn eat_operator(&mut self, sign: char) -> bool {
-        self.after_operator(sign).map(|length| self.rest = &self.rest[length..]).is_some()
+        self.operator_length(sign).map(|length| self.rest = &self.rest[length..]).is_some()
     }
 
     fn ends_sequence(&self) -> bool {
-        self.rest.is_empty() || self.after_operator('|').or(self.after_operator(')')).is_some()
+        self.rest.is_empty() || self.operator_length('|').or(self.operator_length(')')).is_some()
     }
 
+    /// Parses `a|b|c`. Each alternative but the last begins with a fork to the next one, and ends with a jump to the end.
     fn alternatives(&mut self, depth: usize) -> Compiled {
         if depth > MAX_DEPTH {
             return Err(TOO_LARGE);
@@ -114,6 +115,7 @@ impl<'a> Parser<'a> {
             }
             program.push(Op::Fork { first: 1, second: sequence.len() as isize + 2 });
             program.extend(sequence);
+            // Add a placeholder, which becomes the jump once the end is known.
             exits.push(program.len());
             program.push(Op::Match);
         }
@@ -165,6 +167,7 @@ impl<'a> Parser<'a> {
         self.pattern.slots - count
     }
 
+    /// Reads a quantifier, if one comes next, as its minimum and maximum count. `None` as the maximum means no limit.
     fn quantifier(&mut self) -> Compiled<Option<(usize, Option<usize>)>> {
         Ok(Some(if self.syntax != Syntax::Fixed && self.eat("*") {
             (0, None)
@@ -172,7 +175,8 @@ impl<'a> Parser<'a> {
             (1, None)
         } else if self.eat_operator('?') {
             (0, Some(1))
-        } else if self.after_operator('{').is_some_and(|at| self.rest[at..].starts_with(|c: char| c.is_ascii_digit())) {
+        } else if self.operator_length('{').is_some_and(|at| self.rest[at..].starts_with(|c: char| c.is_ascii_digit()))
+        {
             self.eat_operator('{');
             let min = self.number().ok_or(TOO_LARGE)?;
             let max = if self.eat(",") { self.number() } else { Some(min) };
@@ -215,15 +219,16 @@ impl<'a> Parser<'a> {
 
     /// Parses a group whose opening parenthesis has been read.
     fn group(&mut self, depth: usize) -> Compiled {
-        let ignored_case = self.ignores_case;
+        let outer_ignores_case = self.ignores_case;
         let (mut kind, mut name) = (None, None);
         if self.syntax == Syntax::Basic || !self.eat("?") {
             name = Some("");
         } else if let Some((_, found)) = INNER_GROUPS.iter().find(|(opening, _)| self.eat(opening)) {
             kind = Some(*found);
         } else if self.rest.starts_with('<') {
-            let new = self.group_name()?;
-            name = Some(if self.group_number(new).is_none() { new } else { return Err(PatternError::Invalid) });
+            let new_name = self.group_name()?;
+            name =
+                Some(if self.group_number(new_name).is_none() { new_name } else { return Err(PatternError::Invalid) });
         } else if self.flags()? == ')' {
             // These flags hold until the enclosing group ends.
             return Ok(Vec::new());
@@ -234,7 +239,7 @@ impl<'a> Parser<'a> {
             slot
         });
         let mut program = self.alternatives(depth)?;
-        self.ignores_case = ignored_case;
+        self.ignores_case = outer_ignores_case;
         if !self.eat_operator(')') {
             return Err(PatternError::Invalid);
         }

@@ -51,12 +51,15 @@ impl<'a> Search<'a> {
     /// stay set until the caller backtracks.
     fn run(&mut self, entry: usize, start: usize, goal: Goal) -> Outcome<Option<usize>> {
         let (pattern, text, floor) = (self.pattern, self.text, self.pending.len());
+        // `index` is the current operation and `at` the position in the text. Entries of `pending` below `floor` belong to
+        // the caller.
         let (mut index, mut at, mut longest) = (entry, start, None);
         loop {
             self.fuel.spend(1)?;
             if self.pending.len() > MAX_PENDING {
                 return Err(too_slow());
             }
+            // An operation gives the next position in the text, or `None` if it fails. `step` is the distance to the next one.
             let mut step = 1;
             let next_at = match pattern.program[index] {
                 Op::Class(class) => {
@@ -150,8 +153,9 @@ impl<'a> Search<'a> {
         let Some(&[start, end]) = self.slots.get(group + 1..group + 3) else { return Ok(None) };
         let Some(captured) = self.text.get(start..end) else { return Ok(None) };
         self.fuel.spend(captured.len() / 8)?;
-        let is_same = |here: &&str| *here == captured || (ignores_case && here.eq_ignore_ascii_case(captured));
-        Ok(self.text.get(at..at + captured.len()).filter(is_same).map(|here| at + here.len()))
+        let is_same =
+            |candidate: &&str| *candidate == captured || (ignores_case && candidate.eq_ignore_ascii_case(captured));
+        Ok(self.text.get(at..at + captured.len()).filter(is_same).map(|candidate| at + candidate.len()))
     }
 
     fn after_inner(&mut self, kind: Inner, program: Range<usize>, at: usize) -> Outcome<Option<usize>> {

@@ -1,6 +1,7 @@
 //! The output of admin tools: creating and altering topics, elections, reassignments, configs, unregistering brokers.
 //!
-//! The request and the state before it are read from the run's history. Not printed: logger output and stack frames.
+//! The request and the state before it are read from the run's history. A request's *tag* is the position at which it
+//! was sent. Not printed: logger output and stack frames.
 //! Commands omit `--bootstrap-server`, even where a tool echoes its arguments.
 //!
 //! Source: TopicCommand, LeaderElectionCommand, ReassignPartitionsCommand, ConfigCommand, ClusterTool.
@@ -59,10 +60,10 @@ fn request_at(history: &History, tag: u32) -> Option<Request> {
 }
 
 /// The command whose request was sent at position `tag`, and its output up to a later position.
-pub fn printout(history: &mut History, tag: u32, by: Position) -> Option<Printout> {
+pub fn printout(history: &mut History, tag: u32, until: Position) -> Option<Printout> {
     let request = request_at(history, tag)?;
     let before = history.world_at(Position::from(tag)).cluster;
-    answered(&request, &before, history.track().answer(tag, by))
+    answered(&request, &before, history.track().answer(tag, until))
 }
 
 /// The command line for a request. It depends on the topic's partitions and on whether a reassignment is in progress.
@@ -95,6 +96,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
     let command = command(request, &assigned, any_in_progress(before))?;
     let is_for_fenced_broker =
         matches!(request, Request::AlterConfigs(change) if !super::throttle::is_reachable(before, change));
+    // The error code and its message. An answer that is not a response counts as a time-out.
     let failure = match answer {
         Some(Answer::Response(response)) => {
             let first = response.errors().into_iter().find(|(error, _)| error.is_error());
@@ -134,7 +136,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Request::ElectLeaders(election) => match (answer, response) {
             (_, Some(Response::ElectLeaders(response))) => {
                 failed = response.partitions.iter().any(|(_, error, _)| is_failed_election(*error));
-                elected(election, response)
+                election_output(election, response)
             }
             (Some(_), _) => {
                 let failure = "Timeout waiting for election results";
@@ -154,7 +156,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             let mut output = if is_execute { current_assignment(partitions, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
-                    let result = reassigned(is_execute, &response.partitions);
+                    let result = reassignment_output(is_execute, &response.partitions);
                     failed = result.is_err();
                     let (Ok(text) | Err(text)) = result;
                     output.push_str(&text);
@@ -232,8 +234,8 @@ fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
 /// Source: TopicCommand.parseReplicaAssignment; observed on 4.3.1.
 pub(crate) fn assignment_error(assignment: &[&Vec<BrokerId>]) -> Option<String> {
     for (n, replicas) in assignment.iter().enumerate() {
-        let twice = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
-        if let Some(at) = twice {
+        let duplicate = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
+        if let Some(at) = duplicate {
             let id = replicas[at].0;
             return Some(format!("Partition replica lists may not contain duplicate entries: {id}"));
         }
@@ -405,7 +407,7 @@ fn election_command(request: &ElectLeadersRequest) -> String {
 
 /// Source: LeaderElectionCommand.electLeaders. Partitions are listed in the order of the response; Kafka lists them in
 /// hash map order.
-fn elected(request: &ElectLeadersRequest, response: &ElectLeadersResponse) -> String {
+fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersResponse) -> String {
     let (_, election) = election_name(request.election);
     let named = |wanted: ErrorCode| {
         let partitions = response.partitions.iter().filter(move |(_, error, _)| *error == wanted);
@@ -485,18 +487,18 @@ pub fn current_assignment(partitions: impl Iterator<Item = NamedPartition>, befo
 const NO_MOVES: &str = "None of the specified partition moves are active.";
 
 /// Source: ReassignPartitionsCommand.executeAssignment, cancelAssignment.
-fn reassigned(is_execute: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {
+fn reassignment_output(is_execute: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {
     let names = |results: &[&(NamedPartition, ErrorCode, Option<String>)]| {
         let mut names: Vec<&NamedPartition> = results.iter().map(|(name, ..)| name).collect();
         sort(&mut names);
         names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
     };
     // The tool lists reassignments first and does not cancel partitions that have none.
-    let idle = |error: ErrorCode| {
+    let has_nothing_to_cancel = |error: ErrorCode| {
         !is_execute && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
     };
     let (done, refused): (Vec<_>, Vec<_>) = partitions.iter().partition(|(_, error, _)| !error.is_error());
-    let refused: Vec<_> = refused.into_iter().filter(|(_, error, _)| !idle(*error)).collect();
+    let refused: Vec<_> = refused.into_iter().filter(|(_, error, _)| !has_nothing_to_cancel(*error)).collect();
     if !refused.is_empty() {
         let mut out = match is_execute {
             true => "Error reassigning partition(s):\n".to_string(),

@@ -52,7 +52,7 @@ pub fn arguments(entities: &Entities, all: bool) -> String {
     format!("--describe --entity-type {kind}{name}{}", if all { " --all" } else { "" })
 }
 
-/// The tool repeats its `arguments` when it fails.
+/// The output of `--describe`. `arguments` is needed because the tool repeats them when it fails.
 pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &str) -> Text {
     let Some(image) = cluster.metadata().filter(|_| cluster.brokers().any(|(_, slot)| slot.process.is_some())) else {
         let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
@@ -63,7 +63,7 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
         |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
     let mut brokers = image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id);
     Ok(match entities {
-        Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => topic(image, name, all),
+        Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => describe_topic(image, name, all),
         Entities::Topics(Some(name)) if all => {
             let trace = execution_failure(ErrorCode::UnknownTopicOrPartition, "");
             return Err(format!("All configs for topic {name} are:\n{}{trace}", error_heading(arguments)));
@@ -71,14 +71,16 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
         Entities::Topics(Some(name)) => missing("topic", name),
         Entities::Topics(None) => {
             let names = hash_order::string_set(image.topic_ids.keys().map(|name| &**name));
-            names.into_iter().map(|name| topic(image, name, all)).collect()
+            names.into_iter().map(|name| describe_topic(image, name, all)).collect()
         }
         Entities::Brokers(Some(name)) => match brokers.find(|id| id.0.to_string() == *name) {
-            Some(id) => broker(cluster, image, id, all),
+            Some(id) => describe_broker(cluster, image, id, all),
             None => missing("broker", name),
         },
-        Entities::Brokers(None) => brokers.map(|id| broker(cluster, image, id, all)).chain([defaults(image)]).collect(),
-        Entities::BrokerDefaults => defaults(image),
+        Entities::Brokers(None) => {
+            brokers.map(|id| describe_broker(cluster, image, id, all)).chain([describe_defaults(image)]).collect()
+        }
+        Entities::BrokerDefaults => describe_defaults(image),
     })
 }
 
@@ -86,7 +88,7 @@ pub(crate) fn error_heading(arguments: &str) -> String {
     format!("Error while executing config command with args '{arguments}'\n")
 }
 
-fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
+fn describe_topic(image: &MetadataImage, name: &str, all: bool) -> String {
     let mut section = Section::default();
     for setting in TopicConfig::SETTINGS {
         let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
@@ -100,10 +102,10 @@ fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
             section.add(&[(TOPIC, setting, Some(own)), (DEFAULT, synonym, Some(default))]);
         }
     }
-    section.under(format!("{} configs for topic {name} are:\n", if all { "All" } else { "Dynamic" }))
+    section.with_heading(format!("{} configs for topic {name} are:\n", if all { "All" } else { "Dynamic" }))
 }
 
-fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> String {
+fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> String {
     let mut section = Section::default();
     for Setting { name, .. } in DynamicBrokerConfig::SETTINGS {
         let (own, default) = (stored(image, ConfigResource::Broker(id), name), cluster_wide(image, name));
@@ -113,7 +115,7 @@ fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> 
     }
     let process = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.config.process);
     let (true, Some(ProcessConfig::Broker(config))) = (all, process) else {
-        return section.under(format!("Dynamic configs for broker {} are:\n", id.0));
+        return section.with_heading(format!("Dynamic configs for broker {} are:\n", id.0));
     };
     for setting in TopicConfig::SETTINGS.iter().filter(|setting| has_cluster_default(setting.name)) {
         section.add(&broker_levels(image, setting));
@@ -123,23 +125,24 @@ fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> 
         let default = Some(setting.default).filter(|value| !value.is_empty());
         section.add(&[(STATIC, setting.name, own.as_deref()), (DEFAULT, setting.name, default)]);
     }
-    section.under(format!("All configs for broker {} are:\n", id.0))
+    section.with_heading(format!("All configs for broker {} are:\n", id.0))
 }
 
-fn defaults(image: &MetadataImage) -> String {
+fn describe_defaults(image: &MetadataImage) -> String {
     let mut section = Section::default();
     let synonyms = TopicConfig::SETTINGS
         .iter()
         .chain(DynamicBrokerConfig::SETTINGS)
         .map(|setting| cluster_wide(image, setting.name));
     synonyms.filter(|(.., value)| value.is_some()).for_each(|synonym| section.add(&[synonym]));
-    section.under("Default configs for brokers in the cluster are:\n".into())
+    section.with_heading("Default configs for brokers in the cluster are:\n".into())
 }
 
 /// The cluster-wide and the built-in default of a topic setting.
 fn broker_levels<'a>(image: &'a MetadataImage, setting: &'a Setting) -> [Synonym<'a>; 2] {
     let cluster_default = cluster_wide(image, setting.name);
-    // The two times have their built-in default under another name, which Kafka lists only after a value in milliseconds.
+    // retention.ms and segment.ms have their built-in default, 168 hours, under another name. Kafka lists it only if
+    // there is a cluster-wide value.
     let in_hours = |name| (DEFAULT, name, cluster_default.2.map(|_| "168"));
     let built_in = match setting.name {
         "retention.ms" => in_hours("log.retention.hours"),
@@ -175,7 +178,7 @@ impl Section {
         self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));
     }
 
-    fn under(self, heading: String) -> String {
+    fn with_heading(self, heading: String) -> String {
         self.0.values().fold(heading, |text, line| text + line)
     }
 }

@@ -140,7 +140,7 @@ pub(super) fn acting_node(step: &Step) -> Option<NodeId> {
             simulation::act::Direction::Request => connection.to,
             simulation::act::Direction::Response => connection.from,
         }),
-        StepKind::Disconnected { notified: told, .. } => Some(*told),
+        StepKind::Disconnected { notified, .. } => Some(*notified),
         StepKind::TimerFired { node, .. } | StepKind::Deferred { node } => Some(*node),
         StepKind::FeedRecord { client } => Some(NodeId::Client(*client)),
         _ => None,

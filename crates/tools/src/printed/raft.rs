@@ -80,6 +80,7 @@ impl Replica {
         }
     }
 
+    /// A replica that has fetched and caught up just now.
     fn current(node: NodeId, directory: Option<DirectoryId>, end_offset: i64, now: SimTime) -> Self {
         Replica { node, directory, end_offset, last_fetch: Some(now), last_caught_up: Some(now) }
     }
@@ -133,17 +134,20 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
         other if other != node => Replica::of(other, voter.directory, state.progress_of(voter)),
         _ => leader,
     }));
-    let number = |replica: &Replica| BrokerId(node_id(cluster, replica.node));
-    let order = hash_order::broker_set(voters.iter().map(number));
-    sort_by_key(&mut voters, |voter| order.iter().position(|id| *id == number(voter)));
-    let observes = |known: &&Progress| {
+    let node_number = |replica: &Replica| BrokerId(node_id(cluster, replica.node));
+    let order = hash_order::broker_set(voters.iter().map(node_number));
+    sort_by_key(&mut voters, |voter| order.iter().position(|id| *id == node_number(voter)));
+    let is_observer = |known: &&Progress| {
         cluster.now < known.last_fetch + OBSERVER_SESSION
             && !stored.voters().iter().any(|voter| voter.is(known.node, known.directory))
     };
-    let observers =
-        state.replicas.iter().filter(observes).map(|known| Replica::of(known.node, Some(known.directory), Some(known)));
+    let observers = state
+        .replicas
+        .iter()
+        .filter(is_observer)
+        .map(|known| Replica::of(known.node, Some(known.directory), Some(known)));
     let mut observers = Vec::from_iter(observers);
-    sort_by_key(&mut observers, number);
+    sort_by_key(&mut observers, node_number);
     Some(Description {
         leader,
         epoch: stored.election.epoch.0,

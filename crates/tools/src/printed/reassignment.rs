@@ -17,7 +17,7 @@ use super::{Text, forwarding, hash_order};
 use crate::printed::PartitionName;
 
 /// Printed if a reassignment is in progress and `--additional` is missing.
-const EXISTING: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this \
+const EXISTING_ASSIGNMENT_ERROR: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this \
                             and create a new partition assignment in addition to the existing one. The --additional flag can \
                             also be used to change the throttle by resubmitting the current reassignment.";
 
@@ -55,11 +55,11 @@ pub(crate) fn is_alive(cluster: &Cluster, id: BrokerId) -> bool {
 /// Source: ReassignPartitionsCommand.executeAssignment, verifyBrokerIds; observed on 4.3.1.
 pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, additional: bool) -> Option<String> {
     if !forwarding::reaches_controller(cluster, None) {
-        // Its first question waits for the controller, and so will the request.
+        // The tool cannot check anything without the controller. The request is sent, and times out as the tool would.
         return None;
     }
     if !additional && any_in_progress(cluster) {
-        return Some(format!("{EXISTING}\n"));
+        return Some(format!("{EXISTING_ASSIGNMENT_ERROR}\n"));
     }
     let unknown = hash_order::broker_set(targets).into_iter().find(|id| !is_alive(cluster, *id))?;
     let text = format!("Unknown broker id {}", unknown.0);

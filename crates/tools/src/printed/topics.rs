@@ -255,6 +255,7 @@ pub(crate) fn uuid(id: TopicId) -> String {
 pub fn uuid_text(bits: u128) -> String {
     const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let letter = |n: u32| {
+        // Each letter has 6 bits. The last has the remaining 2, followed by zeros.
         let group = if n == 21 { (bits << 4) & 0x3f } else { bits >> (122 - 6 * n) };
         LETTERS[(group & 0x3f) as usize] as char
     };

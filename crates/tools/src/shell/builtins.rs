@@ -7,7 +7,7 @@ use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;
 use crate::text::{base_name, is_digits, join_lines};
 
-/// Returns its standard output.
+/// A built-in command. It takes its arguments and returns its standard output.
 pub type Builtin = fn(&[String], &mut Context<'_>) -> Outcome<String>;
 
 const MAX_NUMBERS: u64 = 100_000;
@@ -79,7 +79,7 @@ fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     Ok((first..=last).map(|number| format!("{number}\n")).collect())
 }
 
-/// In µs.
+/// Parses the argument of `sleep`, such as `1.5`, `10s` or `2m`, into µs.
 pub fn sleep_duration(args: &[String]) -> Outcome<u64> {
     let written = args.join(" ");
     let (amount, unit) = written.strip_suffix('m').map_or((written.trim_end_matches('s'), 1), |amount| (amount, 60));

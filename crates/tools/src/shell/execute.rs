@@ -57,7 +57,7 @@ pub struct Execution<'a> {
 }
 
 impl Execution<'_> {
-    /// The status is that of the last command that ran.
+    /// Runs commands in order, as their connectors (`|`, `&&`, `||`, `;`) say. The status is that of the last command that ran.
     pub fn run(&mut self, commands: &[SimpleCommand<'_>], outer: &Environment) -> Output {
         let (mut output, mut pipe, mut is_skipped, mut size) = (Output::default(), String::new(), false, 0);
         for (index, command) in commands.iter().enumerate() {
@@ -89,7 +89,7 @@ impl Execution<'_> {
             size += printed.chunks.iter().map(|chunk| chunk.text.len()).sum::<usize>();
             output.status = printed.status;
             let routed = route(printed, &sinks, self.files, &mut pipe, &mut output);
-            // The same text may pass through several pipes.
+            // Allow eight times the usual size, because the same text may pass through several pipes.
             if let Err(failure) = routed.and(check_size(size / 8)) {
                 output.end(Err(failure));
                 break;
@@ -98,6 +98,7 @@ impl Execution<'_> {
         output
     }
 
+    /// Applies a command's redirections to its standard input and to its two sinks.
     fn redirect(
         &mut self,
         command: &SimpleCommand<'_>,
@@ -117,6 +118,7 @@ impl Execution<'_> {
                 "<<" | "<<-" => environment.stdin = Some(expand::substitute(&command.document, self.variables, "$")?),
                 "2>&1" => stderr.clone_from(stdout),
                 _ => {
+                    // An output redirection: `>` truncates and `>>` appends. A leading `2` means standard error, and `&` both.
                     if !operator.ends_with(">>") && word != NULL_DEVICE {
                         self.files.remove(base_name(&word));
                     }
@@ -133,6 +135,7 @@ impl Execution<'_> {
         Ok(())
     }
 
+    /// Sets leading `NAME=value` variables, expands the other words, strips wrappers such as `docker exec`, and runs the rest.
     fn run_command(&mut self, written: &[&str], environment: Environment, output: &mut Output) -> Outcome {
         let mut written = written.strip_prefix(&["export"]).unwrap_or(written);
         while let Some((name, value)) = written.first().and_then(|word| assignment(word)) {

@@ -1,4 +1,6 @@
-//! The commands that follow a pipe. Source: POSIX.1-2017, in the C locale; the width of `uniq -c` is that of GNU coreutils.
+//! The shell's text filters: grep, sort, uniq, cut, wc, head and tail.
+//!
+//! Source: POSIX.1-2017, in the C locale; the width of `uniq -c` is that of GNU coreutils.
 
 use std::ops::RangeInclusive;
 
@@ -34,6 +36,7 @@ impl<'a> Arguments<'a> {
                 }
             };
             while let Some(letter) = letters.next() {
+                // A flag's value is the rest of this argument (`-f2`), or else the next argument (`-f 2`).
                 let value = match letters.as_str() {
                     _ if switches.contains(letter) => Some(""),
                     _ if !with_value.contains(letter) => None,
@@ -107,8 +110,9 @@ pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "nru", "", "sort [-nru] [FILE]")?;
     let text = input(&args.operands, context)?;
-    let mut keyed =
-        Vec::from_iter(lines(&text).into_iter().map(|line| (if args.has('n') { number(line) } else { 0 }, line)));
+    let mut keyed = Vec::from_iter(
+        lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)),
+    );
     sort_by_key(&mut keyed, |keyed| *keyed);
     if args.has('u') {
         keyed.dedup_by(|a, b| if args.has('n') { a.0 == b.0 } else { a == b });
@@ -120,7 +124,7 @@ pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 }
 
 /// The decimal number that a line begins with, in thousandths; 0 if there is none.
-fn number(line: &str) -> i64 {
+fn leading_number(line: &str) -> i64 {
     let line = line.trim_start();
     let (whole, rest) = split_while(line.strip_prefix('-').unwrap_or(line), |c| c.is_ascii_digit());
     let (fraction, _) = split_while(rest.strip_prefix('.').unwrap_or_default(), |c| c.is_ascii_digit());
@@ -143,7 +147,7 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "s", "cdf", USAGE)?;
     let delimiter = args.value('d').unwrap_or("\t");
     let list = args.value('f').xor(args.value('c')).filter(|_| delimiter.chars().count() == 1);
-    let ranges = list.and_then(|list| list.split(',').map(range).collect::<Option<Vec<_>>>());
+    let ranges = list.and_then(|list| list.split(',').map(parse_range).collect::<Option<Vec<_>>>());
     let ranges = ranges.filter(|ranges| ranges.len() <= 100).ok_or_else(|| Failure::usage(USAGE))?;
     let (text, mut output) = (input(&args.operands, context)?, String::new());
     for line in lines(&text) {
@@ -164,7 +168,7 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 }
 
 /// `2`, `2-4`, `2-` or `-4`, counted from 1.
-fn range(text: &str) -> Option<RangeInclusive<usize>> {
+fn parse_range(text: &str) -> Option<RangeInclusive<usize>> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
     let bound = |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok() };
     Some(bound(first, 1)?..=bound(last, usize::MAX)?)

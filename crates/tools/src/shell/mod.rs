@@ -1,6 +1,7 @@
 //! The console's shell: its files, its variables, and the producers and consumers that are running.
 //!
 //! The caller keeps the transcript and the history. It hands over what was typed or pasted, and gets back what to append.
+//! A *job* is a console producer or consumer that keeps running. The *host* is the simulated run that commands work on.
 
 pub(crate) mod builtins;
 mod execute;
@@ -177,10 +178,12 @@ impl Shell {
         reply
     }
 
+    /// The indexes of the jobs that exist at the run's current position, which the user may have moved back.
     fn jobs_in_effect(&self, host: &dyn ConsoleHost) -> Vec<usize> {
         (0..self.jobs.len()).filter(|index| host.is_in_effect(&self.jobs[*index].start)).collect()
     }
 
+    /// The index of the producer that takes typed input: the newest one.
     fn foreground(&self, host: &dyn ConsoleHost) -> Option<usize> {
         self.jobs_in_effect(host).into_iter().rfind(|index| matches!(self.jobs[*index].job, Job::Producer(_)))
     }
@@ -189,6 +192,8 @@ impl Shell {
         matches!(&self.jobs[job].job, Job::Consumer(consumer) if consumer.is_done(host))
     }
 
+    /// Runs lines until the text ends or one is deferred. Before each command but the first, brokers get time to learn of the
+    /// last change; with `waits_first`, before the first too.
     fn run_paste(&mut self, host: &mut dyn ConsoleHost, text: &str, mut waits_first: bool, reply: &mut Reply) {
         let (has_prompts, mut rest) = (paste::after_prompt(text).is_some(), text);
         while !rest.is_empty() && reply.deferred.is_none() {
@@ -223,13 +228,14 @@ impl Shell {
         };
         let between = text.split_inclusive('\n').take_while(|line| !is_interrupt(line) && !is_command(line));
         let (between, rest) = text.split_at(between.map(str::len).sum());
-        let mut filled = Vec::from_iter(lines(between).into_iter().map(|line| line.strip_prefix('>').unwrap_or(line)));
-        filled.retain(|line| !line.trim().is_empty());
+        let mut input_lines =
+            Vec::from_iter(lines(between).into_iter().map(|line| line.strip_prefix('>').unwrap_or(line)));
+        input_lines.retain(|line| !line.trim().is_empty());
         if let Some(producer) = self.foreground(host) {
-            if self.send_input(host, producer, &filled, reply) && !rest.is_empty() {
+            if self.send_input(host, producer, &input_lines, reply) && !rest.is_empty() {
                 self.stop_job(host, producer, reply);
             }
-        } else if let Some(entry) = reply.entries.last_mut().filter(|_| !filled.is_empty()) {
+        } else if let Some(entry) = reply.entries.last_mut().filter(|_| !input_lines.is_empty()) {
             entry.output.push(Stream::Note, "Pasted lines without a prompt were taken for output and skipped.");
         }
         if is_interrupt(rest) { rest.split_once('\n').map_or("", |(_, rest)| rest) } else { rest }
@@ -270,8 +276,9 @@ impl Shell {
                     // Running `a; b` again for the sake of b would repeat a.
                     let pipelines =
                         line.commands.iter().filter(|command| command.connector != "|" && !command.words.is_empty());
-                    let again = if draft.is_awaited && pipelines.count() == 1 { command } else { "" };
-                    let pending = Some(format!("{again}\n{rest}")).filter(|pending| !pending.trim().is_empty());
+                    let command_to_repeat = if draft.is_awaited && pipelines.count() == 1 { command } else { "" };
+                    let pending =
+                        Some(format!("{command_to_repeat}\n{rest}")).filter(|pending| !pending.trim().is_empty());
                     reply.editor = Some(Editor { name: draft.name, text: draft.text, pending });
                     is_editing = true;
                 }
@@ -313,6 +320,7 @@ impl Shell {
         reply.entries.push(Entry { has_job: self.jobs.iter().any(|other| other.entry == entry.id), ..entry });
     }
 
+    /// Runs `call` on a job, and returns its output as an addition to the job's entry.
     fn call_job(
         &mut self,
         host: &mut dyn ConsoleHost,

@@ -50,9 +50,9 @@ impl<'a> Parsed<'a> {
 
 /// Reads the first command line of a text.
 pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
-    let begin =
+    let new_command =
         |connector| SimpleCommand { connector, words: Vec::new(), redirections: Vec::new(), document: String::new() };
-    let (mut commands, mut command) = (Vec::new(), begin(";"));
+    let (mut commands, mut command) = (Vec::new(), new_command(";"));
     let (mut rest, mut end_of_words) = (text, 0);
     loop {
         if let Some(after) = skip_blank(rest) {
@@ -60,6 +60,7 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
         } else if let Some(after) = skip_word(rest) {
             let word = &rest[..rest.len() - after.len()];
             match command.redirections.last_mut() {
+                // A word after a redirection operator is its target.
                 Some((_, target @ "")) => *target = word,
                 _ => command.words.push(word),
             }
@@ -68,14 +69,15 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
             command.redirections.push((operator, if operator == "2>&1" { "1" } else { "" }));
             rest = &rest[operator.len()..];
         } else if let Some(connector) = CONNECTORS.into_iter().find(|connector| rest.starts_with(connector)) {
-            commands.push(std::mem::replace(&mut command, begin(connector)));
+            commands.push(std::mem::replace(&mut command, new_command(connector)));
             rest = &rest[connector.len()..];
             rest = if needs_command(connector) { rest.trim_start() } else { rest };
         } else {
             break;
         }
     }
-    let missing = (command.words.is_empty() && needs_command(command.connector)).then_some(command.connector);
+    let dangling_connector =
+        (command.words.is_empty() && needs_command(command.connector)).then_some(command.connector);
     commands.push(command);
     let unread = String::from_iter(rest.chars().take_while(|c| *c != '\n').take(40));
     if unread.starts_with(['\'', '"']) {
@@ -87,7 +89,7 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
         let note = format!("This console has no loops, subshells or command substitution: {syntax}");
         return Err(Failure::refusal(note).marked_not_modelled());
     }
-    if let Some(connector) = missing {
+    if let Some(connector) = dangling_connector {
         return Ok(Parsed::Incomplete(missing_word(connector)));
     }
     read_documents(Line { commands, end_of_words, rest: rest.get(1..).unwrap_or_default() })
@@ -101,6 +103,7 @@ fn missing_word(operator: &str) -> String {
     format!("Something is missing beside {operator}.")
 }
 
+/// Reads the here-documents that follow a line into its commands.
 fn read_documents(mut line: Line<'_>) -> Outcome<Parsed<'_>> {
     for command in &mut line.commands {
         for &(operator, target) in &command.redirections {

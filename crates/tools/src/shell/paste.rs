@@ -1,4 +1,4 @@
-//! What surrounds a command when it is copied from a terminal, a web page or a chat: prompts, fences, wrappers and paths.
+//! Strips what surrounds a command that is copied from a terminal, a web page or a chat: prompts, fences, wrappers and paths.
 
 use std::sync::LazyLock;
 
@@ -7,6 +7,7 @@ use crate::pattern::{Fuel, Pattern, Syntax};
 use crate::properties::is_listed;
 use crate::text::{base_name, is_name_char, split_while};
 
+/// Matches prompts such as these:
 /// `$ `, `user@host:~$ `, `[root@host bin]# `, `bash-5.1$ `, `me@mac kafka % `, `C:\kafka>`, `PS C:\kafka> `
 static PROMPT: LazyLock<Pattern> = LazyLock::new(|| {
     let source = r"[ \t]*((\[[^\]]+\]|[\w.-]+@[\w.-]+([: ]\S* ?)?|(ba)?sh-[\d.]+|I have no name!@\S+|([\w.-]+:)?[~/][\w/.-]* ?)[$#%] |[$%❯➜] |(PS )?[A-Z]:\\[^>]*>)";

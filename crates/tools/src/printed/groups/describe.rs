@@ -85,6 +85,7 @@ fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
             client,
         ]
     }));
+    // Each column has a title, a minimum width, and whether it is shown.
     let columns = [
         ("GROUP", 15, true),
         ("TOPIC", 15, true),

@@ -102,14 +102,14 @@ pub(crate) fn find(cluster: &Cluster, name: &str) -> Result<GroupSummary, String
 fn look_up(cluster: &Cluster, name: &str) -> Result<Option<GroupSummary>, String> {
     let group = cluster.group(name);
     let coordinator = cluster.group_coordinator(name).and_then(|id| cluster.slot(NodeId::Broker(id)));
-    let answers = match cluster.partition_named(OFFSETS_TOPIC, 0) {
+    let coordinator_answers = match cluster.partition_named(OFFSETS_TOPIC, 0) {
         Some(_) => coordinator.is_some_and(|slot| !slot.paused) && !group.as_ref().is_some_and(|group| group.loading),
         // The tool's own FindCoordinator would create the topic, given enough brokers.
         None => cluster.brokers().all(|(_, slot)| {
             slot.config.broker().offsets_topic_replication_factor as usize <= cluster.brokers().count()
         }),
     };
-    match answers {
+    match coordinator_answers {
         true => Ok(group.filter(|group| group.state.is_some())),
         false => Err(failed(ErrorCode::RequestTimedOut, "describeConsumerGroups(api=FIND_COORDINATOR)")),
     }
@@ -130,6 +130,7 @@ pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> Stri
     let rows = groups
         .iter()
         .map(|group| [&*group.name, type_name(group), group.state.unwrap_or_default().name()].map(String::from));
+    // `[1..]` drops the empty line with which a table begins.
     table([("GROUP", width, true), ("TYPE", 20, protocol), ("STATE", 20, state)], rows.collect())[1..].into()
 }
 

@@ -34,6 +34,7 @@ pub fn terminate_command(transactional_id: &str) -> String {
     format!("{TOOL} forceTerminateTransaction --transactionalId {transactional_id}")
 }
 
+/// Builds the request that aborts the transaction which starts at `start_offset`.
 /// The marker carries the epochs that the partition knows, so the leader takes it as it would a coordinator's.
 pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64) -> RequestOrError {
     let partition = cluster.partition_named(&name.topic, name.partition);
@@ -61,7 +62,7 @@ pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64)
     })
 }
 
-/// The tool initialises the id as a new producer would.
+/// Builds the request that force-terminates a transaction. The tool initialises the id as a new producer would.
 pub fn terminate_request(cluster: &Cluster, id: &str) -> RequestOrError {
     let coordinator = txn::coordinator(cluster, id)
         .ok_or_else(|| not_terminated(id, &timed_out("fenceProducer(api=FIND_COORDINATOR)")))?;
@@ -73,7 +74,7 @@ fn not_terminated(id: &str, cause: &str) -> String {
     failure(&format!("force terminate transactionalId `{id}`"), cause)
 }
 
-/// `None` for a request that the tool cannot have made.
+/// The tool's command line and output for a request and its answer. `None` for a request that the tool cannot have made.
 #[inline(never)]
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let error = match answer {
@@ -97,6 +98,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
     Some(Printout { done: answer.is_some(), ..Printout::of(command, text) })
 }
 
+/// The command line that sends this marker, and the message that the tool prints if it fails.
 fn abort_texts(sent: &WritableTxnMarker, before: &Cluster, error: ErrorCode) -> Option<(String, String)> {
     let partition = *sent
         .partitions

@@ -98,7 +98,7 @@ fn timed_out(call: &str) -> String {
     format!("Timed out waiting for a node assignment. Call: {call}")
 }
 
-fn answers(cluster: &Cluster, broker: BrokerId) -> bool {
+fn is_responsive(cluster: &Cluster, broker: BrokerId) -> bool {
     cluster.slot(NodeId::Broker(broker)).is_some_and(|slot| slot.process.is_some() && !slot.paused)
 }
 
@@ -107,7 +107,7 @@ fn or_none(number: Option<i64>) -> String {
 }
 
 fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
-    if !cluster.brokers().any(|(broker, _)| answers(cluster, broker)) {
+    if !cluster.brokers().any(|(broker, _)| is_responsive(cluster, broker)) {
         return Err(failure("list transactions", &timed_out("listTransactions(api=METADATA)")));
     }
     // An id without a transaction has the start time -1, which is long ago on a real clock.
@@ -130,7 +130,7 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
 fn describe(cluster: &Cluster, id: &str) -> Text {
     let failed = |cause: String| failure(&format!("describe transaction state of transactional-id `{id}`"), &cause);
     if txn::state_partition(cluster, id).is_some()
-        && !txn::coordinator(cluster, id).is_some_and(|broker| answers(cluster, broker))
+        && !txn::coordinator(cluster, id).is_some_and(|broker| is_responsive(cluster, broker))
     {
         return Err(failed(timed_out("describeTransactions(api=FIND_COORDINATOR)")));
     }
@@ -171,7 +171,7 @@ fn producers(
 ) -> Result<&Map<i64, ProducerStateEntry>, String> {
     let asked = broker.or_else(|| Some(cluster.acting_leader(partition?)?.0));
     let (partition, asked) = partition.zip(asked).ok_or_else(|| timed_out("describeProducers(api=METADATA)"))?;
-    if !answers(cluster, asked) {
+    if !is_responsive(cluster, asked) {
         return Err(timed_out("describeProducers(api=DESCRIBE_PRODUCERS)"));
     }
     let log = cluster.log(asked, partition).ok_or_else(|| {
