@@ -23,10 +23,6 @@ function hasFewPartitions(names: readonly string[]): boolean {
   return names.length <= 5 * MAX_PARTITIONS && names.filter((name) => !isInternal(name)).length <= MAX_PARTITIONS;
 }
 
-/** Whether the board has racks, a network split, or a limit on bandwidth or disk space. */
-export const needsResources = ({ racks, splits, brokers }: Board): boolean =>
-  (racks ?? splits) !== undefined || brokers.some((one) => one.bandwidth ?? one.disk ?? one.throttle ?? one.halted);
-
 /** Whether the board has something that the first picture's script does not draw. */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
   return (

@@ -23,7 +23,7 @@ export const frameWords = {
   undo: 'Undo',
   whatIf: 'What if …?',
   back: 'Back',
-  slowed: 'slow motion, slowed network',
+  slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   tryThis: (what: string) => `Try: ${what}`,
   letItPass: 'Let it copy',

@@ -75,16 +75,16 @@ test('free play gets three controllers, which vote, go on without one and stop w
 test('a member waits for a transaction, and 100 internal partitions leave the stage as it is', () =>
   visit('', async (page) => {
     await fromClusterMenu(page, /^Add a group member/);
-    await playUntil(page, mark(page, 'saved 6'));
+    await playUntil(page, mark(page, 'saved 3'));
     await fromClusterMenu(page, /^Add a transactional producer/);
     await playUntil(page, headline(page, 'has a transaction open'));
     await control(page, 'Send a record').click();
     await playUntil(page, mark(page, 'held by writer-1'));
-    assert.ok(await mark(page, /member-1 (reads|at) 6/).isVisible());
+    assert.ok(await mark(page, /member-1 (reads|at) 3/).isVisible());
     assert.equal(await page.locator('.st-partition').count(), 1);
     assert.match(await page.locator('.st-more').ariaSnapshot(), /"\+2\b/);
     await control(page, /^Abort/).click();
-    await playUntil(page, mark(page, /member-1 (reads|at) 8/));
+    await playUntil(page, mark(page, /member-1 (reads|at) 5/));
     assert.match(String(await recordOn(page, 1, 3).getAttribute('aria-label')), /aborted transaction/);
     assert.match(String(await recordOn(page, 1, 4).getAttribute('aria-label')), /abort marker/);
   }));

@@ -46,10 +46,10 @@ test('a rack is crashed, started, cut off and healed, and limits are set from th
     await menu(page).locator('[type=submit]').click();
   };
   await control(page, 'More actions: rack a').click();
-  await submit(/^Limit .* disk space/, '10MB');
+  await submit(/^Set its disk size/, '10MB');
   for (const id of [1, 2]) await playUntil(page, gauge(id, 'disk 4 MB of 10 MB'));
   await broker(page, 3).click();
-  await submit(/^Limit .* bandwidth/, '1MB/s');
+  await submit(/^Limit its bandwidth/, '1MB/s');
   await playUntil(page, gauge(3, '1 MB/s'));
   assert.match(await of(page, 'text'), /^bandwidth b3 1MB\/s$/m);
   assert.ok((await rack('b').boundingBox()).y < (await rowOf(page, 3).boundingBox()).y);

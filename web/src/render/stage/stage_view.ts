@@ -2,11 +2,12 @@
 // otherwise only messages and rings are redrawn.
 
 import { html, render } from 'lit/html.js';
-import { needsExtension, needsResources } from '../../model/picture';
+import { needsExtension } from '../../model/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
 import { heightsFor, type StageContents, type StageSize, smallText, stageLayout } from '../../scene/stage/layout';
 import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
+import { needsResources } from '../../scene/stage/subjects';
 import { handleInput, type PictureIntents } from '../input';
 import { adoptStyle, createElement } from '../nodes';
 import { clients } from './clients';
@@ -29,7 +30,7 @@ const LAYERS = [
     isNeeded: ({ board }: Frame) => needsExtension(board),
     load: () => import('./extended/extension'),
   },
-  { name: 'resources', isNeeded: ({ board }: Frame) => needsResources(board), load: () => import('./resources') },
+  { name: 'resources', isNeeded: needsResources, load: () => import('./resource_layer') },
   { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
 ] as const;
 

@@ -2,7 +2,7 @@
 // throttles, log recovery and a follower's backlog are gauges at the bottom of its row.
 
 import type { Question } from '../../engine/question';
-import type { Board, BrokerView, RackView, SplitView } from '../../engine/view';
+import type { BrokerView, RackView, SplitView } from '../../engine/view';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { amount, resourceText as text } from '../../text/resources';
@@ -13,6 +13,7 @@ import { type StageContents, smallText } from './layout';
 import { dedupeLabels } from './messages';
 import type { StageScene } from './scene';
 import { brokersOnStage, partitionsOnStage, viewsOf } from './selection';
+import { racksOnStage } from './subjects';
 
 /** The heading of a rack or of a split, with the story lines that its buttons run. */
 export interface Divider extends Pick<RackView, 'controls'> {
@@ -59,7 +60,8 @@ function splitDivider({ sides, heal }: SplitView): Divider {
 }
 
 /** For each row, the headings above it: where the side of a split changes, and where a rack begins. */
-function dividersOf({ racks = [], splits = [] }: Board, brokers: BrokerView[]): Divider[][] {
+function dividersOf(frame: Frame, brokers: BrokerView[]): Divider[][] {
+  const [racks, { splits = [] }] = [racksOnStage(frame), frame.board];
   // A rack's own heading already says that it is cut off.
   const isRack = (side: string[]) =>
     racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
@@ -137,7 +139,7 @@ function bandwidthGauge(bandwidth: NonNullable<BrokerView['bandwidth']>): Gauge 
 /** Adds the space for headings and gauges. */
 export function withResourceSpace(contents: StageContents, frame: Frame): StageContents {
   const { brokers } = brokersOnStage(frame);
-  const above = dividersOf(frame.board, brokers).map(({ length }) => length * DIVIDER);
+  const above = dividersOf(frame, brokers).map(({ length }) => length * DIVIDER);
   const counts = brokers.map((broker) => gaugesOf(frame, broker).length);
   const reserve: StageContents['reserve'] = (shape, width) => {
     const inner = contents.reserve?.(shape, width);
@@ -154,7 +156,7 @@ export function withResourceSpace(contents: StageContents, frame: Frame): StageC
 
 export function withResources(scene: StageScene, frame: Frame): ResourceScene {
   const [{ rows }, { em }] = [scene, scene.layout];
-  const dividers = dividersOf(frame.board, brokersOnStage(frame).brokers).flatMap((all, row) =>
+  const dividers = dividersOf(frame, brokersOnStage(frame).brokers).flatMap((all, row) =>
     all.map((divider, index) => {
       const card = rows[row]?.card as Rect;
       const rect = { ...card, y: card.y - (all.length - index) * DIVIDER * em, height: DIVIDER * em };
