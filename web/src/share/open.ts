@@ -1,7 +1,6 @@
 // Resolves a fragment to its story, and prepares the notices about it.
 
 import type { Engine } from '../engine/engine';
-import { FREE_PLAY } from '../model/free_play';
 import type { LinkContent, OpenedLink } from '../model/link_content';
 import { frameWords } from '../text/frame';
 import { linkNews, linkTrouble } from '../text/share';
@@ -36,7 +35,8 @@ function resolveStory(linked: LinkContent, engine: Engine): OpenedLink | { troub
     broken: ({ code, message }) => (code === 'too-much-work' ? linkTrouble.long(message) : linkTrouble.broken(message)),
   });
   if ('text' in story) {
-    const title = story.text === FREE_PLAY ? frameWords.freePlay : '';
+    // Links carry the text of free play as it was when they were made, so it is recognised by its caption's id.
+    const title = /^say free-play /m.test(story.text) ? frameWords.freePlay : '';
     return withNotices(story.text, { name: null, title, summary: '' }, true);
   }
   const listing = engine.stories().find(({ name }) => name === story.name);
