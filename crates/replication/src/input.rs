@@ -15,7 +15,7 @@ pub enum Input<'a> {
     Command(&'a Command),
     /// A story's `retention` command: delete a replica's committed records below this offset.
     Retention(TopicPartition, Offset),
-    /// These replicas have just entered or left `Disk::held_back`.
+    /// These replicas have just entered or left `Disk::held_back`, the set that a story keeps from fetching.
     HeldBack(&'a [TopicPartition]),
     /// The controller appends these records without validating them, so that a run can start from a pasted cluster.
     WriteMetadata(&'a [MetadataRecord]),

@@ -1,18 +1,19 @@
 //! A growing list whose copies share everything but the chunk that was written last.
 //!
-//! Every checkpoint and every seek clones the cluster, including lists that grow with the run. Cloning this list copies
+//! The simulation clones the cluster whenever it saves a state or jumps to one, including lists that grow with the run.
+//! Cloning this list copies
 //! two pointers. The first write after a clone copies one chunk, and also the list of chunks unless that chunk is the
 //! last.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-const CHUNK: usize = 64;
+const ITEMS_PER_CHUNK: usize = 64;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Chunks<T> {
     full: Arc<Vec<Arc<Vec<T>>>>,
-    /// Empty only while the list is.
+    /// The chunk that `push` writes to. It is empty only if the whole list is.
     last: Arc<Vec<T>>,
 }
 
@@ -33,7 +34,7 @@ impl<T: Hash> Hash for Chunks<T> {
 
 impl<T: Clone> Chunks<T> {
     pub fn len(&self) -> usize {
-        self.full.len() * CHUNK + self.last.len()
+        self.full.len() * ITEMS_PER_CHUNK + self.last.len()
     }
 
     pub fn is_empty(&self) -> bool {
@@ -41,37 +42,38 @@ impl<T: Clone> Chunks<T> {
     }
 
     pub fn push(&mut self, item: T) {
-        if self.last.len() == CHUNK {
+        if self.last.len() == ITEMS_PER_CHUNK {
             let full = std::mem::take(&mut self.last);
             Arc::make_mut(&mut self.full).push(full);
         }
         let last = Arc::make_mut(&mut self.last);
-        last.reserve_exact(CHUNK - last.len());
+        last.reserve_exact(ITEMS_PER_CHUNK - last.len());
         last.push(item);
     }
 
     pub fn truncate(&mut self, length: usize) {
-        let full_chunks = length.saturating_sub(1) / CHUNK;
+        // Subtract 1 so that at a chunk boundary the final chunk becomes `last`, which must not be empty.
+        let full_chunks = length.saturating_sub(1) / ITEMS_PER_CHUNK;
         if let Some(last) = self.full.get(full_chunks) {
             self.last = last.clone();
             Arc::make_mut(&mut self.full).truncate(full_chunks);
         }
-        Arc::make_mut(&mut self.last).truncate(length - self.full.len() * CHUNK);
+        Arc::make_mut(&mut self.last).truncate(length - self.full.len() * ITEMS_PER_CHUNK);
     }
 
     pub fn get(&self, n: usize) -> Option<&T> {
-        self.full.get(n / CHUNK).unwrap_or(&self.last).get(n % CHUNK).filter(|_| n < self.len())
+        self.full.get(n / ITEMS_PER_CHUNK).unwrap_or(&self.last).get(n % ITEMS_PER_CHUNK).filter(|_| n < self.len())
     }
 
     pub fn get_mut(&mut self, n: usize) -> Option<&mut T> {
         if n >= self.len() {
             return None;
         }
-        let chunk = match n / CHUNK {
+        let chunk = match n / ITEMS_PER_CHUNK {
             index if index < self.full.len() => &mut Arc::make_mut(&mut self.full)[index],
             _ => &mut self.last,
         };
-        Arc::make_mut(chunk).get_mut(n % CHUNK)
+        Arc::make_mut(chunk).get_mut(n % ITEMS_PER_CHUNK)
     }
 
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {

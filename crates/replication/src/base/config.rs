@@ -190,11 +190,11 @@ impl Value for Isolation {
 /// `auto.offset.reset`: where a consumer continues when its position is out of range.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum AutoOffsetReset {
-    /// To the log start.
+    /// At the log start.
     Earliest,
-    /// To the end, as the consumer may see it.
+    /// At the high watermark, or with `read_committed` at the last stable offset.
     Latest,
-    /// To the first record that is at most this old (KIP-1106).
+    /// At the first record that is at most this old (KIP-1106).
     ByDuration(Millis),
     /// No reset: `poll()` throws.
     None,
@@ -568,6 +568,7 @@ impl TopicConfig {
 
     /// Whether segments roll sooner than by default.
     pub fn has_segment_limit(&self) -> bool {
+        // 1 GiB is the default of `segment.bytes`.
         self.segment_bytes < 1 << 30 || self.segment_ms < WEEK
     }
 }

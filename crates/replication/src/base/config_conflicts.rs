@@ -1,10 +1,11 @@
-//! Combinations of group settings that Kafka refuses, in its own words.
+//! Combinations of group settings that Kafka refuses, with Kafka's error messages.
 
 use super::config::{BrokerConfig, ConsumerConfig, GroupProtocol};
 
 /// The setting at fault, and Kafka's message.
 pub type Conflict = (&'static str, String);
 
+/// `is_given` tells whether the user set a setting explicitly.
 /// Source: ConsumerConfig.postProcessParsedConfig, ClassicKafkaConsumer, Heartbeat.
 pub fn check_consumer(config: &ConsumerConfig, is_given: &dyn Fn(&str) -> bool) -> Result<(), Conflict> {
     let classic_only =

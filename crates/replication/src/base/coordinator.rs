@@ -55,6 +55,7 @@ mod tests {
 
     #[test]
     fn a_group_lives_in_the_partition_of_its_java_hash() {
+        // A group's name, and its partition when the topic has 50, 10 and 3. "polygenelubricants" hashes to `i32::MIN`.
         let cases = [
             ("", [0, 0, 0]),
             ("a", [47, 7, 1]),

@@ -13,7 +13,8 @@ pub type Assignment = Set<NamedPartition>;
 /// The generation or member epoch that a non-member sends.
 pub const NO_GENERATION: i32 = -1;
 
-/// Kafka draws a UUID. Here members sort by their client, so that assignments are repeatable.
+/// Identifies a group member. Kafka uses a random UUID. Here members sort by their client, so that assignments are
+/// repeatable.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MemberId {
     pub client: ClientId,
@@ -28,7 +29,8 @@ pub struct CommittedOffset {
     pub offset: Offset,
     /// Leader epoch of the record before, if it was known.
     pub leader_epoch: Option<LeaderEpoch>,
-    /// The coordinator stores it, except in a transaction. Of the clients, only those of the consumer protocol send it.
+    /// Sent only by members with `group.protocol=consumer`. The coordinator fills it in for every commit outside a
+    /// transaction.
     pub topic_id: Option<TopicId>,
 }
 

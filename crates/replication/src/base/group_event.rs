@@ -1,4 +1,4 @@
-//! What a group's coordinator and members report to observers.
+//! What a group's coordinator and members report for traces and explanations.
 
 use std::sync::Arc;
 
@@ -50,20 +50,22 @@ pub enum GroupEvent {
 /// The position of a commit in `__consumer_offsets`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct WrittenCommit {
+    /// The partition of `__consumer_offsets` that holds the commit.
     pub log: TopicPartition,
     pub base_offset: Offset,
     pub leader_epoch: LeaderEpoch,
+    /// The partitions whose offsets were committed.
     pub partitions: Vec<NamedPartition>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RebalanceCause {
     Joined,
-    /// With another subscription, or as a classic leader that wants a new assignment.
+    /// A member joined again with another subscription, or as a classic leader that wants a new assignment.
     Rejoined,
     Left,
     SessionExpired,
-    /// It did not rejoin, or give up partitions, within its `max.poll.interval.ms`.
+    /// A member did not rejoin, or give up partitions, within its `max.poll.interval.ms`.
     TooSlow,
     TopicsChanged,
     /// A classic group's assignment was not replicated in time.

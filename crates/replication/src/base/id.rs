@@ -70,6 +70,7 @@ pub struct TopicPartition {
 impl Ord for TopicPartition {
     #[inline]
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        // The distance from `i32::MIN` makes the index unsigned and keeps its order.
         let sort_key = |id: &Self| u64::from(id.topic.0) << 32 | u64::from(id.partition.abs_diff(i32::MIN));
         sort_key(self).cmp(&sort_key(other))
     }
@@ -101,7 +102,7 @@ pub struct RecordId {
 }
 
 impl RecordId {
-    /// Of a record that a broker wrote: a marker, or a coordinator's state.
+    /// The id of every record that a broker wrote itself: a transaction marker, or a coordinator's state.
     pub const CONTROL: RecordId = RecordId { producer: ClientId(u16::MAX), n: 0 };
 }
 

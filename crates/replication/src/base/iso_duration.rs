@@ -9,13 +9,13 @@ pub fn parse(text: &str) -> Option<Millis> {
     let text = text.to_ascii_uppercase();
     let parts = text.strip_prefix('P').filter(|parts| !parts.is_empty() && !parts.ends_with('T'))?;
     let (date, time) = parts.split_once('T').unwrap_or((parts, ""));
-    let total =
-        sum(date, &[('D', 86_400_000)])?.checked_add(sum(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)])?)?;
+    let total = sum_millis(date, &[('D', 86_400_000)])?
+        .checked_add(sum_millis(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)])?)?;
     Some(Millis(total))
 }
 
-/// Adds up numbers followed by these units, each optional, in this order.
-fn sum(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
+/// Adds up text such as `3H4M`, in ms. `units` are the allowed letters in order, each with its length in ms.
+fn sum_millis(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
     let mut total: i64 = 0;
     for (unit, ms) in units {
         let Some((number, rest)) = text.split_once(*unit) else { continue };
@@ -23,6 +23,7 @@ fn sum(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
         if !whole.chars().chain(fraction.chars()).all(|digit| digit.is_ascii_digit()) {
             return None;
         }
+        // Pad or cut the fraction to three digits, which are milliseconds.
         let fraction: i64 = format!("{fraction:0<3.3}").parse().ok()?;
         total = whole.parse::<i64>().ok()?.checked_mul(*ms)?.checked_add(fraction)?.checked_add(total)?;
         text = rest;
@@ -30,7 +31,7 @@ fn sum(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
     text.is_empty().then_some(total)
 }
 
-/// In the largest unit, up to hours, that gives a whole number.
+/// Formats a duration in the largest unit, up to hours, that gives a whole number.
 pub fn print(Millis(ms): Millis) -> String {
     match [('H', 3_600_000), ('M', 60_000), ('S', 1_000)].into_iter().find(|(_, length)| ms % length == 0) {
         Some((unit, length)) => format!("PT{}{unit}", ms / length),

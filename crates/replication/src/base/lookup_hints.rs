@@ -1,7 +1,8 @@
 //! Remembers where a key was last found in a `Map`, so that the next lookup can skip the binary search.
 //!
-//! One step looks the same partition up in a dozen maps. A hash index in each would be copied into every checkpoint, so all
-//! maps of a thread share this one table. A map checks a hint before it uses it: a wrong one costs time and changes no result.
+//! One step looks the same partition up in a dozen maps. A hash index in each would be copied into every saved state,
+//! so all maps of a thread share this one table. A map checks a hint before it uses it: a wrong one costs time and
+//! changes no result.
 
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
@@ -16,10 +17,11 @@ thread_local! {
 /// and maps with a single number as key are short.
 #[inline(always)]
 pub(super) const fn supports_key<K>() -> bool {
+    // A type that is larger than its alignment is more than one number; one that needs `Drop` may hold a name.
     size_of::<K>() > align_of::<K>() && size_of::<K>() <= 16 && !std::mem::needs_drop::<K>()
 }
 
-/// Maps of equal length share their hints, because they mostly have the same keys.
+/// The key's place in `HINTS`. Maps of equal length share their hints, because they mostly have the same keys.
 #[inline(always)]
 pub(super) fn slot(key: &(impl Hash + ?Sized), map_length: usize) -> usize {
     let mut hasher = SlotHasher(0);
@@ -28,6 +30,7 @@ pub(super) fn slot(key: &(impl Hash + ?Sized), map_length: usize) -> usize {
     hasher.finish() as usize
 }
 
+/// The index in a map that was last stored in this slot. It may be wrong or out of range.
 #[inline(always)]
 pub(super) fn get(slot: usize) -> usize {
     // Unlike `with`, this is inlined also where the code is optimised for size.

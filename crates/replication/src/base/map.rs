@@ -167,6 +167,7 @@ impl<K, V> Map<K, V> {
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
+    /// The key's index, or else the index at which to insert it.
     position: Result<usize, usize>,
 }
 
@@ -326,14 +327,14 @@ mod tests {
     #[test]
     fn matches_the_standard_collection() {
         let mut state = 1_u64;
-        let mut draw = |below: u64| {
+        let mut random_below = |below: u64| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
         let (mut map, mut reference) = (Map::new(), BTreeMap::new());
         for n in 0..20_000_u64 {
-            let (key, other) = (draw(24), draw(24));
-            match draw(12) {
+            let (key, other) = (random_below(24), random_below(24));
+            match random_below(12) {
                 0..4 => assert_eq!(map.insert(key, n), reference.insert(key, n)),
                 4..6 => assert_eq!(map.remove(&key), reference.remove(&key)),
                 6 => {

@@ -6,7 +6,7 @@
 pub struct Metric {
     /// Domain, type and properties: `kafka.server:type=ReplicaManager`.
     pub mbean: &'static str,
-    /// `UnderReplicatedPartitions`.
+    /// The metric's name, such as `UnderReplicatedPartitions`.
     pub name: &'static str,
     /// A gauge's current value, or a meter's count since the process started.
     pub value: i64,

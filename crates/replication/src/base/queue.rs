@@ -1,11 +1,12 @@
 //! A first-in, first-out queue whose copies share their items.
 //!
-//! A history keeps dozens of copies of every process. With a plain `VecDeque`, each of them would hold its own copy of a long backlog.
+//! To go back in time, the simulation keeps dozens of copies of every process.
+//! With a plain `VecDeque`, each of them would hold its own copy of a long backlog.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-const CHUNK: usize = 128;
+const ITEMS_PER_CHUNK: usize = 128;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct SharedQueue<T> {
@@ -23,7 +24,7 @@ impl<T> Default for SharedQueue<T> {
 
 impl<T: Clone> SharedQueue<T> {
     pub fn len(&self) -> usize {
-        self.head.len() + self.rest.back().map_or(0, |last| (self.rest.len() - 1) * CHUNK + last.len())
+        self.head.len() + self.rest.back().map_or(0, |last| (self.rest.len() - 1) * ITEMS_PER_CHUNK + last.len())
     }
 
     pub fn is_empty(&self) -> bool {
@@ -53,8 +54,8 @@ impl<T: Clone> Extend<T> for SharedQueue<T> {
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
         for item in items {
             match self.rest.back_mut() {
-                None if self.head.len() < CHUNK => self.head.push_back(item),
-                Some(last) if last.len() < CHUNK => Arc::make_mut(last).push(item),
+                None if self.head.len() < ITEMS_PER_CHUNK => self.head.push_back(item),
+                Some(last) if last.len() < ITEMS_PER_CHUNK => Arc::make_mut(last).push(item),
                 _ => self.rest.push_back(Arc::new(vec![item])),
             }
         }

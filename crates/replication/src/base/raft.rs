@@ -17,6 +17,7 @@ pub struct Voter {
 }
 
 impl Voter {
+    /// Whether the node with this log directory is this voter.
     pub fn is(&self, node: NodeId, directory: DirectoryId) -> bool {
         node == NodeId::Controller(self.id) && self.directory.is_none_or(|own| own == directory)
     }
@@ -48,8 +49,11 @@ pub enum RaftTimer {
     Peer(ControllerId),
     /// The pause after a Fetch that found no leader ends.
     FindLeader,
+    /// The leader has held this node's Fetch for its maximum wait.
     ParkedFetch(NodeId),
+    /// A request to add or remove a voter times out.
     VoterChange,
+    /// A stopping controller exits without waiting any longer.
     Shutdown,
     /// A broker sends again, or gives up, its requests for the active controller.
     Channel,
@@ -75,7 +79,7 @@ impl Verdict {
     }
 }
 
-/// What a member of the quorum reports for traces and the page. No rule reads it.
+/// What a member of the quorum reports for traces and the page. It never affects what the cluster does.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RaftEvent {
     RoleChanged { controller: NodeId, role: &'static str, epoch: LeaderEpoch },

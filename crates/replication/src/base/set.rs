@@ -1,4 +1,4 @@
-//! The `BTreeSet` API over a sorted `Vec`; see `map`.
+//! The `BTreeSet` API over a sorted `Vec`, which is cheaper to clone and compiles to less code than a tree.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -139,14 +139,14 @@ mod tests {
     #[test]
     fn matches_the_standard_collection() {
         let mut state = 1_u64;
-        let mut draw = |below: u64| {
+        let mut random_below = |below: u64| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
         let (mut set, mut reference) = (Set::new(), BTreeSet::new());
         for _ in 0..20_000 {
-            let members = [draw(24), draw(24), draw(24)];
-            match draw(8) {
+            let members = [random_below(24), random_below(24), random_below(24)];
+            match random_below(8) {
                 0..3 => assert_eq!(set.insert(members[0]), reference.insert(members[0])),
                 3..5 => assert_eq!(set.remove(&members[0]), reference.remove(&members[0])),
                 5 => assert_eq!(set.contains(&members[0]), reference.contains(&members[0])),

@@ -46,6 +46,7 @@ mod tests {
 
     #[test]
     fn every_list_of_five_is_sorted_as_by_the_standard_library() {
+        // The base-5 digits of `number` are the keys. Each item carries its index, which shows that the sort is stable.
         for number in 0..5_u32.pow(5) {
             let mut ours = Vec::from_iter((0..5).map(|index| (number / 5_u32.pow(index) % 5, index)));
             let mut standard = ours.clone();

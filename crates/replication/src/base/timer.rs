@@ -27,7 +27,7 @@ pub enum Timer {
     // A broker as follower.
     /// A partition may be fetched again after an error. `replica.fetch.backoff.ms`.
     FetchBackoff(BrokerId),
-    /// Checks whether the fetcher's request to this source has exceeded `request.timeout.ms`. It is not cancelled when
+    /// Checks whether the fetcher's request to this leader has exceeded `request.timeout.ms`. It is not cancelled when
     /// the response arrives.
     FetchTimeout(BrokerId),
     // A broker's disk.
@@ -65,7 +65,7 @@ pub enum Timer {
     Reconnect(BrokerId),
     /// A send() has waited `max.block.ms`.
     MaxBlock,
-    // New variants go last: the position of a variant seeds its random draws.
+    // New variants go last: a variant's index seeds its random delays, so moving one would change existing runs.
     /// A producer may ask for an id again. `retry.backoff.ms`.
     ProducerIdRetry,
     /// A broker removes expired producer state. `producer.id.expiration.check.interval.ms`.

@@ -45,7 +45,7 @@ pub enum TxnError {
     Wrapped(ErrorCode),
     /// The group no longer accepts offsets from this member.
     CommitFailed(ErrorCode),
-    /// The call is not allowed in the producer's state. The producer is unharmed.
+    /// The call is not allowed in the producer's state. The producer can still be used.
     IllegalState,
     /// `max.block.ms` is over. The operation continues.
     Timeout,
@@ -80,7 +80,8 @@ pub enum TxnTimer {
     MarkerRetry,
     /// WriteTxnMarkers to this broker has had no answer for `request.timeout.ms`.
     MarkerTimeout(BrokerId),
-    /// The time-out or the back-off of the verification with this key.
+    /// The time-out or the back-off of a leader's check with the coordinator that a partition is in a transaction.
+    /// The number identifies the check.
     Verification(u32),
     /// A producer may repeat its request to a coordinator.
     RequestRetry,
@@ -98,7 +99,7 @@ pub enum TxnCause {
     MarkersWritten,
 }
 
-/// What a process reports about transactions. No rule reads it.
+/// What a process reports about transactions. It never affects what the cluster does.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum TxnEvent {
     /// A producer accepted the first record of a transaction. Observers know the transaction by this record.

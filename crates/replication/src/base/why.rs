@@ -64,7 +64,7 @@ pub enum Why {
         producer: ProducerIdAndEpoch,
         base_sequence: i32,
         last_sequence: i32,
-        /// Of the first copy.
+        /// The offset at which the first copy was written.
         base_offset: Offset,
     },
     /// A batch or marker conflicts with the leader's producer state, and was not appended. Source: ProducerAppendInfo.
@@ -93,9 +93,9 @@ pub enum Why {
     OutOfSync {
         partition: TopicPartition,
         replica: BrokerId,
-        /// As the leader knows it.
+        /// The replica's log end offset, as the leader knows it.
         log_end_offset: Offset,
-        /// `None`: not since this leader was elected.
+        /// `None` if it has not caught up since this leader was elected.
         last_caught_up: Option<SimTime>,
     },
     /// A follower may not join the ISR yet. Source: Partition.maybeExpandIsr, isReplicaIsrEligible.
@@ -168,7 +168,7 @@ pub enum Why {
         error: ErrorCode,
         /// The number of retries, including this one.
         attempts: u32,
-        /// Of the request that failed.
+        /// The correlation id of the request that failed.
         correlation: CorrelationId,
         /// The broker whose connection was lost, if that caused the failure.
         disconnected_from: Option<BrokerId>,
@@ -248,7 +248,8 @@ pub enum Why {
         from: Offset,
         to: Offset,
     },
-    /// After an unclean stop, a broker whose disk has a rate begins to scan its logs. Source: LogLoader.recoverLog.
+    /// After an unclean stop, a broker whose disk has a limited speed begins to scan its logs. Source:
+    /// LogLoader.recoverLog.
     LogRecoveryStarted {
         bytes: u64,
     },
@@ -323,7 +324,7 @@ pub enum NotElected {
     Eligible,
 }
 
-/// What is wrong with a proposed ISR.
+/// What is wrong with a proposed ISR. `known` is the epoch that the controller has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ProposalFault {
     UnknownTopic,

@@ -24,13 +24,14 @@ impl Broker {
     pub fn affected_partitions(&self, disk: &Disk, input: &Input<'_>, affected: &mut Vec<TopicPartition>) {
         affected.clear();
         // False if the input may change any replica.
-        let is_bounded = match input {
+        let is_list_complete = match input {
             Input::Message(envelope) => self.affected_by_message(disk, &envelope.body, affected),
             Input::Timer(Timer::IsrExpiration) => {
                 affected.extend(self.may_have_lagging_followers());
                 true
             }
-            // A Produce that waited for its verification is appended when that fails for some of its partitions.
+            // A transactional Produce may be waiting for its coordinator's verification. These inputs can fail the
+            // verification of some partitions, and the Produce is then appended to the others.
             Input::Timer(Timer::Txn(_)) | Input::Disconnected(_)
                 if self.txn.as_ref().is_some_and(|txn| !txn.unverified.is_empty()) =>
             {
@@ -43,7 +44,7 @@ impl Broker {
             Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,
         };
-        if !is_bounded {
+        if !is_list_complete {
             affected.extend(disk.logs.keys());
             if !self.metadata.published {
                 let assigned =
@@ -51,7 +52,7 @@ impl Broker {
                 affected.extend(assigned.map(|(id, _)| *id));
             }
         }
-        // A coordinator writes when a time-out ends or a peer is lost, too.
+        // A coordinator may also write to its partitions after a time-out or a lost connection.
         if let Some(coordinators) = &self.coordinators
             && !matches!(input, Input::Message(_) | Input::Timer(Timer::DelayedFetch | Timer::BrokerHeartbeat))
         {
@@ -108,7 +109,10 @@ impl Broker {
     fn affected_by_records(&self, records: &[Arc<MetadataRecord>], affected: &mut Vec<TopicPartition>) -> bool {
         // With a quorum, the first records open the logs.
         let opens_logs = self.quorum.is_some() && !self.metadata.published;
-        records.iter().fold(!opens_logs, |is_bounded, record| self.affected_by_record(record, affected) & is_bounded)
+        // `&` does not short-circuit: every record must add its partitions.
+        records
+            .iter()
+            .fold(!opens_logs, |is_list_complete, record| self.affected_by_record(record, affected) & is_list_complete)
     }
 
     fn affected_by_record(&self, record: &MetadataRecord, affected: &mut Vec<TopicPartition>) -> bool {

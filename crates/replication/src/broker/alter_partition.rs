@@ -19,13 +19,13 @@ use crate::message::{Purpose, Request};
 use crate::partition::isr::ProposalOutcome;
 
 /// The delay after a top-level error. Source: AlterPartitionManager.
-const RETRY: Millis = Millis(50);
+const RETRY_BACKOFF: Millis = Millis(50);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct AlterPartitionQueue {
     /// Proposals without a response, whether or not they were sent.
     pub queued: Map<TopicPartition, ProposedIsr>,
-    /// The error code of the last answer for each partition. No rule reads it; it explains why a leader waits.
+    /// The error code of the last answer for each partition. It only serves to explain why a leader waits.
     pub last_answer: Map<TopicPartition, ErrorCode>,
     in_flight: Option<InFlight>,
 }
@@ -103,7 +103,7 @@ impl Broker {
         self.alter_partition.in_flight = Some(InFlight { correlation: Some(correlation), request });
     }
 
-    /// The request is retried indefinitely.
+    /// Schedules the request in flight to be sent again. There is no limit on retries.
     /// Source: NodeToControllerRequestThread.handleResponse.
     pub(super) fn alter_partition_disconnected(&mut self, context: &mut Context<'_>) {
         let Some(in_flight) = &mut self.alter_partition.in_flight else {
@@ -147,7 +147,7 @@ impl Broker {
             return;
         };
         if response.error.is_error() {
-            return context.out.set_timer(Timer::AlterPartitionRetry, RETRY);
+            return context.out.set_timer(Timer::AlterPartitionRetry, RETRY_BACKOFF);
         }
         for proposal in &in_flight.request.partitions {
             // What the answer leaves out stays queued and goes out again.
@@ -182,7 +182,7 @@ impl Broker {
             ProposalOutcome::Resubmit(proposal) => {
                 self.alter_partition.queued.insert(id, proposal);
             }
-            // Metadata has overtaken the answer, which then counts neither as a change nor as a failure.
+            // Newer metadata arrived before the answer, so the answer counts neither as a change nor as a failure.
             ProposalOutcome::Ignored => return,
             ProposalOutcome::BackToCommitted | ProposalOutcome::StaysPending => {}
         }

@@ -49,7 +49,7 @@ pub struct ParkedProduce {
 pub struct ParkedProducePartition {
     /// What the high watermark has to reach.
     pub required_offset: Offset,
-    /// While this is set, `answer` holds the response for a time-out.
+    /// The partition still waits. Meanwhile `answer` holds the response for a time-out.
     pub pending: bool,
     pub answer: ProducedPartition,
 }
@@ -59,7 +59,7 @@ pub struct ParkedFetch {
     pub requester: Requester,
     pub since: SimTime,
     pub until: SimTime,
-    /// Holds only the active partitions of its session; `Broker::awaited_by` adds the idle ones.
+    /// Omits the idle partitions of its fetch session, in which nothing has changed. `Broker::awaited_by` adds them.
     pub request: FetchRequest,
     /// Errors for partitions that the broker did not know when the fetch came; `request` is without them.
     pub unknown: Vec<(FetchPartition, ErrorCode)>,
@@ -196,7 +196,8 @@ impl Broker {
         self.complete_delayed_deletes(context, partition);
     }
 
-    /// Also called when the broker stops leading. As in Kafka, a parked DeleteRecords is not checked then, and times
+    /// Checks the parked Produces and Fetches of a partition. Also called when the broker stops leading.
+    /// As in Kafka, a parked DeleteRecords is not checked then, and times
     /// out.
     /// Source: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader.
     pub(super) fn complete_produces_and_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
@@ -218,6 +219,7 @@ impl Broker {
     }
 
     fn complete_delayed_produces(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
+        // A completed request leaves the list, so `n` advances only past those that still wait.
         let mut n = 0;
         while let Some(key) = self.produces.watcher(partition, n) {
             if self.try_complete_produce(key) {
@@ -387,7 +389,7 @@ impl Broker {
         if requested.fetch_offset >= end || is_throttled() {
             return Some(0);
         }
-        // A read ends with its segment, so waiting would not add to one from a closed segment.
+        // A read ends with its segment, so if that segment is closed, waiting would bring no more bytes.
         if log.segment_end(requested.fetch_offset) <= end {
             return None;
         }

@@ -34,7 +34,7 @@ pub struct ParkedDelete {
 pub struct ParkedDeletePartition {
     /// What the low watermark has to reach.
     pub required_offset: Offset,
-    /// While this is set, `answer` holds the response for a time-out.
+    /// The partition still waits. Meanwhile `answer` holds the response for a time-out.
     pub pending: bool,
     pub answer: DeletedRecords,
 }
@@ -101,6 +101,7 @@ impl Broker {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let high_watermark = partition.high_watermark;
+        // In a DeleteRecords request, -1 means the high watermark.
         let required = if offset == Offset::UNKNOWN { high_watermark } else { offset };
         if required < Offset::ZERO || required > high_watermark {
             return Err(ErrorCode::OffsetOutOfRange);
@@ -120,8 +121,8 @@ impl Broker {
             registration.is_some_and(|registration| !registration.fenced)
         };
         let followers = leader.remote_replicas.iter().filter(|replica| is_alive(&replica.broker));
-        let own = context.disk.log(id)?.log_start_offset();
-        Some(followers.map(|replica| replica.log_start_offset).fold(own, Offset::min))
+        let leader_log_start = context.disk.log(id)?.log_start_offset();
+        Some(followers.map(|replica| replica.log_start_offset).fold(leader_log_start, Offset::min))
     }
 
     /// The low watermark, if a DeleteRecords waits for it. Only a fetch that raises it completes the request; a rise
@@ -132,6 +133,7 @@ impl Broker {
     }
 
     pub(super) fn complete_delayed_deletes(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        // A completed request leaves the list, so `n` advances only past those that still wait.
         let mut n = 0;
         while let Some(key) = self.deletes.watcher(id, n) {
             let waiting = self.deletes.get(key).into_iter().flat_map(|delete| &delete.partitions);

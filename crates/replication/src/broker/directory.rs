@@ -2,7 +2,8 @@
 //!
 //! Until then the controller believes that these replicas are in a lost directory, and does not elect them.
 //!
-//! Simplified: the request shares the connection for producer ids, and is repeated at a fixed interval until the broker's
+//! Simplified: the request uses the connection over which producer ids are requested,
+//! and is repeated at a fixed interval until the broker's
 //! metadata shows its effect.
 //!
 //! Differs: in Kafka this request races with the heartbeat that unfences the broker, and a broker that starts slowly is elected
@@ -18,13 +19,13 @@ use crate::message::broker_lifecycle::AssignReplicasToDirsRequest;
 use crate::message::{Purpose, Request};
 
 /// The shortest and the longest wait before a request. Source: AssignmentsManager.STANDARD_BACKOFF.
-const FIRST_ATTEMPT: Millis = Millis(100);
-const RETRY: Millis = Millis(10_000);
+const FIRST_ATTEMPT_DELAY: Millis = Millis(100);
+const RETRY_INTERVAL: Millis = Millis(10_000);
 
 impl Broker {
     pub(super) fn schedule_directory_assignment(&self, context: &mut Context<'_>) {
         if !self.replicas_in_lost_directory().is_empty() {
-            context.out.set_timer(Timer::DirectoryAssignment, FIRST_ATTEMPT);
+            context.out.set_timer(Timer::DirectoryAssignment, FIRST_ATTEMPT_DELAY);
         }
     }
 
@@ -35,7 +36,7 @@ impl Broker {
         }
         let request = AssignReplicasToDirsRequest { broker: self.id, broker_epoch: self.broker_epoch(), partitions };
         self.send_to_controller(context, Purpose::Forwarding, Request::AssignReplicasToDirs(request));
-        context.out.set_timer(Timer::DirectoryAssignment, RETRY);
+        context.out.set_timer(Timer::DirectoryAssignment, RETRY_INTERVAL);
     }
 
     fn replicas_in_lost_directory(&self) -> Vec<TopicPartition> {

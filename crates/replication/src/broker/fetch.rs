@@ -152,6 +152,7 @@ impl Broker {
         requested: &FetchPartition,
         leader_log_end_offset: Offset,
     ) -> Result<(), ErrorCode> {
+        // Remembered to see whether this fetch raises it. `None` unless a DeleteRecords waits for it.
         let low_watermark = self.awaited_low_watermark(context, requested.partition);
         let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let hosted = self.partitions.get_mut(&requested.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;

@@ -23,7 +23,8 @@ impl Broker {
             self.close_session(id);
             return Ok(request.clone());
         }
-        // The consumer was given a rack in the middle of its session.
+        // Partitions without changes are idle and not read. If a consumer got a rack in the middle of its session,
+        // they must be read again, because the replica selector may now redirect it.
         if matches!(request.reader, Reader::Consumer { rack: Some(_), .. }) && self.has_idle_partitions(id) {
             self.wake_session(id);
         }
@@ -55,7 +56,7 @@ impl Broker {
         match (epoch, self.fetch_sessions.get_mut(session_id)) {
             (..0, _) => session_id = SessionId::NONE,
             (0, _) => session_id = self.maybe_create_session(context, request, &partitions).unwrap_or(SessionId::NONE),
-            // Evicted while the request was parked. The reader finds out with its next request.
+            // Evicted while the request was parked. The fetching follower or consumer finds out with its next request.
             (_, None) => {}
             (_, Some(session)) if session.epoch != epoch + 1 => {
                 return FetchResponse {

@@ -41,8 +41,9 @@ pub struct FetchSession {
     /// The epoch that the next request must have.
     pub(super) epoch: i32,
     pub partitions: Map<TopicPartition, CachedPartition>,
-    /// The partitions that the next Fetch reads. The others are idle: see `idle_partitions.rs`.
+    /// The partitions that the next Fetch reads. The others have not changed and are skipped: see `idle_partitions.rs`.
     pub(super) active: Set<TopicPartition>,
+    /// The highest `CachedPartition::order` given out so far.
     last_order: u64,
 }
 

@@ -1,4 +1,4 @@
-//! The state of the replica fetcher for one source broker.
+//! The state of the replica fetcher for one source broker: the leader from which it copies partitions.
 //!
 //! A fetcher has one request in flight at a time, for all partitions that are ready. Partitions that received records
 //! move to the end of the next request. After an error only that partition backs off.
@@ -33,6 +33,7 @@ pub struct Fetcher {
     changed: Set<TopicPartition>,
     /// The settings of the last Fetch. If they change, all partitions are sent again.
     settings: FetchSettings,
+    /// The highest `FetchState::order` given out so far.
     last_order: u64,
     /// Set while the thread sleeps because no partition was ready. Only a new partition wakes it earlier.
     pub sleeps_until: Option<SimTime>,
@@ -50,7 +51,7 @@ pub struct FetchState {
     pub last_fetched_epoch: Option<LeaderEpoch>,
     /// The leader's high watermark minus this log's end, at the last response that made progress.
     pub lag: Option<i64>,
-    /// The same at the latest response; this is the metric.
+    /// Like `lag`, but updated by every successful response. The `MaxLag` metric reports it.
     /// Source: FetcherLagStats.
     pub reported_lag: i64,
     /// After an error, the partition is not fetched until then.
@@ -89,6 +90,7 @@ pub enum RequestKind {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct FetchSettings {
     pub partition_max_bytes: i32,
+    /// Whether the Fetch carries the last fetched epoch, by which the leader detects divergence.
     pub compares_epochs: bool,
 }
 
@@ -187,9 +189,9 @@ impl Fetcher {
                 wanted.insert(state.order, entry);
                 false
             }
-            delayed => {
+            remaining_state => {
                 unwanted.push(partition);
-                delayed.is_some()
+                remaining_state.is_some()
             }
         });
         let request = self.session.build(wanted.into_values().collect(), unwanted);

@@ -55,6 +55,7 @@ impl Broker {
             reported_lag: 0,
             delayed_until: None,
             was_delayed: false,
+            // `Fetcher::add` assigns the real value.
             order: 0,
         };
         let fetcher = self.fetchers.entry(source).or_default();
@@ -333,6 +334,7 @@ impl Broker {
         Some(state)
     }
 
+    /// Continues fetching from the log end, `lag` records behind the leader.
     /// After an offset out of range the fetch state is new, without an inherited delay.
     fn resume_in_range(&mut self, context: &Context<'_>, source: BrokerId, id: TopicPartition, lag: i64) {
         if let Some(state) = self.reset_fetch_state(context, source, id) {
@@ -386,6 +388,7 @@ impl Broker {
         let is_current = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
         let answer = response.partitions.first();
         let end = context.disk.log(id).map(Log::log_end_offset);
+        // The answer is ignored if the leader epoch has changed since the request.
         if let (true, Some(answer), Some(end)) = (is_current, answer, end) {
             match (answer.error, in_flight.kind) {
                 (ErrorCode::None, RequestKind::LeaderEnd { .. }) if answer.offset < end => {

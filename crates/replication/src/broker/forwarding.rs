@@ -15,9 +15,14 @@ impl Broker {
         self.forwarded.push((correlation, envelope.connection, envelope.correlation));
     }
 
-    /// Relays the controller's response to the client. `own` is the correlation id of this broker's request.
-    pub(super) fn return_forwarded(&mut self, context: &mut Context<'_>, own: CorrelationId, response: &Response) {
-        if let Some(index) = self.forwarded.iter().position(|(correlation, ..)| *correlation == own) {
+    /// Relays the controller's response to the client.
+    pub(super) fn return_forwarded(
+        &mut self,
+        context: &mut Context<'_>,
+        forwarded_correlation: CorrelationId,
+        response: &Response,
+    ) {
+        if let Some(index) = self.forwarded.iter().position(|(correlation, ..)| *correlation == forwarded_correlation) {
             let (_, client, correlation) = self.forwarded.remove(index);
             context.out.reply(client, correlation, response.clone());
         }

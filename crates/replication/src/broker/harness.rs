@@ -66,7 +66,7 @@ pub fn numbered(producer_id: i64, epoch: i16, base_sequence: i32, records: u32) 
     }
 }
 
-/// The same as part of a transaction.
+/// Like `numbered`, but part of a transaction.
 pub fn transactional(producer_id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
     RecordBatch { is_transactional: true, ..numbered(producer_id, epoch, base_sequence, records) }
 }
@@ -189,6 +189,7 @@ impl BrokerHarness {
         let mut records = vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }];
         records.extend((1..=4).map(|broker| registered(broker, 100 + i64::from(broker), false, false)));
         harness.metadata(records);
+        // The controller first answers "caught up but fenced", then "unfenced".
         harness.heartbeat(true, true, false);
         harness.heartbeat(true, false, false);
         harness.disk = disk;
@@ -455,6 +456,7 @@ impl BrokerHarness {
         }
     }
 
+    /// Appends one batch of this many records to partition 0, with acks=1.
     pub fn append(&mut self, records: u32) {
         let (_, answer) = self.produce(0, records, Acks::Leader);
         assert_eq!(answer.map(|a| a.error), Some(ErrorCode::None));
@@ -589,9 +591,11 @@ impl BrokerHarness {
         numbers(&self.led().isr_state.maximal_isr())
     }
 
-    /// LEO and time of the last catch-up in ms since the harness began, as the leader remembers them.
+    /// A follower's log end offset and time of the last catch-up in ms since the harness began, as the leader remembers
+    /// them.
     pub fn remote(&self, broker: i32) -> (i64, Option<i64>) {
         let replica = self.broker.remote_replica(id(0), BrokerId(broker)).expect("a replica");
+        // The harness's clock starts at 1,000,000 ms.
         let since = |at: SimTime| at.as_millis() - 1_000_000;
         (replica.log_end_offset.0, replica.last_caught_up.map(since))
     }

@@ -2,9 +2,9 @@
 //!
 //! Kafka reads every partition of a session on every Fetch. If a follower is in sync, is at the log end and knows the
 //! high watermark, that read only advances two timestamps. Such a partition is marked idle and skipped. It is woken
-//! before anything changes it: it takes its timestamps from the session's last request, and joins that request if it is
-//! still parked. A consumer's partition is idle when it has read the leader's whole log. The results are Kafka's, but
-//! the cost of a Fetch depends only on the partitions that changed.
+//! (made active) before anything changes it: it takes its timestamps from the session's last request, and joins that
+//! request if it is still parked. A consumer's partition is idle when it has read the leader's whole log. The results
+//! are Kafka's, but the cost of a Fetch depends only on the partitions that changed.
 
 use std::sync::Arc;
 
@@ -86,7 +86,8 @@ impl Broker {
         }
     }
 
-    /// Whether repeating this fetch would do nothing but advance the follower's timestamps, whichever rules are switched on.
+    /// Whether repeating this fetch would do nothing but advance the follower's timestamps, whichever safety
+    /// rules are switched on. `None` means no as well.
     fn is_idle(
         &self,
         context: &Context<'_>,
@@ -106,7 +107,7 @@ impl Broker {
             && replica.broker_epoch == Some(self.metadata.image.brokers.get(&follower)?.broker_epoch)
             && !partition.has_diverged(log, requested, &Rules::default());
         let is_in_sync = leader.isr_state.isr().contains(&follower) && leader.isr_state.sent().is_none();
-        // An immediate answer has the high watermark from before the fetch moved it.
+        // Check what was sent: an immediate answer carries the high watermark from before the fetch moved it.
         let knows_offsets = session.partitions.get(&requested.partition)?.last_sent
             == Some((partition.high_watermark, log.log_start_offset()));
         Some(last_fetch_counted && next_fetch_counts && is_in_sync && knows_offsets)

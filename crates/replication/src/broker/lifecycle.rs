@@ -81,6 +81,7 @@ impl Lifecycle {
         }
     }
 
+    /// Whether this is the id of the registration or heartbeat in flight.
     pub(super) fn awaits(&self, correlation: CorrelationId) -> bool {
         self.in_flight.is_some_and(|in_flight| in_flight.correlation == Some(correlation))
     }
@@ -177,9 +178,9 @@ impl Broker {
                 if response.should_shut_down {
                     return self.shut_down(context);
                 }
-                let first = !self.lifecycle.got_controlled_shutdown_response;
+                let is_first_response = !self.lifecycle.got_controlled_shutdown_response;
                 self.lifecycle.got_controlled_shutdown_response = true;
-                self.schedule_heartbeat(context, if first { FIRST_SHUTDOWN_HEARTBEAT } else { interval });
+                self.schedule_heartbeat(context, if is_first_response { FIRST_SHUTDOWN_HEARTBEAT } else { interval });
             }
             BrokerState::ShuttingDown => {}
         }

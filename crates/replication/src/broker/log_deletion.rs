@@ -21,7 +21,8 @@ impl Broker {
         schedule_removal(context);
     }
 
-    /// At start-up. Logs go by topic id, so the log of a deleted topic is stray even if a new topic has its name.
+    /// Runs at start-up. Logs are matched by topic id, so the log of a deleted topic is stray even if a new topic has
+    /// its name.
     pub(super) fn set_stray_logs_aside(&self, context: &mut Context<'_>) {
         let partitions = &self.metadata.image.partitions;
         let is_assigned =

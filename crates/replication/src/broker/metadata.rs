@@ -50,6 +50,7 @@ struct Delta {
     partitions: Set<TopicPartition>,
     /// Topics whose settings changed.
     topics: Set<TopicId>,
+    /// A cluster-wide default changed, which may affect the settings of every topic.
     all_topics: bool,
     /// Whether the dynamic settings of this broker may have changed.
     broker_config: bool,
@@ -163,6 +164,7 @@ impl Broker {
         self.start_background_tasks(context);
     }
 
+    /// Applies changes that are already in the image to this broker's replicas, quotas and coordinators.
     /// Source: ReplicaManager.applyDelta, BrokerMetadataPublisher.onMetadataUpdate.
     fn publish(&mut self, context: &mut Context<'_>, delta: &Delta) {
         if delta.broker_config {
@@ -317,7 +319,7 @@ impl Broker {
         }
     }
 
-    /// A topic's current settings. Starts the mechanisms that they need.
+    /// A topic's current settings. Starts retention and throttling if the settings need them.
     fn load_topic_config(&mut self, context: &mut Context<'_>, topic: TopicId) -> Arc<TopicConfig> {
         let config = self.metadata.image.topic_config(topic);
         self.maybe_start_retention(context, topic, &config);

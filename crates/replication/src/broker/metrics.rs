@@ -40,14 +40,14 @@ const CONSUMER_EXPIRES: &str = "kafka.server:type=DelayedFetchMetrics,fetcherTyp
 impl Broker {
     pub fn metrics(&self, disk: &Disk) -> Vec<Metric> {
         // Counts the partitions led here that meet a condition.
-        let count = |condition: fn(&Broker, &Partition, &Leader) -> bool| {
+        let count_led = |condition: fn(&Broker, &Partition, &Leader) -> bool| {
             let counted = |partition: &&std::sync::Arc<Partition>| {
                 partition.as_leader().is_some_and(|leader| condition(self, partition, leader))
             };
             self.partitions.values().filter(counted).count() as i64
         };
-        let states = || self.fetchers.values().flat_map(|fetcher| &fetcher.partitions);
-        let max_lag = states().map(|(_, state)| state.reported_lag).max().unwrap_or(0);
+        let fetch_states = || self.fetchers.values().flat_map(|fetcher| &fetcher.partitions);
+        let max_lag = fetch_states().map(|(_, state)| state.reported_lag).max().unwrap_or(0);
         let meters = &self.meters;
         let producers: i64 = self
             .partitions
@@ -56,20 +56,24 @@ impl Broker {
             .map(|log| log.producers.producers().len() as i64)
             .sum();
         [
-            (REPLICA_MANAGER, "UnderReplicatedPartitions", count(Broker::is_under_replicated)),
+            (REPLICA_MANAGER, "UnderReplicatedPartitions", count_led(Broker::is_under_replicated)),
             (
                 REPLICA_MANAGER,
                 "UnderMinIsrPartitionCount",
-                count(|_, partition, leader| partition.is_under_min_isr(leader)),
+                count_led(|_, partition, leader| partition.is_under_min_isr(leader)),
             ),
             (
                 REPLICA_MANAGER,
                 "AtMinIsrPartitionCount",
-                count(|_, partition, leader| isr_size(leader) == partition.effective_min_insync_replicas(leader)),
+                count_led(|_, partition, leader| isr_size(leader) == partition.effective_min_insync_replicas(leader)),
             ),
-            (REPLICA_MANAGER, "LeaderCount", count(|_, _, _| true)),
+            (REPLICA_MANAGER, "LeaderCount", count_led(|_, _, _| true)),
             (REPLICA_MANAGER, "PartitionCount", self.partitions.len() as i64),
-            (REPLICA_MANAGER, "ReassigningPartitions", count(|broker, partition, _| broker.is_reassigning(partition))),
+            (
+                REPLICA_MANAGER,
+                "ReassigningPartitions",
+                count_led(|broker, partition, _| broker.is_reassigning(partition)),
+            ),
             (REPLICA_MANAGER, "IsrShrinksPerSec", i64::from(meters.isr_shrinks)),
             (REPLICA_MANAGER, "IsrExpandsPerSec", i64::from(meters.isr_expands)),
             (REPLICA_MANAGER, "FailedIsrUpdatesPerSec", i64::from(meters.failed_isr_updates)),

@@ -21,7 +21,7 @@
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
 //! | `group/` | GroupCoordinatorService, GroupMetadataManager, OffsetMetadataManager |
-//! | `why.rs`, `affected.rs` | none: they serve observers |
+//! | `why.rs`, `affected.rs` | none: they serve explanations and the simulation |
 
 mod affected;
 pub mod alter_partition;
@@ -111,10 +111,11 @@ pub struct Broker {
     checkpoints_coincide: bool,
     pub alter_partition: AlterPartitionQueue,
     producer_ids: ProducerIdManager,
+    /// The state for transactions; `None` until one concerns this broker.
     pub txn: Option<Arc<txn::Transactions>>,
     /// `None` until a group or a transaction needs this broker.
     pub coordinators: Option<Box<coordinator::Coordinators>>,
-    /// `None` with the single controller that a story has by default.
+    /// Its link to the controller quorum. `None` with the single controller that a story has by default.
     pub quorum: Option<Box<raft::Observer>>,
     /// The leader's and the follower's quota. `None` until a throttle concerns this broker.
     quotas: Option<Box<[quota::Quota; 2]>>,
@@ -423,6 +424,7 @@ impl Broker {
         }
     }
 
+    /// This broker's replica of a partition, or the error for a request to it.
     /// Source: ReplicaManager.getPartitionOrError.
     fn hosted(&self, partition: TopicPartition) -> Result<&Partition, ErrorCode> {
         match self.partitions.get(&partition) {

@@ -44,7 +44,8 @@ impl Broker {
         self.complete_after_appends(context, appends);
     }
 
-    /// Checks the requests that wait on these partitions. This runs after the produce is parked, so that it can
+    /// Checks the requests that wait on these partitions; each flag says whether the append raised the high watermark.
+    /// This runs after the produce is parked, so that the produce can
     /// complete at once too.
     /// Source: ReplicaManager.addCompletePurgatoryAction.
     pub(super) fn complete_after_appends(&mut self, context: &mut Context<'_>, appends: Vec<(TopicPartition, bool)>) {
@@ -174,6 +175,7 @@ impl Broker {
             }
             Acks::All if any_appended => {
                 for waiting in partitions.iter_mut().filter(|waiting| waiting.pending) {
+                    // The answer for a time-out. It is overwritten if the wait ends earlier.
                     waiting.answer.error = ErrorCode::RequestTimedOut;
                 }
                 let until = context.at + request.timeout;

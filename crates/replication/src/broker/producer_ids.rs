@@ -68,7 +68,7 @@ impl BlockInUse {
         self.block.first_producer_id + i64::from(self.block.size)
     }
 
-    /// Source: RPCProducerIdManager.PID_PREFETCH_THRESHOLD.
+    /// The id at which 90 % of the block is used up. Source: RPCProducerIdManager.PID_PREFETCH_THRESHOLD.
     fn prefetch_at(&self) -> i64 {
         self.block.first_producer_id + i64::from(self.block.size) * 9 / 10
     }

@@ -60,7 +60,7 @@ impl Broker {
         Some(Throttle { limit, measured, is_exceeded: measured > limit })
     }
 
-    /// Whether the local replica's traffic counts, even if it is in sync.
+    /// Whether the local replica's traffic counts towards the quota. That does not depend on whether it is in sync.
     pub fn counts_towards_quota(&self, side: Side, id: TopicPartition) -> bool {
         self.partitions.get(&id).is_some_and(|partition| partition.is_throttled(side))
     }
@@ -117,6 +117,7 @@ impl Broker {
     pub(super) fn update_quotas(&mut self, context: &Context<'_>) {
         let config = self.metadata.image.dynamic_broker_config(self.id);
         let rates = [config.leader_throttled_rate, config.follower_throttled_rate];
+        // `i64::MAX`, the default, means no limit.
         let limits = rates.map(|rate| (rate < i64::MAX).then_some(rate as u64));
         if limits != [None, None] {
             self.start_quotas(context);
@@ -127,8 +128,8 @@ impl Broker {
     }
 
     /// Kafka's leader quota counts every response to a follower, also while nothing is throttled. Its window is therefore
-    /// already full of nearly empty samples when a throttle is set, which allows an initial burst. The model measures
-    /// nothing before the first rate or list, and makes up for those samples here.
+    /// already full of nearly empty samples when a throttle is set, which allows an initial burst. The model starts to
+    /// measure only when a throttled rate or replica list is first set, so it adds those samples here, one per second.
     pub(super) fn start_quotas(&mut self, context: &Context<'_>) {
         if self.quotas.is_some() {
             return;

@@ -17,6 +17,7 @@ use crate::base::why::{DeletionCause, Why};
 use crate::outbox::Delay;
 
 impl Broker {
+    /// The time of the next check at or after `at`.
     /// The first check is `log.initial.task.delay.ms` after the logs were loaded. Source: LogManager.startup.
     pub fn next_retention_check(&self, at: SimTime, config: &NodeConfig) -> SimTime {
         let first = self.metadata.published_at + config.broker().initial_task_delay;
@@ -53,7 +54,8 @@ impl Broker {
         let segments =
             log.deletable_segments(because, &partition.topic_config, partition.high_watermark, context.at.as_millis());
         let Some(last) = segments.last() else { return };
-        // Fetch requests and responses carry the log start offset, so the partition is no longer idle in either role.
+        // Fetch requests and responses carry the log start offset, so fetch sessions must stop skipping this
+        // partition, both as leader and as follower.
         self.wake(id);
         self.fetchers.values_mut().for_each(|fetcher| fetcher.mark_changed(id));
         let log = context.disk.log_or_new(id);

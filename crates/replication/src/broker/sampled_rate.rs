@@ -1,6 +1,7 @@
 //! Measures a byte rate over a sliding window of samples, as Kafka's replication quotas do, in integer arithmetic.
 //!
-//! A sample begins with the first event after the previous one is full. The rate is the sum of the samples divided by the
+//! A sample begins with the first event after the previous one has lasted `sample_length`.
+//! The rate is the sum of the samples divided by the
 //! age of the oldest, so a burst counts against the quota until it is averaged out or its sample expires.
 //!
 //! Source: SimpleRate, SampledStat, WindowedSum.
@@ -10,6 +11,7 @@
 pub(super) struct SampledRate {
     /// A ring of at most `sample_count + 1`: the oldest sample may reach only partly into the window.
     samples: Vec<Sample>,
+    /// The index of the sample that is being filled.
     current: u32,
     sample_count: u32,
     sample_length: i64,

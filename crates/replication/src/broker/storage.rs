@@ -5,7 +5,8 @@
 //! start deletes.
 //!
 //! Differs: after a restart, a log keeps its own `recovery_point`, where Kafka goes back to the checkpointed one.
-//! Recovery takes time only on a disk with a rate, and scans one log after another. Only record batches take up space.
+//! Recovery takes time only on a disk with a limited speed,
+//! and scans one log after another. Only record batches take up space.
 //!
 //! Source: LogManager, ReplicaManager.checkpointHighWatermarks, CleanShutdownFileHandler.
 
@@ -83,6 +84,7 @@ impl Broker {
         if self.log_recovery.is_some() {
             return;
         }
+        // Without a speed limit, or with nothing to scan, the logs are loaded at once.
         let work = context.disk.bytes_per_second.map(|rate| (context.disk.recovery_bytes(), rate.max(1)));
         let Some((bytes @ 1.., rate)) = work else { return self.publish_first(context) };
         self.log_recovery = Some(LogRecovery { bytes, since: context.at });
@@ -156,7 +158,8 @@ impl Broker {
         context.repeat(Timer::RecoveryPointCheckpoint, context.config.broker().flush_offset_checkpoint_interval);
     }
 
-    /// Until this has run, a crash undoes a DeleteRecords. Source: LogManager.checkpointLogStartOffsets.
+    /// Writes the log start offsets to disk. Until then a crash undoes a DeleteRecords. Source:
+    /// LogManager.checkpointLogStartOffsets.
     pub(super) fn checkpoint_log_start_offsets(&mut self, context: &mut Context<'_>) {
         write_log_starts(context.disk);
         context.repeat(Timer::LogStartOffsetCheckpoint, context.config.broker().start_offset_checkpoint_interval);

@@ -1,4 +1,4 @@
-//! Answers Metadata requests from this broker's own image, which may be stale.
+//! Answers Metadata requests from this broker's own copy of the cluster metadata (its image), which may be stale.
 //!
 //! A partition whose leader is fenced in the image is reported without a leader.
 //!
@@ -39,8 +39,8 @@ impl Broker {
     }
 
     fn partitions_metadata(&self, topic: TopicId) -> Vec<PartitionMetadata> {
-        let all = TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX);
-        let partitions = self.metadata.image.partitions.range(all);
+        let topic_range = TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX);
+        let partitions = self.metadata.image.partitions.range(topic_range);
         partitions.map(|(id, registration)| self.partition_metadata(id.partition, registration)).collect()
     }
 
@@ -58,6 +58,7 @@ impl Broker {
         }
     }
 
+    /// Whether the broker is registered and not fenced in the image.
     pub(super) fn is_alive(&self, broker: BrokerId) -> bool {
         self.metadata.image.brokers.get(&broker).is_some_and(|registration| !registration.fenced)
     }

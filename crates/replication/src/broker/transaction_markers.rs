@@ -30,8 +30,8 @@ impl Broker {
             let batch = RecordBatch::end_transaction(marker.producer, marker.marker, context.at.as_millis());
             let origin = AppendOrigin::Coordinator { transaction_version: marker.transaction_version };
             for partition in &marker.partitions {
-                let is_of_groups = self.metadata.image.topic_ids.get(OFFSETS_TOPIC) == Some(&partition.topic);
-                let acks = if is_of_groups { Acks::Leader } else { Acks::All };
+                let is_offsets_topic = self.metadata.image.topic_ids.get(OFFSETS_TOPIC) == Some(&partition.topic);
+                let acks = if is_offsets_topic { Acks::Leader } else { Acks::All };
                 let result = match self.partitions.contains_key(partition) {
                     true => self.append(context, *partition, &batch, origin, acks),
                     false => Err(ErrorCode::UnknownTopicOrPartition),
@@ -47,6 +47,7 @@ impl Broker {
                     }
                 }
                 let mut waiting = self.produced(context, *partition, result);
+                // This error stands unless the marker is replicated in time.
                 if waiting.pending {
                     waiting.answer.error = ErrorCode::RequestTimedOut;
                 }

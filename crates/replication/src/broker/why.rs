@@ -1,4 +1,7 @@
-//! Read-only queries for the *Why* panel. They call the same functions that make the decisions.
+//! Read-only queries for the page's *Why* panel, which explains the current state. They
+//! call the same functions that make the decisions.
+//!
+//! A parked request is one that the broker holds until it can be answered; `key` is its key among the parked requests.
 
 use super::Broker;
 use crate::base::config::{Acks, NodeConfig};
@@ -31,7 +34,8 @@ impl Broker {
         partition.high_watermark_waits_for(follower, log.log_end_offset(), &partition_ctx)
     }
 
-    /// Why a follower is not in the ISR of a partition led here, or is about to be taken out of it. `None`: it is in it.
+    /// Why a follower is not in the ISR of a partition led here, or is about to be taken out of it.
+    /// `None` if nothing keeps it out, or if the partition is not led here.
     pub fn why_not_in_isr(
         &self,
         id: TopicPartition,

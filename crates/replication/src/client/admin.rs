@@ -1,7 +1,8 @@
 //! The admin client, which sends admin calls and the raw requests of stories. It connects on demand and keeps no
 //! metadata.
 //!
-//! A raw request shows exactly what one process answers, so it is never repeated: a lost connection, or no answer within
+//! A raw request is a protocol request that a story addresses to one process.
+//! It shows exactly what that process answers, so it is never repeated: a lost connection, or no answer within
 //! `request.timeout.ms`, is reported as such. An admin call is sent again in both cases, until `default.api.timeout.ms` is over.
 //!
 //! Source: NetworkClient.handleTimedOutRequests, KafkaAdminClient.Call.fail.
@@ -57,7 +58,7 @@ pub struct Admin {
     open: Map<CorrelationId, OpenRequest>,
     /// The admin calls in progress, by their tag.
     calls: Map<u32, Call>,
-    /// A call that failed at one broker is tried at the next.
+    /// The bootstrap brokers. A call that failed at one of them is tried at the next.
     bootstrap: Vec<BrokerId>,
 }
 
@@ -137,7 +138,7 @@ impl Admin {
                 call.capped_at_deadline(API_TIMEOUT, at)
             }
             (Some(call), _) => call.capped_at_deadline(REQUEST_TIMEOUT, at),
-            // Wait for the response that the request's own timeout produces.
+            // DeleteRecords has its own timeout at the broker, so wait longer than that.
             (None, Request::DeleteRecords(delete)) => Millis(delete.timeout.0.saturating_add(REQUEST_TIMEOUT.0)).into(),
             (None, _) => REQUEST_TIMEOUT.into(),
         };

@@ -1,6 +1,6 @@
 //! The exponential back-off that all Java clients use: it doubles from a base to a cap, with 20 % jitter either way.
 //!
-//! Handlers have no randomness, so a back-off is a range here, and the simulation picks a value in it when the timer is
+//! The code of clients and brokers has no randomness, so a back-off is a range here, and the simulation picks a value in it when the timer is
 //! set. Kafka draws a new value every time it checks a batch; one value per wait is the closest deterministic
 //! equivalent.
 //!
@@ -26,11 +26,12 @@ pub fn exponential_backoff(base: Millis, max: Millis, n: u32) -> BackoffRange {
         let constant = max.micros();
         return BackoffRange { least: constant, most: constant };
     }
+    let (least_micros_per_ms, most_micros_per_ms) = (800, 1_200);
     let doubled = (base.0 as u64).saturating_mul(1u64.checked_shl(n).unwrap_or(u64::MAX));
     let nominal_ms = doubled.min(max.0 as u64);
     BackoffRange {
-        least: Micros(nominal_ms.saturating_mul(800)),
-        most: Micros(nominal_ms.saturating_mul(1_200).min(max.micros().0)),
+        least: Micros(nominal_ms.saturating_mul(least_micros_per_ms)),
+        most: Micros(nominal_ms.saturating_mul(most_micros_per_ms).min(max.micros().0)),
     }
 }
 
@@ -56,7 +57,7 @@ impl From<BackoffRange> for Delay {
 mod tests {
     use super::*;
 
-    /// Base 100, max 1000.
+    /// Base 100 ms, cap 1000 ms. Each row is an attempt, and its shortest and longest wait in µs.
     #[test]
     fn it_doubles_from_the_base_to_the_cap() {
         let table = [

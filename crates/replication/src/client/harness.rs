@@ -20,6 +20,7 @@ use crate::message::metadata::{MetadataResponse, PartitionMetadata, TopicMetadat
 use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
 use crate::outbox::{Delay, Effect, Outbox};
 
+/// The id of the client under test.
 pub const ME: ClientId = ClientId(0);
 pub const TOPIC: TopicId = TopicId(1);
 
@@ -54,6 +55,7 @@ pub struct ClientHarness<C> {
     pub timers: Map<Timer, SimTime>,
     pub completed: Vec<Completion>,
     pub explained: Vec<Why>,
+    /// Connections that the client has closed.
     pub closed: Vec<Connection>,
     pub exited: bool,
 }
@@ -186,8 +188,8 @@ impl<C: Client> ClientHarness<C> {
     /// Lets time pass; timers that fall due fire in order.
     pub fn advance(&mut self, ms: i64) {
         let end = self.at + Millis(ms);
-        let first = |timers: &Map<Timer, SimTime>| timers.iter().map(|(timer, at)| (*at, *timer)).min();
-        while let Some((at, timer)) = first(&self.timers).filter(|(at, _)| *at <= end) {
+        let earliest_timer = |timers: &Map<Timer, SimTime>| timers.iter().map(|(timer, at)| (*at, *timer)).min();
+        while let Some((at, timer)) = earliest_timer(&self.timers).filter(|(at, _)| *at <= end) {
             self.at = at;
             self.timers.remove(&timer);
             self.input(Input::Timer(timer));
@@ -205,6 +207,7 @@ fn node_config(process: ProcessConfig) -> NodeConfig {
     NodeConfig { process, rules: Rules::default() }
 }
 
+/// The client's connection to this broker.
 pub fn to(broker: i32) -> Connection {
     Connection { from: NodeId::Client(ME), to: NodeId::Broker(BrokerId(broker)), purpose: Purpose::Client }
 }

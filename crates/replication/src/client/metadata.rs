@@ -87,6 +87,7 @@ pub struct Metadata {
     last_seen_leader_epoch: Arc<Map<TopicPartition, LeaderEpoch>>,
     /// Topic-level errors of the last answer that mentioned the topic.
     errors: Map<Arc<str>, ErrorCode>,
+    /// The topics of interest: those that metadata requests ask about.
     interest: Map<Arc<str>, TrackedTopic>,
     /// A producer asks for new topics alone and merges the answer; a consumer always asks for everything.
     asks_for_new_topics_alone: bool,
@@ -178,7 +179,8 @@ impl Metadata {
         }
     }
 
-    /// Requests a full update. Source: Metadata.requestUpdate.
+    /// Requests a full update. `reset_equivalent_count` also drops the back-off that responses without new
+    /// information have built up. Source: Metadata.requestUpdate.
     pub fn request_update(&mut self, reset_equivalent_count: bool) {
         self.need_full_update = true;
         if reset_equivalent_count && self.equivalent_count > 0 {
@@ -427,7 +429,8 @@ impl Snapshot {
 
     /// The number of partitions of a topic, leaderless ones included; 0 while the topic is not known.
     pub fn partition_count(&self, topic: TopicId) -> i32 {
-        // An imported topic may have gaps in its numbers.
+        // The highest number plus one, because a topic from pasted tool output may have gaps in its numbers.
+        // The topic with the highest id is found without a search.
         let of_newest_topic = self.partitions.last_key_value().filter(|(last, _)| last.topic == topic);
         let last =
             of_newest_topic.or_else(|| self.partitions.range(..=TopicPartition::new(topic, i32::MAX)).next_back());

@@ -1,4 +1,5 @@
 //! A client's connections: one per broker, opened when first needed, with its unanswered requests in order.
+//! "The application" here is the producer or consumer that owns the connections.
 //!
 //! A connection is ready once ApiVersions is answered; until then other requests stay with the caller. A request that
 //! times out closes its connection, and all requests on it fail, oldest first. After a disconnect the client waits
@@ -288,7 +289,8 @@ impl<A> NetworkClient<A> {
         }
     }
 
-    /// It fires when more than the trigger time has passed. Source: DefaultMetadataUpdater.needsRebootstrap.
+    /// Adds 1 ms, because Kafka rebootstraps only when more than the trigger time has passed.
+    /// Source: DefaultMetadataUpdater.needsRebootstrap.
     fn start_rebootstrap_timer(&mut self, settings: &ClientSettings, out: &mut Outbox) {
         self.awaits_metadata = true;
         out.set_timer(Timer::Rebootstrap, Millis(settings.rebootstrap_trigger.0.saturating_add(1)));
@@ -430,7 +432,8 @@ impl<A> NetworkClient<A> {
         let waits = |c: &BrokerConnection<A>| c.in_flight.iter().any(|request| request.correlation == correlation);
         let broker = *self.connections.iter().find(|(_, connection)| waits(connection))?.0;
         self.disconnect(broker, out);
-        self.process_disconnection(broker, true, at, settings, out)
+        let timed_out = true;
+        self.process_disconnection(broker, timed_out, at, settings, out)
     }
 
     fn disconnect(&self, broker: BrokerId, out: &mut Outbox) {
@@ -446,7 +449,8 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
         self.disconnect(broker, out);
-        self.process_disconnection(broker, false, at, settings, out)
+        let timed_out = false;
+        self.process_disconnection(broker, timed_out, at, settings, out)
     }
 
     /// The other side closed the connection, or died. Source: NetworkClient.handleDisconnections.
@@ -457,7 +461,8 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
-        self.process_disconnection(node_of(connection)?, false, at, settings, out)
+        let timed_out = false;
+        self.process_disconnection(node_of(connection)?, timed_out, at, settings, out)
     }
 
     /// Starts the reconnect back-off and returns the requests that were in flight. `None` if there was no connection.
@@ -652,6 +657,7 @@ mod tests {
     /// As Kafka's NetworkClientTest.testLeastLoadedNode.
     #[test]
     fn the_least_loaded_broker_is_asked() {
+        // 0 stands for "a connection is being opened".
         let chosen = |client: &NetworkClient<_>| match client.least_loaded(&settings()) {
             LeastLoaded::Ready(broker) | LeastLoaded::Connectable(broker) => Some(broker.0),
             LeastLoaded::Connecting => Some(0),

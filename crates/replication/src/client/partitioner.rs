@@ -51,7 +51,7 @@ pub struct StickyPartition {
 pub struct Candidates {
     /// Partitions of the topic, leaderless ones included.
     pub count: i32,
-    /// Those with a leader, and how many batches are queued for each.
+    /// The partitions with a leader, and how many batches are queued for each.
     pub available: Vec<(i32, u32)>,
     /// Every partition has been appended to before; only then are queue lengths compared.
     pub all_known: bool,
@@ -97,7 +97,7 @@ fn next_partition(choice: u32, candidates: &Candidates) -> i32 {
     }
 }
 
-/// Longest queue + 1 - own queue for each available partition; none while there is nothing to compare.
+/// Each available partition's weight: the longest queue + 1 - its own queue. `None` if there is nothing to compare.
 fn load_statistics(candidates: &Candidates) -> Option<Vec<u32>> {
     let available = &candidates.available;
     let longest = available.iter().map(|(_, queued)| *queued).max()?;
@@ -246,7 +246,7 @@ mod tests {
         assert!(picks(&without_load_statistics(1, &[])).iter().all(|p| *p == 0));
     }
 
-    /// Queue lengths 5, 0, 3, 0, 1; the whole weight range twice.
+    /// Queue lengths 5, 0, 3, 0, 1 give the weights 1, 6, 3, 6, 5. Two full rounds pick each twice its weight.
     #[test]
     fn short_queues_are_preferred() {
         let candidates =

@@ -15,6 +15,7 @@ pub struct ClientSettings {
     pub metadata_max_age: Millis,
     /// Unlimited in a consumer, which keeps the metadata of its assigned topics.
     pub metadata_max_idle: Millis,
+    /// `metadata.recovery.rebootstrap.trigger.ms`: how long without metadata before the bootstrap list is used again.
     pub rebootstrap_trigger: Millis,
     /// `max.in.flight.requests.per.connection`; 100 in a consumer.
     pub max_in_flight: i32,

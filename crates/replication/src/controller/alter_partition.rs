@@ -107,23 +107,23 @@ fn validate_epochs(
     sender: BrokerId,
     proposal: &ProposedIsr,
 ) -> Result<(), (ErrorCode, ProposalFault)> {
-    let (known, known_partition) = (current.leader_epoch, current.partition_epoch);
-    if proposal.leader_epoch > known {
-        return Err((ErrorCode::NotController, ProposalFault::LeaderEpochAhead { known }));
+    let (known_leader_epoch, known_partition_epoch) = (current.leader_epoch, current.partition_epoch);
+    if proposal.leader_epoch > known_leader_epoch {
+        return Err((ErrorCode::NotController, ProposalFault::LeaderEpochAhead { known: known_leader_epoch }));
     }
-    if proposal.partition_epoch > known_partition {
-        let fault = ProposalFault::PartitionEpochAhead { known: known_partition };
+    if proposal.partition_epoch > known_partition_epoch {
+        let fault = ProposalFault::PartitionEpochAhead { known: known_partition_epoch };
         return Err((ErrorCode::NotController, fault));
     }
-    if proposal.leader_epoch < known {
-        return Err((ErrorCode::FencedLeaderEpoch, ProposalFault::LeaderEpochBehind { known }));
+    if proposal.leader_epoch < known_leader_epoch {
+        return Err((ErrorCode::FencedLeaderEpoch, ProposalFault::LeaderEpochBehind { known: known_leader_epoch }));
     }
     if current.leader != Some(sender) {
         let fault = ProposalFault::SenderDoesNotLead { leader: current.leader };
         return Err((ErrorCode::InvalidRequest, fault));
     }
-    if proposal.partition_epoch < known_partition {
-        let fault = ProposalFault::PartitionEpochBehind { known: known_partition };
+    if proposal.partition_epoch < known_partition_epoch {
+        let fault = ProposalFault::PartitionEpochBehind { known: known_partition_epoch };
         return Err((ErrorCode::InvalidUpdateVersion, fault));
     }
     Ok(())
@@ -137,17 +137,17 @@ fn validate_isr(
 ) -> Result<(), (ErrorCode, ProposalFault)> {
     let invalid = |fault| Err((ErrorCode::InvalidRequest, fault));
     let mut members: Vec<BrokerId> = proposal.new_isr.iter().map(|(member, _)| *member).collect();
-    let proposed = members.len();
+    let proposed_count = members.len();
     sort(&mut members);
     members.dedup();
-    if members.len() != proposed || members.iter().any(|member| !current.replicas.contains(member)) {
+    if members.len() != proposed_count || members.iter().any(|member| !current.replicas.contains(member)) {
         return invalid(ProposalFault::NotReplicas);
     }
     if !members.contains(&sender) {
         return invalid(ProposalFault::LeaderMissing);
     }
     if proposal.leader_recovery_state == LeaderRecoveryState::Recovering {
-        if proposed > 1 {
+        if proposed_count > 1 {
             return invalid(ProposalFault::RecoveringWithFollowers);
         }
         if current.leader_recovery_state == LeaderRecoveryState::Recovered {
@@ -209,6 +209,8 @@ fn refused(proposal: &ProposedIsr, error: ErrorCode) -> AlteredPartition {
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
     use super::*;
     use crate::base::id::{TopicId, TopicPartition};
     use crate::controller::harness::ControllerHarness;

@@ -33,9 +33,9 @@ impl Controller {
         let mut batch = Batch::default();
         let mut partitions = Vec::new();
         for wanted in &request.partitions {
-            let allow_change = request.allow_replication_factor_change;
+            let allow_factor_change = request.allow_replication_factor_change;
             let target = wanted.replicas.as_deref();
-            let result = alter(&self.image, context.rules, &wanted.partition, target, allow_change);
+            let result = alter(&self.image, context.rules, &wanted.partition, target, allow_factor_change);
             let (error, message) = match result {
                 Ok((id, built)) => {
                     batch.change(id, built);
@@ -81,7 +81,7 @@ fn alter(
     rules: &Rules,
     named: &NamedPartition,
     target: Option<&[BrokerId]>,
-    allow_change: bool,
+    allow_factor_change: bool,
 ) -> Result<(TopicPartition, BuildResult), (ErrorCode, String)> {
     let NamedPartition { topic, partition } = named;
     if !image.topic_ids.contains_key(topic) {
@@ -93,7 +93,7 @@ fn alter(
         (ErrorCode::UnknownTopicOrPartition, text)
     })?;
     let built = match target {
-        Some(target) => start(image, rules, id, current, target, allow_change),
+        Some(target) => start(image, rules, id, current, target, allow_factor_change),
         None => cancel(image, rules, id, current, named),
     }?;
     Ok((id, built))
@@ -106,12 +106,12 @@ fn start(
     id: TopicPartition,
     current: &PartitionRegistration,
     target: &[BrokerId],
-    allow_change: bool,
+    allow_factor_change: bool,
 ) -> Result<BuildResult, (ErrorCode, String)> {
     validate_assignment(image, target, target.len()).map_err(|text| (ErrorCode::InvalidReplicaAssignment, text))?;
-    // The target replication factor, if a reassignment is under way.
+    // The replication factor; during a reassignment, the one that it will end with.
     let factor = without(&current.replicas, &current.removing_replicas).len();
-    if !allow_change && target.len() != factor {
+    if !allow_factor_change && target.len() != factor {
         let text = format!("The replication factor is changed from {factor} to {}", target.len());
         return Err((ErrorCode::InvalidReplicationFactor, text));
     }
@@ -155,6 +155,8 @@ fn cancel(
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
     use super::*;
     use crate::controller::harness::ControllerHarness;
     use crate::log::metadata_record::{MetadataRecord, PartitionChange};
@@ -282,7 +284,7 @@ mod tests {
 
     #[test]
     fn a_reassignment_goes_record_by_record_as_in_a_real_cluster() {
-        // Recording a_partition_is_reassigned_away_from_its_leader.
+        // As on a real cluster, in the story a_partition_is_reassigned_away_from_its_leader.
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3, 4]);
         harness.create("t", &[&[1, 2, 3]], &[]);

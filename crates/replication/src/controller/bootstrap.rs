@@ -17,12 +17,13 @@ use crate::outbox::Delay;
 use crate::quorum::image::{ELR_FEATURE, METADATA_VERSION_FEATURE, TRANSACTION_VERSION_FEATURE};
 
 /// `metadata.version` 4.0-IV1: ELR can be switched on from here.
-const ELR_SUPPORTED: i32 = 23;
+const FIRST_METADATA_VERSION_WITH_ELR: i32 = 23;
 pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 
 impl Controller {
     /// Every unfenced broker gets a fresh session; fenced ones have none. Periodic work starts with a full period.
     pub(super) fn activate(&mut self, context: &mut ControllerContext<'_>) {
+        // No metadata version yet: the log is empty, so this is a fresh cluster.
         if self.image.metadata_version() == 0 {
             let mut records = bootstrap_records(context.config.metadata_version, context.config.elr_version);
             if let level @ 0..2 = context.config.transaction_version as i16 {
@@ -30,7 +31,8 @@ impl Controller {
             }
             self.write(Batch::of(records), context);
         }
-        // Sessions start just before the periodic tasks do, so the eighth check finds a silent broker's session expired.
+        // Sessions start just before the periodic tasks do, which check them every eighth of a session.
+        // So the eighth check finds a silent broker's session expired.
         // Source: QuorumController.claim; observed on 4.3.1.
         let claimed_at = SimTime(context.at.0.saturating_sub(1));
         for (broker, registration) in &self.image.brokers {
@@ -70,7 +72,7 @@ impl ControllerContext<'_> {
 pub fn bootstrap_records(metadata_version: i32, elr_version: i32) -> Vec<MetadataRecord> {
     let level = |name: &str, level: i32| MetadataRecord::FeatureLevel { name: name.into(), level: level as i16 };
     let mut records = vec![level(METADATA_VERSION_FEATURE, metadata_version)];
-    if elr_version > 0 && metadata_version >= ELR_SUPPORTED {
+    if elr_version > 0 && metadata_version >= FIRST_METADATA_VERSION_WITH_ELR {
         records.push(level(ELR_FEATURE, elr_version));
         records.push(MetadataRecord::Config {
             resource: ConfigResource::Cluster,

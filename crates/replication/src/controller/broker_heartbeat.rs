@@ -67,6 +67,7 @@ impl BrokerHeartbeatState {
 struct HeartbeatInputs {
     state: BrokerHeartbeatState,
     fenced: bool,
+    /// It leads a partition. Computed only if it wants to shut down, and otherwise false.
     leads: bool,
     /// Smallest metadata offset reported by an active broker; none when there is no active broker.
     lowest_active_offset: Option<i64>,
@@ -166,6 +167,7 @@ impl Controller {
         })
     }
 
+    /// The records that move the broker into state `next`.
     fn transition(&self, broker: BrokerId, next: BrokerControlState, context: &ControllerContext<'_>) -> Batch {
         match next {
             BrokerControlState::Fenced | BrokerControlState::ShutdownNow => fence(&self.image, context.rules, broker),
@@ -219,6 +221,7 @@ impl Controller {
 
 #[cfg(test)]
 mod tests {
+    // `harness.heartbeat(broker, want_fence, want_shut_down)`; `heartbeat_at` also takes the metadata offset.
     use super::*;
     use crate::base::epoch::BrokerEpoch;
     use crate::controller::harness::{ControllerHarness, ids};

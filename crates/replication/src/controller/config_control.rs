@@ -148,13 +148,16 @@ fn describe_error(result: Result<(), ConfigError>, name: &str, value: &str) -> R
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
     use super::*;
     use crate::base::id::{BrokerId, TopicPartition};
     use crate::base::rule::Rules;
     use crate::controller::fencing::change_rules;
     use crate::controller::harness::ControllerHarness;
 
-    /// foo and bar R[1,2,4], R[1,3,4], cluster-wide min ISR 2; 4 and 1 are fenced.
+    /// Topics foo and bar, each with partitions on [1,2,4] and [1,3,4]; 4 and then 1 are fenced.
+    /// The cluster-wide min ISR is 2 (`harness.set` takes "" for the cluster).
     fn with_1_in_every_elr() -> ControllerHarness {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3, 4]);
@@ -164,29 +167,29 @@ mod tests {
         harness.fence(4);
         harness.fence(1);
         assert_eq!(harness.partition("foo-0"), "R[1,2,4] I[2] L2 E[1] le1 pe2");
-        assert_eq!(elrs(&harness), [1; 4]);
+        assert_eq!(elr_sizes(&harness), [1; 4]);
         harness
     }
 
-    fn elrs(harness: &ControllerHarness) -> [usize; 4] {
+    fn elr_sizes(harness: &ControllerHarness) -> [usize; 4] {
         ["foo-0", "foo-1", "bar-0", "bar-1"]
             .map(|name| harness.controller.image().partitions[&harness.partition_id(name)].elr.len())
     }
 
     #[test]
     fn a_changed_min_isr_empties_the_elr_it_concerns() {
-        // Recording min_isr_above_the_replication_factor_is_capped
+        // As on a real cluster, in the story min_isr_above_the_replication_factor_is_capped
         let mut harness = with_1_in_every_elr();
         let end = harness.end();
         assert_eq!(harness.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));
         assert_eq!(harness.records_from(end), ["config foo min.insync.replicas=1", "clear-elr foo"]);
-        assert_eq!(elrs(&harness), [0, 0, 1, 1]);
+        assert_eq!(elr_sizes(&harness), [0, 0, 1, 1]);
         assert_eq!(harness.partition("foo-0"), "R[1,2,4] I[2] L2 le1 pe3");
         let mut harness = with_1_in_every_elr();
         let end = harness.end();
         harness.set("", MIN_INSYNC_REPLICAS, Some("2"));
         assert_eq!(harness.records_from(end), ["config cluster min.insync.replicas=2", "clear-elr *"]);
-        assert_eq!(elrs(&harness), [0; 4]);
+        assert_eq!(elr_sizes(&harness), [0; 4]);
     }
 
     #[test]

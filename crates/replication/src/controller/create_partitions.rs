@@ -52,13 +52,13 @@ impl Controller {
         }
         let partitions = match &request.assignments {
             Some(assignments) => self.assigned_partitions(assignments, more, current, replication_factor)?,
-            // Unlike in CreateTopics, the placer's message is returned as it is.
+            // Unlike in CreateTopics, an error text from automatic replica placement is returned unchanged.
             None => self.placed(more, replication_factor as i32, |text| text)?,
         };
         Ok(records(id, current, partitions))
     }
 
-    /// Validates a manual assignment of `more` new partitions, which are numbered from `first`.
+    /// Validates a manual assignment of `more` new partitions, numbered from `first`, and returns their initial state.
     fn assigned_partitions(
         &self,
         assignments: &[Vec<BrokerId>],
@@ -91,6 +91,8 @@ fn records(topic: TopicId, first: i32, partitions: Vec<PartitionRegistration>) -
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
     use super::*;
     use crate::controller::harness::ControllerHarness;
 
@@ -102,7 +104,7 @@ mod tests {
     }
 
     #[track_caller]
-    fn refused(count: i32, assignments: Option<&[&[i32]]>, expected: &str) {
+    fn assert_refused(count: i32, assignments: Option<&[&[i32]]>, expected: &str) {
         let mut harness = cluster();
         let end = harness.end();
         assert_eq!(harness.create_partitions("foo", count, assignments), expected);
@@ -133,25 +135,29 @@ mod tests {
 
     #[test]
     fn a_number_that_is_no_increase_is_refused() {
-        refused(2, None, "INVALID_PARTITIONS Topic already has 2 partition(s).");
-        refused(1, None, "INVALID_PARTITIONS The topic foo currently has 2 partition(s); 1 would not be an increase.");
+        assert_refused(2, None, "INVALID_PARTITIONS Topic already has 2 partition(s).");
+        assert_refused(
+            1,
+            None,
+            "INVALID_PARTITIONS The topic foo currently has 2 partition(s); 1 would not be an increase.",
+        );
     }
 
     #[test]
     fn assignments_must_be_as_many_as_partitions_are_added_and_as_long_as_the_others() {
-        refused(
+        assert_refused(
             4,
             Some(&[&[0, 1]]),
             "INVALID_REPLICA_ASSIGNMENT Attempted to add 2 additional partition(s), but only 1 assignment(s) were \
              specified.",
         );
-        refused(
+        assert_refused(
             3,
             Some(&[&[0, 1, 2]]),
             "INVALID_REPLICA_ASSIGNMENT The manual partition assignment includes a partition with 3 replica(s), but this \
              is not consistent with previous partitions, which have 2 replica(s).",
         );
-        refused(
+        assert_refused(
             3,
             Some(&[&[0, 7]]),
             "INVALID_REPLICA_ASSIGNMENT The manual partition assignment includes broker 7, but no such broker is \

@@ -189,6 +189,8 @@ fn elect_leader(
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
     use super::*;
     use crate::base::id::BrokerId;
     use crate::base::why::{ElectionGround, NotElected};
@@ -329,10 +331,10 @@ mod tests {
         let mut harness = all_led_by_4_last(true);
         harness.unfence(2);
         assert_eq!(partition_states(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
-        for level in ["", "foo"] {
+        for topic_or_cluster in ["", "foo"] {
             let mut harness = all_led_by_4_last(false);
             harness.unfence(2);
-            harness.set(level, "unclean.leader.election.enable", Some("true"));
+            harness.set(topic_or_cluster, "unclean.leader.election.enable", Some("true"));
             assert_eq!(partition_states(&harness), ["I[4] L-"; 3]);
             harness.fire(Timer::UncleanElectionCheck);
             assert_eq!(partition_states(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
@@ -342,7 +344,7 @@ mod tests {
 
     #[test]
     fn an_unclean_election_by_command_is_one_record() {
-        // Recording an_unclean_election_by_command.
+        // As on a real cluster, in the story an_unclean_election_by_command.
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3]);
         harness.create("t", &[&[1, 2, 3]], &[]);

@@ -155,7 +155,7 @@ pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: Topi
 
 /// Source: ReplicationControlManager.getTopicEffectiveMinIsr: the replica count is that of partition 0.
 pub(super) fn change_rules<'a>(image: &MetadataImage, rules: &'a Rules, topic: TopicId) -> ChangeRules<'a> {
-    // An imported topic may lack partition 0. Its lowest partition stands in.
+    // A topic from pasted tool output may lack partition 0. Its lowest partition stands in.
     let zero = TopicPartition::new(topic, 0);
     let first = image.partitions.range(zero..).next().map_or(zero, |(first, _)| *first);
     ChangeRules {
@@ -166,6 +166,7 @@ pub(super) fn change_rules<'a>(image: &MetadataImage, rules: &'a Rules, topic: T
     }
 }
 
+/// The record that sets a broker's `fenced` and `in_controlled_shutdown` flags; `None` leaves a flag unchanged.
 fn registration_change(
     image: &MetadataImage,
     broker: BrokerId,
@@ -178,6 +179,9 @@ fn registration_change(
 
 #[cfg(test)]
 mod tests {
+    // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
+    // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
+    // The flag of `harness.start` and `harness.shut_down` tells whether the broker had stopped cleanly.
     use super::*;
     use crate::base::error_code::ErrorCode;
     use crate::controller::harness::ControllerHarness;
@@ -332,7 +336,7 @@ mod tests {
 
     #[test]
     fn a_leader_crashes_and_returns() {
-        // Record by record as in recording a_crashed_leader_returns_and_is_preferred.
+        // Record by record as in Kafka's run of a_crashed_leader_returns_and_is_preferred.
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         let mut end = harness.end();
         let mut new_records = |harness: &ControllerHarness| {
@@ -411,7 +415,7 @@ mod tests {
 
     #[test]
     fn all_stop_cleanly_record_by_record() {
-        // Recording stopped_one_by_one_and_started_again: RF 3, min ISR 2.
+        // Kafka's run of stopped_one_by_one_and_started_again: RF 3, min ISR 2.
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         let end = harness.end();
         for broker in [3, 2, 1] {
@@ -448,7 +452,7 @@ mod tests {
 
     #[test]
     fn all_crash_record_by_record() {
-        // Recording all_killed_and_the_last_known_leader_leads: as above, but no broker shuts down cleanly.
+        // Kafka's run of all_killed_and_the_last_known_leader_leads: as above, but no broker shuts down cleanly.
         let mut harness = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         for broker in [3, 2, 1] {
             harness.fence(broker);

@@ -35,6 +35,7 @@ pub struct ControllerHarness {
     pub config: NodeConfig,
     /// The effects of the last input.
     pub effects: Vec<Effect>,
+    /// The last incarnation id that `register` handed out.
     incarnations: u32,
     epochs: Map<BrokerId, BrokerEpoch>,
 }
@@ -201,6 +202,7 @@ impl ControllerHarness {
         }
     }
 
+    /// Sends a heartbeat that asks neither to be fenced nor to shut down.
     pub fn unfence(&mut self, broker: i32) {
         assert!(!self.heartbeat(broker, false, false).is_fenced);
     }
@@ -212,6 +214,7 @@ impl ControllerHarness {
 
     /// As `fence`, for several that fall silent at the same moment.
     pub fn fence_all(&mut self, silent: &[i32]) {
+        // The two waits add up to just over the 9 s session; only the other brokers renew theirs in between.
         self.wait(5_000);
         let live: Vec<i32> =
             self.controller.image().brokers.iter().filter(|(_, r)| !r.fenced).map(|(id, _)| id.0).collect();
@@ -220,6 +223,7 @@ impl ControllerHarness {
         }
         self.wait(4_001);
         self.fire(Timer::FenceStaleBroker);
+        // The timer fences one broker at a time, and fires again after 10 ms if it found one.
         while self.timer_set(Timer::FenceStaleBroker) == Some(10) {
             self.fire(Timer::FenceStaleBroker);
         }
@@ -341,7 +345,7 @@ impl ControllerHarness {
         }
     }
 
-    /// `None` cancels.
+    /// Starts a reassignment, or cancels it if `target` is `None`. Returns the error name and message.
     pub fn reassign(&mut self, name: &str, target: Option<&[i32]>) -> String {
         self.reassign_as(name, target, true)
     }
@@ -394,7 +398,7 @@ impl ControllerHarness {
         }
     }
 
-    /// `topic` "" is the cluster-wide default.
+    /// Changes a setting of a topic, or the cluster-wide default if `topic` is empty.
     pub fn set(&mut self, topic: &str, name: &str, value: Option<&str>) -> (ErrorCode, Option<String>) {
         let resource = match topic {
             "" => ConfigResource::Cluster,

@@ -68,7 +68,7 @@ impl Controller {
         });
     }
 
-    /// Brokers whose fetch of the metadata log is parked here.
+    /// Brokers whose fetch of the metadata log is parked here, each with its fetch offset.
     pub fn parked_fetches(&self) -> impl Iterator<Item = (BrokerId, i64)> + '_ {
         self.parked_fetches.iter().map(|(broker, fetch)| (*broker, fetch.fetch_offset))
     }

@@ -13,12 +13,12 @@ use crate::log::metadata_record::MetadataRecord;
 pub struct Meters {
     /// Elections that put a partition into the state RECOVERING.
     pub unclean_leader_elections: u32,
-    /// Leaders from the ELR.
+    /// Elections that chose one of the eligible leader replicas (ELR).
     pub elections_from_elr: u32,
 }
 
-const CONTROLLER: &str = "kafka.controller:type=KafkaController";
-const STATS: &str = "kafka.controller:type=ControllerStats";
+const CONTROLLER_MBEAN: &str = "kafka.controller:type=KafkaController";
+const STATS_MBEAN: &str = "kafka.controller:type=ControllerStats";
 
 impl Controller {
     /// Source: TopicDelta.updateElectionStats.
@@ -42,17 +42,17 @@ impl Controller {
         let fenced = image.brokers.values().filter(|broker| broker.fenced).count();
         let active = image.brokers.len() - fenced;
         [
-            (CONTROLLER, "OfflinePartitionsCount", offline as i64),
-            (CONTROLLER, "PreferredReplicaImbalanceCount", imbalanced as i64),
-            (CONTROLLER, "ActiveBrokerCount", active as i64),
-            (CONTROLLER, "FencedBrokerCount", fenced as i64),
-            (CONTROLLER, "GlobalTopicCount", image.topics.len() as i64),
-            (CONTROLLER, "GlobalPartitionCount", image.partitions.len() as i64),
-            (STATS, "UncleanLeaderElectionsPerSec", i64::from(self.meters.unclean_leader_elections)),
-            (STATS, "ElectionFromEligibleLeaderReplicasPerSec", i64::from(self.meters.elections_from_elr)),
+            (CONTROLLER_MBEAN, "OfflinePartitionsCount", offline as i64),
+            (CONTROLLER_MBEAN, "PreferredReplicaImbalanceCount", imbalanced as i64),
+            (CONTROLLER_MBEAN, "ActiveBrokerCount", active as i64),
+            (CONTROLLER_MBEAN, "FencedBrokerCount", fenced as i64),
+            (CONTROLLER_MBEAN, "GlobalTopicCount", image.topics.len() as i64),
+            (CONTROLLER_MBEAN, "GlobalPartitionCount", image.partitions.len() as i64),
+            (STATS_MBEAN, "UncleanLeaderElectionsPerSec", i64::from(self.meters.unclean_leader_elections)),
+            (STATS_MBEAN, "ElectionFromEligibleLeaderReplicasPerSec", i64::from(self.meters.elections_from_elr)),
         ]
         .into_iter()
-        .chain(self.quorum.as_ref().map(|member| (CONTROLLER, "ActiveControllerCount", member.is_active.into())))
+        .chain(self.quorum.as_ref().map(|member| (CONTROLLER_MBEAN, "ActiveControllerCount", member.is_active.into())))
         .map(|(mbean, name, value)| Metric { mbean, name, value })
         .collect()
     }

@@ -131,6 +131,7 @@ impl Controller {
         controller
     }
 
+    /// A controller that has applied no record yet.
     fn blank(id: ControllerId) -> Self {
         Controller {
             id,
@@ -225,7 +226,7 @@ impl Controller {
                 Response::AssignReplicasToDirs(self.assign_replicas_to_dirs(request, context))
             }
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse::default()),
-            // A controller's listener does not know these: it closes the connection.
+            // A controller's listener does not serve the other APIs: it closes the connection.
             _ => {
                 context.out.disconnect(envelope.connection);
                 return;

@@ -78,6 +78,7 @@ pub struct PartitionChangeBuilder<'a> {
     acceptable: AcceptableLeaders<'a>,
     rules: ChangeRules<'a>,
     pub election: Election,
+    /// The replica lists that the partition should have after the change.
     pub target: Replicas,
     pub target_leader_recovery_state: LeaderRecoveryState,
     /// Replicas known to have shut down uncleanly. They are removed from the ELR and not added to it.
@@ -161,7 +162,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         self.elect()
     }
 
-    /// A replica that leaves the ISR when it falls or is below min ISR still has every committed record, because the
+    /// A replica that leaves an ISR which is then below min ISR still has every committed record, because the
     /// high watermark is frozen. It joins the ELR.
     /// Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966.
     fn populate_target_elr(&mut self) {
@@ -236,7 +237,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         (None, ElectionGround::Nobody)
     }
 
-    /// With neither ISR nor ELR, the last leader is taken, whatever the topic says of unclean elections.
+    /// With neither ISR nor ELR, the last leader is taken, even if the topic forbids unclean elections.
     /// Source: PartitionChangeBuilder.canElectLastKnownLeader; KIP-966.
     fn last_known_leader(&self) -> Option<BrokerId> {
         let [last] = self.partition.last_known_elr[..] else {

@@ -56,11 +56,12 @@ impl Random {
     }
 }
 
-/// Round robin over brokers, from a start that advances with each new epoch.
+/// Round robin over brokers, from a start that advances with each epoch (the placement of one partition).
 #[derive(Clone, Debug, Default)]
 struct BrokerList {
     brokers: Vec<BrokerId>,
     epoch: u32,
+    /// How many brokers were returned in this epoch.
     index: usize,
     offset: usize,
 }
@@ -105,6 +106,7 @@ struct RackList {
     racks: Vec<Rack>,
     offset: usize,
     epoch: u32,
+    /// The number of unfenced brokers in all racks.
     unfenced: u32,
 }
 
@@ -125,7 +127,7 @@ impl RackList {
         RackList { racks, offset, epoch: 0, unfenced: usable.iter().filter(|broker| !broker.fenced).count() as u32 }
     }
 
-    /// One partition's replicas, the leader first. There are at least that many brokers, one of them unfenced.
+    /// One partition's replicas, the leader first. Needs `replication_factor` brokers, at least one unfenced.
     fn place(&mut self, replication_factor: usize, draw: &mut impl FnMut(u32) -> u32) -> Vec<BrokerId> {
         self.maybe_shuffle(draw);
         let racks = self.racks.len();
@@ -177,7 +179,7 @@ fn shuffle<T>(list: &mut [T], draw: &mut impl FnMut(u32) -> u32) {
     }
 }
 
-/// Replicas of each of `partitions` partitions, or the text of the error.
+/// Replicas of each of `partitions` partitions, or the text of the error. `draw(n)` is a random number below `n`.
 /// Source: StripedReplicaPlacer.place.
 pub fn place(
     partitions: i32,

@@ -49,7 +49,7 @@ impl Replicas {
         (reverted, unclean)
     }
 
-    /// The lists with which a reassignment to `target` begins. If it adds or removes nothing, that list is
+    /// The lists with which a reassignment to `target` begins. An `adding` or `removing` list that would be empty is
     /// kept from a reassignment that is already under way.
     /// Source: PartitionReassignmentReplicas (constructor), ReplicationControlManager.changePartitionReassignment.
     pub fn started(&self, target: &[BrokerId]) -> Replicas {

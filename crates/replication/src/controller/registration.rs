@@ -30,6 +30,7 @@ impl Controller {
         }
         let existing = self.image.brokers.get(&request.broker);
         let same_incarnation = existing.filter(|known| known.incarnation == request.incarnation);
+        // A new incarnation gets the current end of the metadata log as its epoch; a retry keeps its epoch.
         let broker_epoch = same_incarnation.map_or(BrokerEpoch(self.image.end_offset), |known| known.broker_epoch);
         let registration = MetadataRecord::RegisterBroker {
             broker: request.broker,
@@ -43,8 +44,8 @@ impl Controller {
         let mut batch = match same_incarnation {
             Some(_) => Batch::default(),
             None => {
-                let clean = existing.is_some_and(|known| known.broker_epoch == request.previous_broker_epoch);
-                shut_down(&self.image, context.rules, request.broker, clean)
+                let stopped_cleanly = existing.is_some_and(|known| known.broker_epoch == request.previous_broker_epoch);
+                shut_down(&self.image, context.rules, request.broker, stopped_cleanly)
             }
         };
         batch.records.push(registration);

@@ -4,7 +4,7 @@
 //! alive. Every heartbeat refreshes its entry, even one that is then rejected. An entry is removed only when it
 //! expires, also after a clean shutdown, which is why a quick restart is rejected for a while.
 //!
-//! Differs: expired entries go in the order of broker ids; in Kafka in that of a hash map, because any order will do.
+//! Differs: expired entries are removed in the order of broker ids; Kafka uses the arbitrary order of a hash map.
 //!
 //! Source: BrokerHeartbeatTracker; KIP-631, KAFKA-18062.
 

@@ -66,6 +66,7 @@ impl Controller {
     ) -> Result<Vec<MetadataRecord>, ApiError> {
         validate_name(&self.image, &topic.name)?;
         let is_internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].contains(&&*topic.name);
+        // Some settings of the internal topics have no effect in the model; they are stored without validation.
         let is_inert = |name: &str| is_internal && INERT_TOPIC_SETTINGS.contains(&name);
         for (name, value) in topic.configs.iter().filter(|(name, _)| !is_inert(name)) {
             validate_topic_config(name, value).map_err(|text| (ErrorCode::InvalidConfig, text))?;
@@ -137,7 +138,7 @@ impl Controller {
         placed.into_iter().map(first_state).collect()
     }
 
-    /// Registered and not shutting down; fenced ones too, marked as such. Source: BrokerHeartbeatManager.usableBrokers.
+    /// The registered brokers that are not shutting down, fenced or not. Source: BrokerHeartbeatManager.usableBrokers.
     fn usable_brokers(&self) -> Vec<UsableBroker> {
         let usable = |(id, state): (&BrokerId, &super::BrokerHeartbeatState)| {
             let registration = self.image.brokers.get(id)?;
@@ -202,7 +203,7 @@ fn validate_name(image: &MetadataImage, name: &str) -> Result<(), ApiError> {
         let text = format!("Topic '{name}' already exists.");
         return Err((ErrorCode::TopicAlreadyExists, text));
     }
-    // Metric names write a dot as an underscore.
+    // Names that differ only in `.` and `_` collide, because metric names write both as `_`.
     let unified = |name: &str| name.replace('.', "_");
     match image.topic_ids.keys().find(|existing| unified(existing) == unified(name)) {
         Some(existing) => {

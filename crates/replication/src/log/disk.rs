@@ -20,7 +20,7 @@ use crate::log::metadata_record::MetadataRecord;
 /// What one process has on disk. Controllers keep the metadata log here, and brokers their logs and checkpoints.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// File `meta.properties`.
+    /// The id of the log directory, from the file `meta.properties`.
     pub directory: DirectoryId,
     /// The space for record batches, in bytes; `None` is unlimited.
     pub capacity: Option<u64>,
@@ -33,7 +33,7 @@ pub struct Disk {
     pub segments_to_delete: Vec<(SimTime, u64)>,
     /// Directories renamed to `…-stray`.
     pub stray_logs: Vec<TopicPartition>,
-    /// Their total size.
+    /// The total size of `stray_logs`.
     pub stray_bytes: u64,
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
@@ -44,7 +44,7 @@ pub struct Disk {
     /// File `.kafka_cleanshutdown`: the broker epoch at the last clean shutdown. It is deleted when the logs are
     /// loaded.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// Replicas that `hold-replica` keeps from fetching. Kafka has no such file; it is here so that it survives a
+    /// Replicas that the story command `hold-replica` keeps from fetching. Kafka has no such file; it is here so that it survives a
     /// restart.
     pub held_back: Set<TopicPartition>,
     /// The controller's `__cluster_metadata-0`. Entry n has offset n.
@@ -83,8 +83,11 @@ impl Disk {
     pub fn recovery_bytes(&self) -> u64 {
         let unflushed = |(id, log): (&TopicPartition, &Arc<Log>)| {
             let checkpoint = self.recovery_point_checkpoint.get(id).copied().unwrap_or(Offset::ZERO);
-            let first_end = log.segment_end(checkpoint).min(log.log_end_offset());
-            log.segments().filter(|segment| segment.end_offset >= first_end).map(|segment| segment.bytes).sum::<u64>()
+            let recovery_segment_end = log.segment_end(checkpoint).min(log.log_end_offset());
+            log.segments()
+                .filter(|segment| segment.end_offset >= recovery_segment_end)
+                .map(|segment| segment.bytes)
+                .sum::<u64>()
         };
         if self.clean_shutdown.is_some() { 0 } else { self.logs.iter().map(unflushed).sum() }
     }

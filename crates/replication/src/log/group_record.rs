@@ -15,7 +15,7 @@ pub struct GroupRecord {
     pub entry: GroupEntry,
 }
 
-/// The rest of the key, and the value. `None` is a tombstone.
+/// A record's key, apart from the group's name, and its value. `None` is a tombstone.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum GroupEntry {
     Offset(NamedPartition, Option<CommittedOffset>),
@@ -24,6 +24,7 @@ pub enum GroupEntry {
     Member(MemberId, Option<MemberMetadata>),
     /// The group epoch, and the subscribed topics as they were then.
     Epoch(Option<(i32, SubscribedTopics)>),
+    /// The partitions that the coordinator wants a member to own.
     Target(MemberId, Option<Assignment>),
     /// The group epoch for which the targets were computed, and when; at time zero if they come from a classic group.
     TargetEpoch(Option<(i32, SimTime)>),
@@ -83,6 +84,7 @@ pub struct CurrentAssignment {
 }
 
 impl GroupRecord {
+    /// The key and value as they are displayed; a tombstone has no value.
     pub(super) fn text(&self) -> (String, Option<String>) {
         let list =
             |names: &mut dyn Iterator<Item = &NamedPartition>| Vec::from_iter(names.map(ToString::to_string)).join(",");

@@ -17,13 +17,13 @@ use super::transaction_index::TransactionIndex;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::offset::Offset;
 
-/// Batches per chunk. Clones of a log share their chunks, so an append after a clone copies at most this many pointers.
-const CHUNK: usize = 32;
+/// Clones of a log share their chunks, so an append after a clone copies at most this many pointers.
+const BATCHES_PER_CHUNK: usize = 32;
 
 /// `log_start_offset <= log_end_offset`; the high watermark, kept elsewhere, lies between them.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Log {
-    /// Full chunks of `CHUNK` batches, then at most one that is still filling.
+    /// Full chunks of `BATCHES_PER_CHUNK` batches, then at most one that is still filling.
     chunks: Vec<Arc<Vec<Arc<RecordBatch>>>>,
     /// Batches below the log start that are still in their segment file, oldest first. A crash can bring them back.
     pub(super) hidden: Arc<Vec<Arc<RecordBatch>>>,
@@ -77,7 +77,7 @@ impl Log {
         self.log_start_offset
     }
 
-    /// Where the log started before a crash brought deleted records back; else the log start. No rule reads it.
+    /// Where the log started before a crash brought deleted records back; else the log start. Kafka's logic never reads it.
     pub fn highest_start_offset(&self) -> Offset {
         self.highest_start_offset
     }
@@ -125,7 +125,7 @@ impl Log {
 
     fn push(&mut self, batch: Arc<RecordBatch>) {
         match self.chunks.last_mut() {
-            Some(chunk) if chunk.len() < CHUNK => Arc::make_mut(chunk).push(batch),
+            Some(chunk) if chunk.len() < BATCHES_PER_CHUNK => Arc::make_mut(chunk).push(batch),
             _ => self.chunks.push(Arc::new(vec![batch])),
         }
     }
@@ -153,18 +153,18 @@ impl Log {
         at_least_one: bool,
     ) -> (Vec<Arc<RecordBatch>>, u32) {
         let mut found = Vec::new();
-        let mut left = max_bytes;
+        let mut bytes_left = max_bytes;
         for batch in self.batches_from(from) {
-            let is_too_large = batch.size_in_bytes() > left;
+            let is_too_large = batch.size_in_bytes() > bytes_left;
             if batch.base_offset >= bound || (is_too_large && found.is_empty() && !at_least_one) {
                 break;
             }
             if found.is_empty() {
                 bound = bound.min(self.segment_end(batch.base_offset));
             } else if is_too_large {
-                return (found, left.max(0) as u32);
+                return (found, bytes_left.max(0) as u32);
             }
-            left -= batch.size_in_bytes();
+            bytes_left -= batch.size_in_bytes();
             found.push(batch.clone());
         }
         (found, 0)
@@ -304,6 +304,7 @@ impl Log {
         }
     }
 
+    /// Rebuilds producer state from the batches at or after `from`, and the index of aborted transactions if asked.
     /// Source: UnifiedLog.loadProducersFromRecords.
     fn replay_producers(&mut self, from: Offset, updates_aborted_index: bool) {
         let batches: Vec<Arc<RecordBatch>> = self.batches_from(from).cloned().collect();

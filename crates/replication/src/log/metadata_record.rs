@@ -103,7 +103,7 @@ pub enum MetadataRecord {
         broker_epoch: BrokerEpoch,
         next_producer_id: i64,
     },
-    /// Empties the ELR of one topic, or of all; raises the partition epoch where there was one.
+    /// Empties the ELR of one topic, or of all; raises the epoch of each partition that this changes.
     ClearElr {
         topic: Option<Arc<str>>,
     },
@@ -159,7 +159,7 @@ impl PartitionRegistration {
         merged
     }
 
-    /// Whether the leader of `new` may lack committed records. It does not if it was in the ISR or ELR, or if the old leader
+    /// Whether the leader of `new` may lack committed records. It has them all if it was in the ISR or ELR, or if the old leader
     /// proposed it for the ISR with the very change that completes a reassignment.
     pub fn elects_uncleanly(&self, new: &PartitionRegistration) -> bool {
         let completes_move = self.leader.is_some()

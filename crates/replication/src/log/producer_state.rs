@@ -49,9 +49,9 @@ impl BatchMetadata {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ProducerStateEntry {
     pub producer_epoch: i16,
-    /// Of the coordinator that wrote the last marker; -1 before the first.
+    /// The epoch of the coordinator that wrote the last marker; -1 before the first.
     pub coordinator_epoch: i32,
-    /// Largest timestamp in the newest batch. It expires by this one, not by when it was appended.
+    /// Largest timestamp in the newest batch. The entry expires by this timestamp, not by the time of the append.
     pub last_timestamp: i64,
     /// Where the transaction began that the producer has open here.
     pub current_txn_first_offset: Option<Offset>,

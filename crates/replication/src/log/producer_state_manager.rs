@@ -151,12 +151,12 @@ impl ProducerStateManager {
         self.ongoing.keys().next().copied().unwrap_or(completed.last_offset + 1)
     }
 
-    /// Transactions with markers below it are visible from now on. Source: ProducerStateManager.onHighWatermarkUpdated.
+    /// Forgets the transactions whose markers are now committed. Source: ProducerStateManager.onHighWatermarkUpdated.
     pub fn high_watermark_updated(&mut self, high_watermark: Offset) {
         self.unreplicated.retain(|txn| txn.last_offset >= high_watermark);
     }
 
-    /// Whether `high_watermark_updated` has something to do.
+    /// Whether a completed transaction is still waiting for `high_watermark_updated` to pass its marker.
     pub fn has_unreplicated(&self) -> bool {
         !self.unreplicated.is_empty()
     }
@@ -172,6 +172,7 @@ impl ProducerStateManager {
         self.producers.retain(|_, entry| !is_expired(entry, expired_until));
     }
 
+    /// Whether `remove_expired` would forget a producer.
     pub fn has_expired(&self, expired_until: i64) -> bool {
         self.producers.values().any(|entry| is_expired(entry, expired_until))
     }

@@ -1,6 +1,6 @@
 //! What a member of the metadata quorum keeps on disk: its copy of the metadata log, its epoch and its vote.
 //!
-//! Controllers flush both before they respond or fetch again, so they lose nothing in a power loss. Simplified: a
+//! Controllers flush all of it before they respond or fetch again, so they lose nothing in a power loss. Simplified: a
 //! broker's copy loses nothing either. There are no snapshots, because Kafka takes the first after an hour or 20 MiB,
 //! which is more than a run can last or write.
 //!
@@ -57,7 +57,7 @@ pub struct RaftBatch {
     pub origin: Origin,
 }
 
-/// Why a batch was written. Kafka does not store this and no rule reads it; it explains the batch once it is committed.
+/// Why a batch was written. Kafka does not store this and the protocol never reads it; it explains the batch once it is committed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Origin {
     pub reasons: Vec<Why>,
@@ -103,12 +103,13 @@ impl RaftLog {
         (self.count_while(&|batch| batch.end_offset() <= offset)..).map_while(|n| self.batches.get(n))
     }
 
+    /// The records of the whole batches from the one that contains `from` to the last that ends at or below `to`.
     pub fn records(&self, from: i64, to: i64) -> Vec<Arc<MetadataRecord>> {
         let batches = self.batches_from(from).take_while(|batch| batch.end_offset() <= to);
         batches.flat_map(|batch| batch.records.iter().cloned()).collect()
     }
 
-    /// Up to where two logs are the same. Logs that share a batch share everything before it.
+    /// The offset up to which two logs are the same. Logs that share a batch share everything before it.
     pub fn common_end(&self, other: &RaftLog) -> i64 {
         let mut counts = (1..=self.batches.len().min(other.batches.len())).rev();
         self.end_of_first(counts.find(|n| self.batches.get(n - 1) == other.batches.get(n - 1)).unwrap_or(0)).offset

@@ -44,7 +44,7 @@ pub struct Payload {
     /// The value counts as this many bytes, which are not stored. Its text is then only a label.
     value_size: Option<u32>,
     headers: Vec<Header>,
-    /// Without it, `{n}` is ordinary text.
+    /// How `{n}` is replaced by a number; with `None`, `{n}` is ordinary text.
     numbering: Option<Numbering>,
     /// Zero, unless a raw request gave a timestamp that does not fit into 32 bits.
     base_timestamp: i64,
@@ -91,7 +91,7 @@ impl Payload {
         Payload { numbering: (placeholders != [0, 0]).then_some(numbering), ..self }
     }
 
-    /// Renumbers a series so that the record `id` has `number`. It stays shared if that is so already.
+    /// Renumbers a series so that the record `id` has `number`. The payload is copied only if that changes it.
     pub fn renumber(self: &mut Arc<Self>, id: RecordId, number: i64) {
         let shift = number - i64::from(id.n);
         if let Some(numbering) = self.numbering.filter(|numbering| numbering.shift != shift) {
@@ -118,6 +118,7 @@ impl Payload {
 impl Record {
     pub fn new(id: RecordId, timestamp: i64, payload: impl Into<Arc<Payload>>) -> Self {
         let mut payload: Arc<Payload> = payload.into();
+        // To keep records small, a timestamp is stored in 32 bits; a larger one goes into the payload.
         let (base, timestamp_delta) = i32::try_from(timestamp).map_or((timestamp, 0), |delta| (0, delta));
         if payload.base_timestamp != base {
             Arc::make_mut(&mut payload).base_timestamp = base;
@@ -178,6 +179,7 @@ impl Record {
     #[inline]
     pub fn size_in_bytes(&self) -> i64 {
         let [key, value] = self.lengths();
+        // Each header counts one byte for the length of its key and one for that of its value.
         let headers: usize = self.headers().iter().map(|header| header.key.len() + header.value.len() + 2).sum();
         RECORD_OVERHEAD + (key.unwrap_or(0) + value.unwrap_or(0) + headers) as i64
     }

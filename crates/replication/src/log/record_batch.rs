@@ -29,7 +29,7 @@ pub struct RecordBatch {
     pub is_transactional: bool,
     /// Set in a control batch, which has exactly one record.
     pub control: Option<EndTransactionMarker>,
-    /// How many times the producer had sent this batch before. No rule reads it.
+    /// How many times the producer had sent this batch before. Kafka's logic never reads it.
     pub attempt: u32,
     /// Its checksum does not match. Appending checks this; serving a fetch does not.
     pub is_corrupt: bool,

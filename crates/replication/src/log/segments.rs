@@ -32,9 +32,9 @@ impl Log {
     /// The size of the batches from the one that contains `offset` to the log end.
     pub fn bytes_from(&self, offset: Offset) -> u64 {
         let (end, closed) = (self.segment_end(offset), self.closed_segments.last());
-        let in_first = self.batches_from(offset).take_while(|batch| batch.base_offset < end);
+        let in_first_segment = self.batches_from(offset).take_while(|batch| batch.base_offset < end);
         let later = self.segments().filter(|segment| closed.is_some() && segment.base_offset >= end);
-        in_first.map(|batch| batch.size).sum::<u64>() + later.map(|segment| segment.bytes).sum::<u64>()
+        in_first_segment.map(|batch| batch.size).sum::<u64>() + later.map(|segment| segment.bytes).sum::<u64>()
     }
 
     /// Oldest first. The last is the active segment, which may be empty.
@@ -47,7 +47,7 @@ impl Log {
         Segment { base_offset, end_offset: self.log_end_offset(), bytes: self.active_size }
     }
 
-    /// The end of the segment that contains `offset`. The active segment has no end yet.
+    /// The end of the segment that contains `offset`. For the active segment, which has no end yet, it is `i64::MAX`.
     pub fn segment_end(&self, offset: Offset) -> Offset {
         let index = self.closed_segments.partition_point(|segment| segment.end_offset <= offset);
         self.closed_segments.get(index).map_or(Offset(i64::MAX), |segment| segment.end_offset)
@@ -60,6 +60,7 @@ impl Log {
             let first = self.stored_batches(self.active_segment()).next();
             first.is_some_and(|first| last.max_timestamp().saturating_sub(first.max_timestamp()) > config.segment_ms.0)
         };
+        // A run is far shorter than a week, so the age is checked only for a shorter `segment.ms`.
         if self.active_size + bytes > config.segment_bytes as u64 || (config.segment_ms < WEEK && is_too_old()) {
             self.roll();
         }
@@ -96,7 +97,7 @@ impl Log {
                 && !(is_active && segment.bytes == 0)
                 && match cause {
                     DeletionCause::LogStart => !is_active && segment.end_offset <= self.log_start_offset(),
-                    // What remains is never less than the limit.
+                    // Delete only while at least `retention.bytes` remain; a negative limit means none.
                     DeletionCause::Size => u64::try_from(config.retention_bytes).is_ok_and(|limit| remaining >= limit),
                     DeletionCause::Time => config.retention_ms.0 >= 0 && self.stored_batches(*segment).all(is_expired),
                 }

@@ -39,6 +39,7 @@ fn transactional(id: i64, epoch: i16, base_sequence: i32, records: u32) -> Recor
     RecordBatch { is_transactional: true, ..data(id, epoch, base_sequence, records) }
 }
 
+/// A batch of a producer without idempotence.
 fn plain(records: u32) -> RecordBatch {
     RecordBatch { producer: None, base_sequence: NO_SEQUENCE, ..data(0, 0, 0, records) }
 }
@@ -76,6 +77,7 @@ fn append_all(log: &mut Log, batches: impl IntoIterator<Item = RecordBatch>) {
     }
 }
 
+/// Raises the high watermark, and returns the first offset of the earliest transaction that is still unstable.
 fn first_unstable(log: &mut Log, high_watermark: i64) -> Option<i64> {
     log.producers.high_watermark_updated(Offset(high_watermark));
     Some(log.producers.first_unstable_offset(Offset(high_watermark))?.0)
@@ -157,8 +159,8 @@ fn the_transaction_index_lists_aborted_transactions() {
         assert_eq!(first_unstable(&mut log, high_watermark), unstable, "{high_watermark}");
     }
     // Only the transactions that overlap a range are collected.
-    let named = |from, until| log.aborted.collect(Offset(from), Offset(until)).len();
-    assert_eq!([named(0, 8), named(0, 9), named(30, 75), named(75, 90)], [1, 2, 1, 0]);
+    let count = |from, until| log.aborted.collect(Offset(from), Offset(until)).len();
+    assert_eq!([count(0, 8), count(0, 9), count(30, 75), count(75, 90)], [1, 2, 1, 0]);
 }
 
 #[test]
@@ -336,7 +338,7 @@ fn after_a_restart_only_the_last_batch_is_recognised() {
         assert_eq!(epoch_and_sequence(&log, 1), Some((0, 4)));
         assert_eq!(append(&mut log, data(1, 0, 4, 1)), Ok(4));
         assert_eq!(append(&mut log, data(1, 0, 3, 1)), OUT_OF_ORDER);
-        // What comes after widens the window again.
+        // Batches appended after the restart are remembered in addition to that last one.
         append_all(&mut log, [data(1, 0, 5, 1)]);
         assert_eq!(append(&mut log, data(1, 0, 4, 1)), Ok(4));
     }

@@ -17,7 +17,7 @@ pub struct AbortedTxn {
     pub last_stable_offset: Offset,
 }
 
-/// In the order of their markers.
+/// The aborted transactions, in the order of their markers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TransactionIndex {
     aborted: Vec<AbortedTxn>,

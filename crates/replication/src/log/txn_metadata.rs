@@ -48,7 +48,7 @@ impl TxnMetadata {
         format!("{} producer {} epoch {}", self.state.name(), self.producer.id, self.producer.epoch)
     }
 
-    /// The result that is decided and whose markers are not all written.
+    /// Commit or abort, while the transaction is decided but its markers are not all written.
     pub fn prepared(&self) -> Option<TransactionResult> {
         match self.state {
             TxnState::PrepareCommit => Some(TransactionResult::Commit),

@@ -12,6 +12,7 @@ use crate::base::id::ProducerIdAndEpoch;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Verification {
+    /// A token that the append must present; see `check_guard`.
     pub guard: u64,
     pub epoch: i16,
     /// The lowest sequence seen in `epoch`. A later batch must not overtake one whose verification failed.
@@ -39,12 +40,14 @@ impl ProducerStateManager {
         *entry
     }
 
+    /// Refuses a write that would open a transaction, unless it carries the guard of the producer's verification.
     /// Source: UnifiedLog.batchMissingRequiredVerification.
     pub fn check_guard(&self, producer: ProducerIdAndEpoch, guard: Option<u64>) -> Result<(), ErrorCode> {
         let is_valid = self.verifications.get(&producer.id).is_some_and(|entry| Some(entry.guard) == guard);
         if self.needs_verification(producer)? && !is_valid { Err(ErrorCode::InvalidTxnState) } else { Ok(()) }
     }
 
+    /// Refuses a batch that would overtake an earlier one while the producer is being verified.
     /// Source: ProducerAppendInfo.checkSequence.
     pub fn check_first_sequence(&self, producer_id: i64, sequence: i32) -> Result<(), ErrorCode> {
         let Some(entry) = self.verifications.get(&producer_id) else { return Ok(()) };
@@ -60,8 +63,8 @@ impl ProducerStateManager {
     /// that marker has the epoch of the transaction that is being verified.
     #[inline(never)]
     pub(super) fn end_verification(&mut self, producer: ProducerIdAndEpoch, batch: &RecordBatch) {
-        let is_of_next = |entry: &Verification| entry.bumps_epoch && entry.epoch == producer.epoch;
-        if !(batch.control.is_some() && self.verifications.get(&producer.id).is_some_and(is_of_next)) {
+        let verifies_next_transaction = |entry: &Verification| entry.bumps_epoch && entry.epoch == producer.epoch;
+        if !(batch.control.is_some() && self.verifications.get(&producer.id).is_some_and(verifies_next_transaction)) {
             self.verifications.remove(&producer.id);
         }
     }

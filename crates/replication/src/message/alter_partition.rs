@@ -17,7 +17,7 @@ pub struct ProposedIsr {
     pub partition: TopicPartition,
     pub leader_epoch: LeaderEpoch,
     pub partition_epoch: PartitionEpoch,
-    /// With the broker epoch of each member as its leader last heard it; unknown skips the controller's check.
+    /// Each member with the broker epoch that the leader last heard from it. The controller does not check `UNKNOWN`.
     pub new_isr: Vec<(BrokerId, BrokerEpoch)>,
     pub leader_recovery_state: LeaderRecoveryState,
 }

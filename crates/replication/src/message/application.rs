@@ -78,7 +78,7 @@ pub enum Completion {
     Received {
         partition: TopicPartition,
         batches: Vec<Arc<RecordBatch>>,
-        /// Base offsets of those that the application does not see: markers, and with read_committed what was aborted.
+        /// Base offsets of the batches that the application does not see: markers, and with read_committed what was aborted.
         left_out: Vec<Offset>,
         from: Offset,
         next: Offset,
@@ -94,8 +94,9 @@ pub enum Completion {
 pub struct FailedRecord {
     /// Set if the record failed before it was assigned a partition.
     pub topic: Option<Arc<str>>,
-    /// The sizes of key and value in bytes; `None` for null.
+    /// The size of the key in bytes; `None` for null.
     pub key: Option<u32>,
+    /// The size of the value in bytes; `None` for null.
     pub value: Option<u32>,
     /// The serialized size, which is compared with `max.request.size`.
     pub serialized: i64,
@@ -132,7 +133,7 @@ pub enum SendError {
     /// The exception for this error code, which is not retriable or outlasted the retries. The client itself can raise
     /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record without a partition.
     Broker(ErrorCode),
-    /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. Whether it is stored is not known if it was ever sent.
+    /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. A record that was ever sent may have been stored.
     Timeout { ever_sent: bool },
     /// `IllegalStateException`: a transactional producer has no transaction open.
     NotInTransaction,

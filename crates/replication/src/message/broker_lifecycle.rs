@@ -65,7 +65,7 @@ pub struct BrokerRegistration {
 }
 
 impl BrokerRegistration {
-    /// Electable, placeable, allowed into an ISR.
+    /// Whether the broker may be elected leader and may join an ISR.
     pub fn is_active(&self) -> bool {
         !self.fenced && !self.in_controlled_shutdown
     }

@@ -86,6 +86,7 @@ impl Response {
         errors
     }
 
+    /// The first real error, or `NONE` if there is none.
     pub fn first_error(&self) -> ErrorCode {
         self.errors().first().map_or(ErrorCode::None, |(error, _)| *error)
     }

@@ -100,6 +100,7 @@ impl FetchResponse {
         FetchResponse { error: ErrorCode::None, session_id: SessionId::NONE, partitions }
     }
 
+    /// The number of records in all partitions.
     pub fn records(&self) -> usize {
         self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.records.len()).sum()
     }

@@ -1,7 +1,7 @@
-//! The reader's side of an incremental fetch session (KIP-227), shared by followers and consumers.
+//! The fetching side of an incremental fetch session (KIP-227), shared by followers and consumers.
 //!
 //! The first Fetch names every partition and asks for a session. Later ones name only the partitions whose offset or epoch has
-//! changed, and those to forget. After any failure the reader starts over with a full Fetch.
+//! changed, and those to forget. After any failure the fetcher starts over with a full Fetch.
 //!
 //! Source: FetchSessionHandler, FetchMetadata.
 
@@ -37,6 +37,7 @@ impl FetchMetadata {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct FetchSessionHandler {
+    /// The session id and epoch that the next Fetch will carry.
     next: FetchMetadata,
     partitions: Map<TopicPartition, FetchPartition>,
 }

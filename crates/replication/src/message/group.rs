@@ -26,7 +26,7 @@ pub struct JoinGroupResponse {
     pub error: ErrorCode,
     pub member: Option<MemberId>,
     pub generation: i32,
-    /// Only the group's leader gets them: it computes the assignment.
+    /// The members' subscriptions. Only the group's leader gets them, because it computes the assignment.
     pub members: Map<MemberId, Topics>,
 }
 
@@ -51,8 +51,9 @@ pub struct SyncGroupResponse {
     pub assignment: Assignment,
 }
 
-/// The member epochs with which a member joins and leaves.
+/// The member epoch in a heartbeat that joins the group.
 pub const JOIN_EPOCH: i32 = 0;
+/// The member epoch in a heartbeat that leaves the group.
 pub const LEAVE_EPOCH: i32 = -1;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -98,7 +99,7 @@ pub struct OffsetCommitResponse {
 pub struct OffsetFetchRequest {
     pub group: Arc<str>,
     pub partitions: Assignment,
-    /// As the consumer protocol asks. An offset of an earlier topic of the same name is then left out.
+    /// Set under the consumer protocol. An offset of an earlier topic of the same name is then left out.
     pub by_topic_id: bool,
 }
 

@@ -7,6 +7,7 @@ use crate::base::error_code::ErrorCode;
 use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
 
+/// Which offset is asked for. The negative numbers are the timestamps that stand for these in Kafka's protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum OffsetSpec {
     /// -1: the end as the reader may see it.

@@ -31,6 +31,7 @@ use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, NodeId};
 use crate::base::raft::Voter;
 
+// Defines the enums `Request`, `Response` and `Api` from rows of `Variant: request => response, "display name";`.
 macro_rules! apis {
     ($($api:ident: $request:ty => $response:ty, $name:literal;)*) => {
         /// A request of any API.

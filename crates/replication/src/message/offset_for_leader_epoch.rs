@@ -13,6 +13,7 @@ pub struct OffsetForLeaderEpochRequest {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct OffsetForLeaderPartition {
     pub partition: TopicPartition,
+    /// The epoch in which the consumer believes the partition to be; `leader_epoch` is the one it asks about.
     pub current_leader_epoch: Option<LeaderEpoch>,
     pub leader_epoch: LeaderEpoch,
 }
@@ -28,6 +29,6 @@ pub struct EpochEndOffsetResult {
     pub error: ErrorCode,
     /// -1 when the epoch is newer than anything known.
     pub leader_epoch: LeaderEpoch,
-    /// -1 likewise.
+    /// Exclusive; -1 when the epoch is newer than anything known.
     pub end_offset: Offset,
 }

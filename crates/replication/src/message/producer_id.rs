@@ -12,6 +12,7 @@ use crate::base::id::{BrokerId, ProducerIdAndEpoch};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct InitProducerIdRequest {
+    /// `None` from a producer without a `transactional.id`.
     pub transaction: Option<Box<InitTxn>>,
 }
 

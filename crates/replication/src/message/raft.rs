@@ -53,7 +53,7 @@ pub struct RaftFetchRequest {
     pub directory: DirectoryId,
     /// The fetch offset and the last fetched epoch.
     pub log_end: LogEnd,
-    /// As the sender knows it; a leader that knows a higher one answers at once (KIP-1166).
+    /// The high watermark that the sender knows; a leader that knows a higher one answers at once (KIP-1166).
     pub high_watermark: i64,
 }
 
@@ -62,6 +62,7 @@ pub struct RaftFetchResponse {
     pub status: RaftStatus,
     /// `None` until the leader has committed a record of its own epoch.
     pub high_watermark: Option<i64>,
+    /// Set if the sender's log has diverged: the leader's last epoch up to the sender's, and where it ends.
     pub diverging: Option<LogEnd>,
     pub batches: Vec<Arc<RaftBatch>>,
 }

@@ -37,7 +37,7 @@ pub struct ListPartitionReassignmentsResponse {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct OngoingReassignment {
     pub partition: NamedPartition,
-    /// Target and removed ones together.
+    /// The target replicas and those that are being removed.
     pub replicas: Vec<BrokerId>,
     pub adding_replicas: Vec<BrokerId>,
     pub removing_replicas: Vec<BrokerId>,

@@ -84,6 +84,7 @@ impl Partition {
                 min_insync_replicas: self.effective_min_insync_replicas(leader),
             });
         }
+        // A client may not write markers, and an idempotent producer must give a sequence number.
         let is_malformed = match batch.control {
             Some(_) => origin == AppendOrigin::Client,
             None => origin == AppendOrigin::Client && batch.producer.is_some() && batch.base_sequence == NO_SEQUENCE,
@@ -112,10 +113,10 @@ impl Partition {
         batches: &[Arc<RecordBatch>],
         rules: &Rules,
     ) -> Result<(), ErrorCode> {
-        let known = |batch: &&Arc<RecordBatch>| {
+        let has_known_epoch = |batch: &&Arc<RecordBatch>| {
             batch.leader_epoch <= self.leader_epoch || !rules.on(Rule::RecordsOfKnownEpochs)
         };
-        if batches.iter().take_while(known).any(|batch| batch.is_corrupt) {
+        if batches.iter().take_while(has_known_epoch).any(|batch| batch.is_corrupt) {
             return Err(ErrorCode::CorruptMessage);
         }
         // The batches of one response are one append, so a follower's segments need not match its leader's.

@@ -2,7 +2,7 @@
 //!
 //! The candidate is the smallest log end offset among the leader, the maximal ISR, and caught-up followers that may
 //! join the ISR. The high watermark rises to it and never falls. It does not move while the committed ISR is below min
-//! ISR.
+//! ISR. The committed ISR is the one that the controller last confirmed; the maximal ISR adds a follower proposed to join.
 //!
 //! Source: Partition.maybeIncrementLeaderHW; KIP-497, KIP-966.
 
@@ -38,7 +38,7 @@ impl Partition {
         }
         let mut candidate = log_end_offset;
         for replica in &leader.remote_replicas {
-            // A follower that has not fetched yet (-1) blocks, if it counts.
+            // A follower that has not fetched yet has offset -1, so waiting for it stops the high watermark.
             if replica.log_end_offset < candidate && counts_for_high_watermark(leader, replica, log_end_offset, context)
             {
                 candidate = replica.log_end_offset;

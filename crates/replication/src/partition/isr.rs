@@ -254,7 +254,7 @@ impl Partition {
                 let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, context);
                 ProposalOutcome::Committed { high_watermark_rose }
             }
-            // These two prove that the controller wrote nothing, so the old ISR is safe to use again.
+            // These two errors prove that the controller wrote nothing, so the old ISR is safe to use again.
             OperationNotAttempted | IneligibleReplica => {
                 leader.isr_state.back_to_committed();
                 ProposalOutcome::BackToCommitted
@@ -267,14 +267,14 @@ impl Partition {
                 ProposalOutcome::Committed { high_watermark_rose }
             }
             // The controller's state differs from the leader's, perhaps because an earlier attempt succeeded and its
-            // response was lost. Either ISR may be the real one, so the leader waits for both until metadata arrives.
+            // response was lost. Either ISR may be the real one, so the proposal stays pending until metadata arrives.
             UnknownTopicOrPartition
             | UnknownTopicId
             | FencedLeaderEpoch
             | InvalidUpdateVersion
             | InvalidRequest
             | NewLeaderElected => ProposalOutcome::StaysPending,
-            // Any other error may pass. Resending is safe, because the partition epoch lets a proposal apply only once.
+            // Any other error may be temporary. Resending is safe, because the partition epoch lets a proposal apply only once.
             _ => ProposalOutcome::Resubmit(sent.clone()),
         }
     }

@@ -35,7 +35,7 @@ pub struct LogOffsetSnapshot {
 /// The result of reading one partition.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct LogReadInfo {
-    /// As they were before the read.
+    /// The replica's offsets before the read.
     pub offsets: LogOffsetSnapshot,
     /// Set when the reader's log has diverged; there are no records then.
     pub diverging_epoch: Option<EpochEndOffset>,
@@ -200,7 +200,7 @@ impl Partition {
             return Err(ErrorCode::NotLeaderOrFollower);
         };
         let replica = leader.replica_mut(broker).ok_or(ErrorCode::NotLeaderOrFollower)?;
-        let before = replica.log_end_offset;
+        let previous_offset = replica.log_end_offset;
         let fetch = FollowerFetch {
             fetch_offset: requested.fetch_offset,
             log_start_offset: requested.log_start_offset,
@@ -210,8 +210,8 @@ impl Partition {
         };
         replica.update_fetch_state(fetch, context.alive_broker_epoch(broker), &context.config.rules)?;
         let proposal = self.maybe_expand_isr(broker, context);
-        let high_watermark_rose =
-            before != requested.fetch_offset && self.maybe_increment_high_watermark(leader_log_end_offset, context);
+        let high_watermark_rose = previous_offset != requested.fetch_offset
+            && self.maybe_increment_high_watermark(leader_log_end_offset, context);
         Ok(FollowerFetchEffect { proposal, high_watermark_rose })
     }
 
@@ -232,7 +232,8 @@ impl Partition {
         requested: LeaderEpoch,
         rules: &Rules,
     ) -> Result<Option<EpochEndOffset>, ErrorCode> {
-        self.check_epoch_and_role(current_leader_epoch, true, rules)?;
+        let only_from_leader = true;
+        self.check_epoch_and_role(current_leader_epoch, only_from_leader, rules)?;
         Ok(end_of_epoch(log, requested, rules))
     }
 

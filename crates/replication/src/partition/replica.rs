@@ -85,7 +85,7 @@ impl Replica {
         Ok(())
     }
 
-    /// Ends an idle stretch, in which every fetch up to `last_fetch` found the follower at the log end.
+    /// Clears `idle_in` and updates the timestamps: every fetch up to `last_fetch` found the follower at the log end.
     pub fn wake(&mut self, last_fetch: SimTime) {
         self.idle_in = None;
         self.last_fetch_time = Some(last_fetch);

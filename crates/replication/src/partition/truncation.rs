@@ -22,7 +22,7 @@ pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
         return leader.end_offset.min(log_end_offset);
     }
     match log.epochs.end_offset_for(leader.epoch, log_end_offset) {
-        // The same if this log has no epoch as new as the leader's.
+        // This log has no epoch as new as the leader's, so again only the leader's offset counts.
         None => leader.end_offset.min(log_end_offset),
         // One leader wrote the whole epoch, so the logs agree up to where the shorter copy of it ends.
         Some(mine) if mine.epoch == leader.epoch => mine.end_offset.min(leader.end_offset).min(log_end_offset),
@@ -33,7 +33,7 @@ pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
 
 impl Partition {
     /// Truncates the log, and lowers the high watermark to the new end if necessary. An epoch without records at the
-    /// end is dropped even if no record is. So are producers whose last timestamp is at most `expired_until` (ms).
+    /// end is dropped even if no record is removed. Truncating also drops producers whose last timestamp is at most `expired_until` (ms).
     /// Source: UnifiedLog.truncateTo.
     pub fn truncate_to(&mut self, log: &mut Log, target: Offset, expired_until: i64, rules: &Rules) {
         if target >= log.log_end_offset() && !rules.on(Rule::TruncationForgetsEmptyEpochs) {

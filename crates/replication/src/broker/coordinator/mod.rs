@@ -4,7 +4,8 @@
 //! partition's log before it serves, and forgets everything when it is deposed. What a coordinator decides counts once
 //! the high watermark of its partition has passed the record (`writes.rs`).
 //!
-//! A broker has none of this state until a client asks for a coordinator, or it is elected for a log that one wrote.
+//! A broker has none of this state until a client asks for a coordinator, or it becomes leader of a partition that
+//! already holds coordinator records.
 //!
 //! Source: BrokerMetadataPublisher.updateCoordinator, CoordinatorRuntime, TransactionStateManager.
 
@@ -26,6 +27,7 @@ use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::message::{Body, Envelope, Purpose, Response};
 
+/// How long a new leader takes to replay the partition.
 /// Simplified: in Kafka it grows with the log, from milliseconds to minutes.
 const LOAD_TIME: Millis = Millis(5);
 
@@ -35,7 +37,7 @@ pub struct Coordinators {
     pub led: Map<TopicPartition, LedPartition>,
     /// The groups in each partition of `__consumer_offsets` that it leads.
     pub groups: Map<TopicPartition, Arc<GroupShard>>,
-    /// Oldest first.
+    /// Writes that wait for the high watermark, oldest first.
     pub writes: Map<WriteId, PendingWrite>,
     next_write: u64,
     /// Internal topics that the controller was asked to create, and until when its answer is awaited.
@@ -65,7 +67,7 @@ impl Broker {
         }
     }
 
-    /// `None` while the internal topic does not exist.
+    /// The partition that a group or transactional id hashes to. `None` while the internal topic does not exist.
     pub(super) fn coordinator_partition(
         &self,
         context: &Context<'_>,
@@ -101,8 +103,10 @@ impl Broker {
         }
         for (id, led) in self.coordinators_mut().led.clone() {
             // Elected again: a group coordinator keeps its state, a transaction coordinator loads it anew.
-            if !now_led.get(&id).is_some_and(|current| led.kind == CoordinatorType::Group || current.epoch == led.epoch)
-            {
+            let keeps_state = now_led
+                .get(&id)
+                .is_some_and(|current| led.kind == CoordinatorType::Group || current.epoch == led.epoch);
+            if !keeps_state {
                 self.fail_writes(context, id);
                 self.coordinators_mut().led.remove(&id);
                 context.out.cancel_timer(Timer::CoordinatorLoad(id));

@@ -22,11 +22,12 @@ pub struct PendingWrite {
     pub partition: TopicPartition,
     /// What the high watermark has to reach.
     pub required_offset: Offset,
+    /// When the write times out.
     pub until: SimTime,
 }
 
 impl Broker {
-    /// Returns the new end of the log. With `Acks::All` nothing is written below min ISR.
+    /// Appends a batch and returns the new end of the log. With `Acks::All` nothing is written below min ISR.
     pub(in crate::broker) fn append_as_coordinator(
         &mut self,
         context: &mut Context<'_>,
@@ -34,6 +35,7 @@ impl Broker {
         batch: &RecordBatch,
         acks: Acks,
     ) -> Result<Offset, ErrorCode> {
+        // Fetch sessions skip an idle partition, so mark it active before it changes.
         self.wake(partition);
         let origin = AppendOrigin::Coordinator { transaction_version: 2 };
         let appended = self.append(context, partition, batch, origin, acks)?;

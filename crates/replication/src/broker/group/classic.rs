@@ -73,6 +73,7 @@ impl ClassicGroup {
         let Some(id) = request.member else {
             let client = from.connection.from.client().ok_or(ErrorCode::InvalidRequest)?;
             let id = MemberId { client, serial: context.at.0 };
+            // The first request creates the group, which is written to the log while still empty.
             if !std::mem::replace(&mut context.exists, true) {
                 self.write(context, &Map::new());
             }
@@ -94,8 +95,8 @@ impl ClassicGroup {
             let is_changed =
                 std::mem::replace(&mut member.subscription, request.subscription.clone()) != request.subscription;
             if self.state != GroupState::PreparingRebalance {
-                // A member that only missed its answer gets it again. One that held partitions reports other metadata
-                // than it joined with, so in a stable group that means a rebalance.
+                // A member that only missed its answer gets it again. In a stable group a rejoin always
+                // starts a rebalance, because a member that has held partitions sends different metadata than before.
                 if self.state == GroupState::CompletingRebalance && !is_changed {
                     context.reply(from, self.join_response(id));
                     return Ok(());
@@ -276,6 +277,7 @@ impl ClassicGroup {
         context.schedule(Deadline::Session(id), self.members[&id].session_timeout);
     }
 
+    /// Checks that the sender is a member and names the current generation.
     pub(super) fn validate(&self, id: Option<MemberId>, generation: i32) -> Result<MemberId, ErrorCode> {
         let id = id.filter(|id| self.members.contains_key(id)).ok_or(ErrorCode::UnknownMemberId)?;
         if generation == self.generation { Ok(id) } else { Err(ErrorCode::IllegalGeneration) }

@@ -2,7 +2,8 @@
 //!
 //! A change raises the group epoch, and the coordinator computes a target assignment for it. Each member then moves
 //! towards its own target with its heartbeats: it gives up what it is to lose, takes the new epoch, and gets each new
-//! partition as soon as nobody else holds it. The others read on. Every step is a record in the log.
+//! partition as soon as nobody else holds it. The other members keep reading.
+//! Every change is a record in `__consumer_offsets`.
 //!
 //! Source: GroupMetadataManager.consumerGroupHeartbeat, CurrentAssignmentBuilder, TargetAssignmentBuilder.
 
@@ -81,6 +82,7 @@ impl ConsumerGroup {
             GroupEntry::Member(id, None) => drop(self.members.remove(&id)),
             GroupEntry::Epoch(Some((epoch, topics))) => (self.epoch, self.topics) = (epoch, topics),
             GroupEntry::TargetEpoch(Some((epoch, at))) => {
+                // Time zero means that no assignment has been computed, as after a conversion from a classic group.
                 (self.assignment_epoch, self.assigned_at) = (epoch, Some(at).filter(|at| *at > SimTime::ZERO))
             }
             GroupEntry::Target(id, target) => {
@@ -225,7 +227,7 @@ impl ConsumerGroup {
             current.assigned.clone().into_iter().partition(|(partition, _)| target.contains(partition));
         let mut next = CurrentAssignment { assigned, previous_epoch: current.epoch, ..CurrentAssignment::default() };
         if revoking.keys().any(|partition| owned.contains(partition)) {
-            // It stays in its epoch, and gains nothing, until it has confirmed this.
+            // The member stays in its epoch, and gains nothing, until it has confirmed the revocation.
             (next.epoch, next.revoking) = (current.epoch, revoking);
             context.schedule(Deadline::Revocation(id), metadata.subscription.rebalance_timeout);
         } else {

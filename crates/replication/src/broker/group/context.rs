@@ -19,6 +19,7 @@ use crate::quorum::image::MetadataImage;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Deadline {
+    /// The member is removed unless it has sent a heartbeat by then.
     Session(MemberId),
     /// Classic: the end of the join phase.
     Join,
@@ -41,7 +42,7 @@ pub struct Rebalance {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Deferred {
     Reply(Requester, Response),
-    /// Hands a classic generation its assignment.
+    /// Sends the members of a classic group their assignments. The number is the generation.
     Assign(i32, Map<MemberId, Assignment>),
 }
 
@@ -55,6 +56,7 @@ pub(super) struct GroupContext<'a> {
     pub last_rebalance: Option<Rebalance>,
     /// Whether the group exists. An operation that creates or deletes it says so here.
     pub exists: bool,
+    /// The records that the operation wants to append to `__consumer_offsets`.
     pub entries: Vec<GroupEntry>,
     pub deferred: Option<Deferred>,
 }

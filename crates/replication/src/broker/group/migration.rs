@@ -1,7 +1,7 @@
 //! A group whose members speak both protocols, as during a rolling upgrade (KIP-848).
 //!
 //! The first member of the consumer protocol converts a classic group. The coordinator then computes the assignment, and
-//! serves each classic member by itself: a heartbeat tells it to rejoin, JoinGroup moves it towards its target, and
+//! serves each classic member separately: a heartbeat tells it to rejoin, JoinGroup moves it towards its target, and
 //! SyncGroup hands it its partitions. When only classic members are left, the group is converted back.
 //!
 //! Simplified: a classic member's time-outs start when its request is handled, not when the answer is released.
@@ -52,7 +52,7 @@ impl Group {
         Ok(())
     }
 
-    /// Converts the group back if this member is the last of the consumer protocol. Returns whether it did.
+    /// Converts the group to classic if `leaving` is its last member of the consumer protocol. Returns whether it did.
     pub(super) fn downgrade_without(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -107,6 +107,7 @@ impl ConsumerGroup {
         for (id, assignment) in &assignments {
             group.write(context, GroupEntry::Target(*id, Some(assignment.clone())));
         }
+        // Time zero means "never computed", so the assignment interval does not delay the first new target.
         group.write(context, GroupEntry::TargetEpoch(Some((epoch, SimTime::ZERO))));
         for (id, assignment) in assignments {
             let assigned = assignment.into_iter().map(|name| (name, epoch)).collect();

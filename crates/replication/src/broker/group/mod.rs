@@ -1,7 +1,7 @@
 //! The group coordinator. This file connects groups to their partition of `__consumer_offsets`: it loads them, appends
 //! what an operation wrote, and answers when the high watermark has passed it.
 //!
-//! The append does not check min ISR. Below it the records are written, the high watermark stands still, and each
+//! The append does not check min ISR. Below min ISR the records are written, the high watermark stands still, and each
 //! request fails after `offsets.commit.timeout.ms`. Those records take effect all the same once the ISR has grown.
 //!
 //! Simplified: each operation is a batch of its own, and offsets do not expire. A change of membership is not undone
@@ -59,6 +59,7 @@ pub struct GroupShard {
 struct PendingOperation {
     group: Arc<str>,
     deferred: Deferred,
+    /// Where its records are in the log, if the operation is an offset commit outside a transaction.
     commit: Option<WrittenCommit>,
 }
 
@@ -97,7 +98,7 @@ impl Broker {
         }
     }
 
-    /// For a request whose transaction has been verified.
+    /// Handles TxnOffsetCommit, once its transaction has been verified.
     pub(super) fn commit_txn_offsets(
         &mut self,
         context: &mut Context<'_>,

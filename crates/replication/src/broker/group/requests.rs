@@ -26,7 +26,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
     match api {
         Api::JoinGroup => join_error(error, None),
         Api::SyncGroup => sync_error(error),
-        // The member's session starts anew when loading ends, so it has nothing to do.
+        // Answer with success: the member's session restarts when loading ends, so it need not react.
         Api::Heartbeat if error == ErrorCode::CoordinatorLoadInProgress => Response::Heartbeat(ErrorCode::None),
         Api::Heartbeat => Response::Heartbeat(error),
         Api::LeaveGroup => Response::LeaveGroup(error),
@@ -180,7 +180,8 @@ impl Group {
         self.remove_member(context, id, cause);
     }
 
-    /// Only the sender is checked. An offset may go back, or lie beyond the end of its partition. If some
+    /// Handles an offset commit. The offsets themselves are not checked:
+    /// one may go back, or lie beyond the end of its partition. If some
     /// partitions are unknown, the others are committed all the same. Source: KafkaApis.handleOffsetCommitRequest.
     fn commit(
         &mut self,

@@ -29,9 +29,9 @@ pub struct Group {
     pub offsets: Map<NamedPartition, StoredOffset>,
     /// Offsets of open transactions, by producer id.
     pub pending: Map<i64, Map<NamedPartition, StoredOffset>>,
-    /// In memory only: a new coordinator starts them at their full length.
+    /// When each running time-out ends. In memory only: a new coordinator starts them at their full length.
     pub deadlines: Map<Deadline, SimTime>,
-    /// No rule reads it; it tells the user why the group rebalanced.
+    /// Only serves to tell the user why the group rebalanced.
     pub last_rebalance: Option<Rebalance>,
 }
 
@@ -97,6 +97,7 @@ impl Membership {
     }
 }
 
+/// Which records a replay applies.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Replay {
     All,

@@ -25,6 +25,7 @@ fn subscription() -> Subscription {
     Subscription { topics: [Arc::from("t")].into(), rebalance_timeout: Millis(5_000) }
 }
 
+/// A classic group in generation 1, whose only member is `MEMBER`.
 fn classic(state: GroupState) -> Option<Membership> {
     let member = ClassicMember { subscription: subscription(), session_timeout: Millis(5_000), assignment: [].into() };
     let mut group = ClassicGroup::from(&ClassicMetadata {
@@ -40,7 +41,8 @@ fn request(member: Option<MemberId>, generation: i32) -> OffsetCommitRequest {
     OffsetCommitRequest { group: "foo".into(), member, generation, offsets: Vec::new() }
 }
 
-/// Sends an OffsetCommit. Returns its error, or whether the group exists afterwards.
+/// Sends an OffsetCommit to a group, which does not exist if `membership` is `None`. Generation -1 means a
+/// non-member. Returns its error, or whether the group exists afterwards.
 fn commit(membership: Option<Membership>, member: Option<MemberId>, generation: i32) -> Result<bool, ErrorCode> {
     let mut context = GroupContext {
         name: &"foo".into(),
@@ -82,6 +84,7 @@ fn only_a_commit_without_a_member_creates_a_group() {
 #[test]
 fn an_older_member_epoch_counts_only_for_a_partition_held_since() {
     let partition = |partition| NamedPartition { topic: "t".into(), partition };
+    // The member is in epoch 10. It has held partition 0 since epoch 7, and does not hold partition 1.
     let current = CurrentAssignment { epoch: 10, assigned: [(partition(0), 7)].into(), ..CurrentAssignment::default() };
     let mut group = ConsumerGroup::default();
     group.apply(&GroupEntry::Member(

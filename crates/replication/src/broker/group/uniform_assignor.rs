@@ -36,12 +36,12 @@ pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) ->
 /// share, and gets the rest from the `free` (unassigned) ones.
 fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partitions: usize) {
     let count = members.len();
-    let (min_quota, mut extras) = (partitions / count, partitions % count);
+    let (min_quota, mut extras_left) = (partitions / count, partitions % count);
     let mut quotas = Vec::new();
     for (index, (_, target)) in members.iter_mut().enumerate() {
         // An extra partition stays with a member that has it; the remaining ones go to the last members.
-        let extra = usize::from(extras > 0 && (target.len() > min_quota || count - index <= extras));
-        extras -= extra;
+        let extra = usize::from(extras_left > 0 && (target.len() > min_quota || count - index <= extras_left));
+        extras_left -= extra;
         quotas.push(min_quota + extra);
         let mut held = std::mem::take(target).into_iter();
         target.extend(held.by_ref().take(min_quota + extra));
@@ -85,8 +85,9 @@ mod tests {
     use crate::base::id::TopicId;
     use crate::log::group_record::TopicLayout;
 
-    /// Topics are letters, and `a0` is a partition. Each member is its subscription and what it has.
-    fn check(sizes: &[(&str, i32)], members: &[(&str, &str)], expected: &[&str]) {
+    /// Topics are letters, and `a0` is a partition. `sizes` gives each topic's partition count, `members` each member's
+    /// subscription and current partitions, and `expected` each member's new partitions.
+    fn assert_assignment(sizes: &[(&str, i32)], members: &[(&str, &str)], expected: &[&str]) {
         let partitions = |text: &str| {
             Assignment::from_iter(text.split_whitespace().map(|partition| NamedPartition {
                 topic: partition[..1].into(),
@@ -106,7 +107,7 @@ mod tests {
     /// Source: UniformHomogeneousAssignmentBuilderTest.testReassignmentWhenOneMemberAddedAfterInitialAssignmentWithTwoMembersTwoTopics.
     #[test]
     fn a_new_member_gets_what_the_others_have_beyond_their_quota() {
-        check(
+        assert_assignment(
             &[("a", 3), ("b", 3)],
             &[("a b", "a0 a2 b0"), ("a b", "a1 b1 b2"), ("a b", "")],
             &["a0 a2", "a1 b1", "b0 b2"],
@@ -116,11 +117,11 @@ mod tests {
     /// Source: UniformHomogeneousAssignmentBuilderTest.testFirstAssignmentTwoMembersTwoTopicsNoMemberRacks.
     #[test]
     fn the_last_member_gets_the_extra_partition() {
-        check(&[("a", 2), ("b", 3)], &[("a b", ""), ("a b", "")], &["a0 a1", "b0 b1 b2"]);
+        assert_assignment(&[("a", 2), ("b", 3)], &[("a b", ""), ("a b", "")], &["a0 a1", "b0 b1 b2"]);
     }
 
     #[test]
     fn unequal_subscriptions_are_balanced_within_what_each_reads() {
-        check(&[("a", 2), ("b", 2)], &[("a b", "a0 a1 b0 b1"), ("a", "")], &["b0 b1", "a0 a1"]);
+        assert_assignment(&[("a", 2), ("b", 2)], &[("a b", "a0 a1 b0 b1"), ("a", "")], &["b0 b1", "a0 a1"]);
     }
 }

@@ -1,6 +1,7 @@
 //! Queues a broker's requests and sends them to whichever controller is active.
 //!
-//! Each purpose has a queue with one request in flight. After `NOT_CONTROLLER` or a lost connection the same request is sent again,
+//! Each purpose (heartbeats, AlterPartition, forwarding) has a queue with one request in flight.
+//! After `NOT_CONTROLLER` or a lost connection the same request is sent again,
 //! to whoever leads by then. A forwarded request is tried for a minute.
 //!
 //! Differs: Kafka first tries the controller that a queue used last, even if it knows a newer leader.
@@ -39,6 +40,7 @@ struct Queued {
     request: Request,
     /// Who gets the answer to a forwarded request.
     client: Option<(Connection, CorrelationId)>,
+    /// From then on the request is dropped instead of being sent again.
     deadline: SimTime,
     in_flight_on: Option<Connection>,
     /// When the attempt in flight times out, or the next may begin.
@@ -103,7 +105,7 @@ impl ControllerChannel {
                 failed.for_each(|queued| queued.retry_later(context.at));
                 true
             }
-            // The part of the broker that made the request gives it up.
+            // Drop the request, and pass the timer on to the part of the broker that made it.
             Input::Timer(Timer::RequestTimeout(correlation)) => {
                 let Some(index) = index_of(correlation) else { return false };
                 if let Some(connection) = self.queue.remove(index).in_flight_on {

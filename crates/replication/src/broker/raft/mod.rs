@@ -46,7 +46,7 @@ impl Broker {
         }
     }
 
-    /// Returns whether nothing is left to do for the input.
+    /// Offers an input to the raft client and the controller channel. Returns whether they handled it fully.
     #[inline(never)]
     pub(super) fn handle_as_observer(&mut self, context: &mut Context<'_>, input: Input<'_>) -> bool {
         let Some(observer) = &mut self.quorum else { return false };
@@ -74,8 +74,9 @@ impl Broker {
                 if request.is_forwarded() && self.lifecycle.accepts_requests =>
             {
                 self.next_correlation += 1;
-                let (own, client) = (CorrelationId(self.next_correlation), Some((*connection, *correlation)));
-                observer.channel.enqueue(Purpose::Forwarding, own, request.clone(), client, context);
+                let (own_correlation, client) =
+                    (CorrelationId(self.next_correlation), Some((*connection, *correlation)));
+                observer.channel.enqueue(Purpose::Forwarding, own_correlation, request.clone(), client, context);
             }
             _ => return observer.channel.handle(input, context),
         }
@@ -98,7 +99,8 @@ impl Broker {
         }
         if !records.is_empty() {
             self.apply_metadata(context, self.metadata.image.end_offset, records);
-            // It has reached the high watermark. It takes up its roles now, registered or not, though its port stays closed.
+            // The broker has reached the metadata log's high watermark. It loads its logs and leads or follows now,
+            // registered or not, though its port stays closed.
             // Source: MetadataLoader.stillNeedToCatchUp, BrokerServer.startup; observed on 4.3.1.
             if !self.metadata.published && self.metadata.image.metadata_version() > 0 {
                 self.start_loading_logs(context);

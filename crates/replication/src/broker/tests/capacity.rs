@@ -25,7 +25,7 @@ use crate::log::record::{Payload, Record};
 use crate::log::record_batch::RecordBatch;
 use crate::outbox::Effect;
 
-const BATCH: u64 = 500_082;
+const BATCH_BYTES: u64 = 500_082;
 const MIB: &str = "1048576";
 
 fn sized(bytes: u32, at: SimTime) -> RecordBatch {
@@ -64,8 +64,9 @@ fn set_rate(harness: &mut BrokerHarness, resource: ConfigResource, name: &str, r
     harness.metadata(vec![MetadataRecord::Config { resource, name: name.into(), value: rate.map(Into::into) }]);
 }
 
+/// Each segment's base offset and number of batches.
 fn segments(harness: &BrokerHarness) -> Vec<(i64, u64)> {
-    harness.log().segments().map(|segment| (segment.base_offset.0, segment.bytes / BATCH)).collect()
+    harness.log().segments().map(|segment| (segment.base_offset.0, segment.bytes / BATCH_BYTES)).collect()
 }
 
 const LOCAL_BROKER: ConfigResource = ConfigResource::Broker(BrokerId(LOCAL));
@@ -76,8 +77,8 @@ fn a_fetch_is_filled_to_its_limit_with_the_start_of_the_next_batch() {
     write(&mut harness, 3);
     let fetched = harness.fetch(follower(2, 0));
     assert_eq!((fetched.records.len(), fetched.record_bytes()), (2, 1 << 20));
-    assert_eq!(harness.fetch(follower(2, 2)).record_bytes(), BATCH);
-    assert_eq!([0, 2, 3].map(|offset| harness.log().bytes_from(Offset(offset))), [3 * BATCH, BATCH, 0]);
+    assert_eq!(harness.fetch(follower(2, 2)).record_bytes(), BATCH_BYTES);
+    assert_eq!([0, 2, 3].map(|offset| harness.log().bytes_from(Offset(offset))), [3 * BATCH_BYTES, BATCH_BYTES, 0]);
 }
 
 #[test]
@@ -149,11 +150,11 @@ fn a_roll_flushes_the_segment_and_a_read_stops_at_its_end() {
     let mut harness = leader(&[1], &[("segment.bytes", MIB)]);
     write(&mut harness, 5);
     assert_eq!((segments(&harness), harness.log().recovery_point()), (vec![(0, 2), (2, 2), (4, 1)], Offset(4)));
-    assert_eq!(harness.fetch(consumer(1).waits(900_000)).record_bytes(), BATCH);
-    assert_eq!(harness.log().bytes_from(Offset(1)), 4 * BATCH);
+    assert_eq!(harness.fetch(consumer(1).waits(900_000)).record_bytes(), BATCH_BYTES);
+    assert_eq!(harness.log().bytes_from(Offset(1)), 4 * BATCH_BYTES);
     assert_eq!(harness.append_batch(sized(1_048_500, harness.at)).0, ErrorCode::RecordListTooLarge);
     harness.disk.log_or_new(id(0)).truncate_to(Offset(3), NOTHING_EXPIRES);
-    assert_eq!((segments(&harness), harness.log().size_in_bytes()), (vec![(0, 2), (2, 1)], 3 * BATCH));
+    assert_eq!((segments(&harness), harness.log().size_in_bytes()), (vec![(0, 2), (2, 1)], 3 * BATCH_BYTES));
 }
 
 #[test]
@@ -184,9 +185,9 @@ fn retention_by_size_leaves_at_least_the_limit_and_frees_the_space_a_minute_late
     harness.run(1);
     assert_eq!((segments(&harness), harness.log().log_start_offset()), (vec![(4, 2), (6, 1)], Offset(4)));
     harness.run(59_999);
-    assert_eq!(harness.disk.used_bytes(), 7 * BATCH);
+    assert_eq!(harness.disk.used_bytes(), 7 * BATCH_BYTES);
     harness.run(1);
-    assert_eq!(harness.disk.used_bytes(), 3 * BATCH);
+    assert_eq!(harness.disk.used_bytes(), 3 * BATCH_BYTES);
 }
 
 #[test]
@@ -216,7 +217,7 @@ fn without_a_limit_there_is_no_retention_timer() {
 #[test]
 fn a_leader_halts_at_the_append_that_does_not_fit() {
     let mut harness = leader(&[1], &[]);
-    harness.disk.capacity = Some(2 * BATCH);
+    harness.disk.capacity = Some(2 * BATCH_BYTES);
     write(&mut harness, 2);
     let (_, refused) = harness.produce_batch(0, sized(2_000_000, harness.at), Acks::Leader);
     assert_eq!(refused.map(|answer| answer.error), Some(ErrorCode::MessageTooLarge));
@@ -229,7 +230,7 @@ fn a_leader_halts_at_the_append_that_does_not_fit() {
 #[test]
 fn a_follower_keeps_the_batches_that_fit_and_halts() {
     let mut harness = follower_of_2();
-    harness.disk.capacity = Some(2 * BATCH - 1);
+    harness.disk.capacity = Some(2 * BATCH_BYTES - 1);
     copy(&mut harness, 2, 0);
     assert_eq!((harness.log_end_offset(), harness.effects.last()), (1, Some(&Effect::Halt)));
     assert_eq!(harness.asked_of(2).map(|(offset, ..)| offset), Some(0));
@@ -237,7 +238,7 @@ fn a_follower_keeps_the_batches_that_fit_and_halts() {
 
 /// A registered broker that has just caught up with the metadata.
 fn restart(disk: Disk) -> BrokerHarness {
-    let mut harness = BrokerHarness::starting(Disk { bytes_per_second: Some(BATCH), ..disk }, &[]);
+    let mut harness = BrokerHarness::starting(Disk { bytes_per_second: Some(BATCH_BYTES), ..disk }, &[]);
     harness.register(101);
     harness.metadata(vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }]);
     harness.partition(0, &[1], &[1], None, 1, 1);
@@ -249,11 +250,12 @@ fn restart(disk: Disk) -> BrokerHarness {
 fn recovery_scans_the_segments_from_the_checkpoint_on_and_keeps_the_broker_fenced() {
     let mut harness = leader(&[1], &[("segment.bytes", MIB)]);
     write(&mut harness, 5);
-    assert_eq!(harness.disk.recovery_bytes(), 5 * BATCH);
+    assert_eq!(harness.disk.recovery_bytes(), 5 * BATCH_BYTES);
     harness.run(30_000);
     write(&mut harness, 2);
     let mut restarted = restart(harness.disk.clone());
     let wants_fence = |harness: &BrokerHarness| harness.broker.heartbeat().unwrap().want_fence;
+    // Three batches lie beyond the checkpointed recovery point (4), and the disk scans one per second.
     restarted.run(2_999);
     assert_eq!(restarted.broker.lifecycle.state, BrokerState::Recovery);
     assert!(wants_fence(&restarted) && restarted.broker.partitions.is_empty());

@@ -27,7 +27,7 @@ fn error_and_low_watermark(response: Option<Response>) -> Option<(ErrorCode, i64
     Some((error, low_watermark.0))
 }
 
-/// A leader alone in the ISR with LEO 100 and this high watermark.
+/// A leader with ISR {1,2}, log end offset 100 and this high watermark.
 fn leader(high_watermark: i64) -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 100));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
@@ -47,6 +47,7 @@ fn nothing_above_the_high_watermark_is_deleted() {
 #[test]
 fn the_leader_deletes_at_once_and_answers_when_every_live_replica_has_followed() {
     let mut harness = leader(25);
+    // -1 deletes up to the high watermark.
     let (number, answer) = harness.request(request(-1));
     assert_eq!((error_and_low_watermark(answer), harness.log().log_start_offset()), (None, Offset(25)));
     harness.fetch(follower(2, 25));

@@ -90,6 +90,7 @@ fn an_unnamed_partition_counts_as_fetched_and_its_records_complete_the_request()
     assert!(harness.broker.has_idle_partitions(session.id));
     harness.at = harness.at + Millis(700);
     let parked = harness.park(Fetch { session, min_bytes: 1, ..unchanged() });
+    // The follower's log end offset, and when it last caught up, in ms.
     assert_eq!(harness.remote(2), (3, Some(700)));
     harness.at = harness.at + Millis(100);
     harness.append(1);
@@ -124,9 +125,10 @@ fn a_full_cache_gives_up_a_session_only_after_two_unused_minutes() {
 
 #[test]
 fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_is_refused() {
-    for (error, closes) in [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 7)] {
+    for (error, next_session_id) in [(ErrorCode::FetchSessionIdNotFound, 0), (ErrorCode::InvalidFetchSessionEpoch, 7)] {
         let mut harness = BrokerHarness::with_log(Default::default());
         harness.partition(0, &[2, 1], &[2, 1], Some(2), 0, 0);
+        // Answers the Fetch, and returns the next one's session id, session epoch and number of partitions.
         let mut next_after = |error, partitions| {
             harness.answer_fetch_with(2, FetchResponse { error, session_id: SessionId(7), partitions });
             let request = harness.last_fetch_to(2).expect("a Fetch");
@@ -135,6 +137,6 @@ fn a_follower_names_only_what_changed_and_starts_over_at_once_when_its_session_i
         assert_eq!(next_after(ErrorCode::None, vec![answer(0, Vec::new())]), (7, 1, 0));
         assert_eq!(next_after(ErrorCode::None, vec![answer(0, vec![batch(0, 1, 0)])]), (7, 2, 1));
         assert_eq!(next_after(ErrorCode::None, Vec::new()), (7, 3, 0));
-        assert_eq!(next_after(error, Vec::new()), (closes, 0, 1));
+        assert_eq!(next_after(error, Vec::new()), (next_session_id, 0, 1));
     }
 }

@@ -4,7 +4,9 @@
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
-//! `answer(high_watermark, batches)` is a leader's Fetch response.
+//! `answer(high_watermark, batches)` is a leader's Fetch response. `batch(base_offset, records, epoch)` builds a batch.
+//! `harness.asked_of(leader)` is the last Fetch as `(offset, leader_epoch, last_fetched_epoch)`. A recording is the
+//! saved result of a story on a real Kafka, in `crates/lab/recordings`.
 
 use std::sync::Arc;
 
@@ -149,7 +151,8 @@ fn diverging(epoch: i32, end: i64, high_watermark: i64) -> FetchedPartition {
     }
 }
 
-/// Answers the follower's fetches from this leader's log until the follower has caught up.
+/// Answers the follower's fetches from this leader's log until the follower has caught up. Returns how many
+/// answers that took.
 fn follow_to_the_end(harness: &mut BrokerHarness, leader: &Log, high_watermark: i64) -> u32 {
     for rounds in 0..20 {
         let (offset, _, last_epoch) = harness.asked_of(2).expect("a fetch");

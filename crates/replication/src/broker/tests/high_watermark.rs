@@ -4,6 +4,8 @@
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
 //! `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
+//! `harness.alter_partition(error, partition_epoch)` is the controller's answer to an ISR proposal. 30,000 ms is the
+//! default `replica.lag.time.max.ms`. A recording is the saved result of a story on a real Kafka.
 
 use crate::base::config::Acks;
 use crate::base::config::ConfigResource;

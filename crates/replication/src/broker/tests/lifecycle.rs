@@ -3,6 +3,10 @@
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
+//!
+//! `harness.heartbeat(is_caught_up, is_fenced, should_shut_down)` answers the last heartbeat; `register(broker_epoch)`
+//! answers the registration; `run(ms)` lets time pass. `registration(…)` is a partition's metadata record, with the
+//! arguments of `harness.partition`. The heartbeat interval is 2 s.
 
 use crate::base::config::Acks;
 use crate::base::epoch::BrokerEpoch;
@@ -22,7 +26,7 @@ fn last_request(harness: &BrokerHarness) -> (CorrelationId, Request) {
     harness.last_requests[&BrokerHarness::controller(Purpose::Heartbeat)].clone()
 }
 
-fn heartbeat(harness: &BrokerHarness) -> BrokerHeartbeatRequest {
+fn last_heartbeat(harness: &BrokerHarness) -> BrokerHeartbeatRequest {
     match last_request(harness).1 {
         Request::BrokerHeartbeat(heartbeat) => heartbeat,
         other => panic!("not a heartbeat: {other:?}"),
@@ -40,15 +44,15 @@ fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
         matches!(last_request(&harness).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(-1))
     );
     harness.register(7);
-    assert_eq!((heartbeat(&harness).want_fence, heartbeat(&harness).current_metadata_offset), (true, -1));
+    assert_eq!((last_heartbeat(&harness).want_fence, last_heartbeat(&harness).current_metadata_offset), (true, -1));
     harness.heartbeat(false, true, false);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Starting);
     harness.metadata(vec![registered(1, 7, true, false)]);
     harness.run(10);
-    assert_eq!((heartbeat(&harness).want_fence, heartbeat(&harness).current_metadata_offset), (true, 0));
+    assert_eq!((last_heartbeat(&harness).want_fence, last_heartbeat(&harness).current_metadata_offset), (true, 0));
     harness.heartbeat(true, true, false);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Recovery);
-    assert!(!heartbeat(&harness).want_fence, "at once");
+    assert!(!last_heartbeat(&harness).want_fence, "at once");
     harness.heartbeat(true, false, false);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::Running);
     let before = last_request(&harness).0;
@@ -67,6 +71,7 @@ fn a_refused_registration_is_tried_again_after_the_heartbeat_interval_and_given_
             broker_epoch: BrokerEpoch(-1),
         })
     };
+    // These 29 refusals and the one after the loop, 2 s each, fill the minute.
     for _ in 0..29 {
         let before = last_request(&harness).0;
         harness.answer(BrokerHarness::controller(Purpose::Heartbeat), refusal());
@@ -93,7 +98,7 @@ fn metadata_is_not_published_before_the_broker_has_caught_up() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
     harness.register(7);
     let topic = MetadataRecord::Topic { topic: TOPIC, name: "t".into() };
-    let part = |base_offset, record: MetadataRecord| {
+    let fetch_response = |base_offset, record: MetadataRecord| {
         Response::MetadataFetch(MetadataFetchResponse {
             leader: None,
             base_offset,
@@ -102,9 +107,9 @@ fn metadata_is_not_published_before_the_broker_has_caught_up() {
         })
     };
     let metadata = BrokerHarness::controller(Purpose::Metadata);
-    harness.answer(metadata, part(0, topic));
-    harness.answer(metadata, part(1, registration(0, &[1], &[1], Some(1), 0, 0)));
-    harness.answer(metadata, part(2, registration(0, &[1], &[1], Some(1), 1, 1)));
+    harness.answer(metadata, fetch_response(0, topic));
+    harness.answer(metadata, fetch_response(1, registration(0, &[1], &[1], Some(1), 0, 0)));
+    harness.answer(metadata, fetch_response(2, registration(0, &[1], &[1], Some(1), 1, 1)));
     assert!(harness.broker.partitions.is_empty());
     harness.heartbeat(true, true, false);
     assert_eq!(harness.replica().leader_epoch.0, 1);
@@ -139,7 +144,7 @@ fn a_stopping_broker_waits_for_approval_and_writes_its_checkpoints() {
     harness.heartbeat(true, false, false);
     harness.input(Input::Stop);
     assert_eq!(harness.broker.lifecycle.state, BrokerState::PendingControlledShutdown);
-    assert!(heartbeat(&harness).want_shut_down, "at once");
+    assert!(last_heartbeat(&harness).want_shut_down, "at once");
     harness.heartbeat(true, false, false);
     let before = last_request(&harness).0;
     harness.run(50);
@@ -199,17 +204,17 @@ fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_hi
     harness.fetch(follower(2, 2));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 1, 1);
     assert_eq!((harness.high_watermark(), harness.epochs()), (2, vec![(0, 0), (1, 2)]));
-    let mut again = BrokerHarness::starting(harness.disk, &[]);
-    again.metadata(vec![
+    let mut restarted = BrokerHarness::starting(harness.disk, &[]);
+    restarted.metadata(vec![
         MetadataRecord::Topic { topic: TOPIC, name: "t".into() },
         registered(2, 102, false, false),
         registration(0, &[1, 2], &[2], Some(2), 2, 2),
     ]);
-    again.register(103);
-    again.heartbeat(true, true, false);
-    assert_eq!((again.log_end_offset(), again.high_watermark()), (2, 1));
-    assert_eq!(again.epochs(), [(0, 0)]);
-    assert_eq!(again.asked_of(2), Some((2, 2, Some(0))));
+    restarted.register(103);
+    restarted.heartbeat(true, true, false);
+    assert_eq!((restarted.log_end_offset(), restarted.high_watermark()), (2, 1));
+    assert_eq!(restarted.epochs(), [(0, 0)]);
+    assert_eq!(restarted.asked_of(2), Some((2, 2, Some(0))));
 }
 
 #[test]

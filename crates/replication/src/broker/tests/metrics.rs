@@ -62,7 +62,7 @@ fn isr_changes_are_counted_when_they_are_confirmed() {
     assert_eq!(meters(&harness), [1, 0, 1]);
 }
 
-/// Relative to the leader's high watermark in the last answer, so it may be 0 while records are not copied yet.
+/// MaxLag counts from the leader's high watermark in the last answer, so it may be 0 while records are not copied yet.
 #[test]
 fn the_lag_of_a_follower_is_measured_against_the_high_watermark() {
     let mut harness = BrokerHarness::new(&[]);
@@ -85,6 +85,7 @@ fn parked_requests_are_counted_while_they_wait_and_when_their_time_is_over() {
         .filter(|metric| metric.name == "PurgatorySize")
         .map(|metric| metric.value)
         .collect();
+    // Produce, fetch.
     assert_eq!(sizes, [0, 2]);
     harness.run(600);
     let expired: Vec<i64> = harness
@@ -94,5 +95,6 @@ fn parked_requests_are_counted_while_they_wait_and_when_their_time_is_over() {
         .filter(|metric| metric.name == "ExpiresPerSec")
         .map(|metric| metric.value)
         .collect();
+    // Produce, follower fetch, consumer fetch.
     assert_eq!(expired, [0, 1, 1]);
 }

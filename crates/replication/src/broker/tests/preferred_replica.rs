@@ -52,6 +52,7 @@ const RACK_AWARE_SETTINGS: &[(&str, &str)] =
 fn a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
     let mut harness = leader_with_racks(&[1, 2, 3, 4], RACK_AWARE_SETTINGS);
     assert_eq!(redirect_for(&mut harness, "b", 1), (Some(4), 0));
+    // The leader serves the consumer itself if the rack has no replica (c), or is the leader's own (a).
     assert_eq!(redirect_for(&mut harness, "c", 1), (None, 1));
     assert_eq!(redirect_for(&mut harness, "a", 1), (None, 1));
 }
@@ -64,7 +65,11 @@ fn only_members_of_the_isr_are_candidates() {
 
 #[test]
 fn a_redirect_is_answered_without_parking() {
-    assert_eq!(redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], RACK_AWARE_SETTINGS), "b", 1 << 30), (Some(4), 0));
+    let unreachable_min_bytes = 1 << 30;
+    assert_eq!(
+        redirect_for(&mut leader_with_racks(&[1, 2, 3, 4], RACK_AWARE_SETTINGS), "b", unreachable_min_bytes),
+        (Some(4), 0)
+    );
 }
 
 #[test]

@@ -2,7 +2,9 @@
 //!
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `answer(high_watermark, batches)` is
-//! a leader's Fetch response. A producer's batch is built from its producer id, epoch, base sequence and record count.
+//! a leader's Fetch response. `numbered(producer_id, epoch, base_sequence, record_count)` builds a batch.
+//!
+//! `harness.append_batch` produces it with acks=1, and returns the error and the base offset.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -123,17 +125,18 @@ fn a_new_leader_recognises_duplicates_of_replicated_batches() {
 fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
     let mut harness =
         leader(&[("producer.id.expiration.ms", "5000"), ("producer.id.expiration.check.interval.ms", "1000")]);
-    let fresh = |harness: &BrokerHarness| {
+    let batch_stamped_now = |harness: &BrokerHarness| {
         let mut batch = numbered(7, 0, 0, 1);
         let Record { id, payload, .. } = batch.records[0].clone();
         batch.records = [Record::new(id, harness.at.as_millis(), payload)].into();
         batch
     };
-    let first = fresh(&harness);
+    let first = batch_stamped_now(&harness);
     harness.append_batch(first.clone());
     harness.run(4_999);
     assert_eq!(harness.append_batch(first.clone()), (ErrorCode::None, 0));
     harness.run(1_000);
+    // The producer is forgotten, so the duplicate is appended as a new batch.
     assert_eq!(harness.append_batch(first), (ErrorCode::None, 1));
 }
 
@@ -166,8 +169,8 @@ fn give_block(harness: &mut BrokerHarness, first_producer_id: i64) {
     harness.answer(BrokerHarness::controller(Purpose::Forwarding), response);
 }
 
-/// The requests for a block of ids since the last call.
-fn blocks_requested(harness: &mut BrokerHarness) -> usize {
+/// 1 if the broker has requested a block of ids since the last call, otherwise 0.
+fn take_block_request_count(harness: &mut BrokerHarness) -> usize {
     harness.last_requests.remove(&BrokerHarness::controller(Purpose::Forwarding)).is_some().into()
 }
 
@@ -179,18 +182,18 @@ fn ids_come_from_blocks_of_the_controller() {
     assert_eq!(init_producer_id(&mut harness), loading);
     give_block(&mut harness, 4_000);
     for n in 0..=900 {
-        assert_eq!(blocks_requested(&mut harness), usize::from(n == 0), "before {n}");
+        assert_eq!(take_block_request_count(&mut harness), usize::from(n == 0), "before {n}");
         let given = ProducerIdAndEpoch { id: 4_000 + n, epoch: 0 };
         assert_eq!(init_producer_id(&mut harness), (ErrorCode::None, Some(given)));
     }
     // The 901st id makes it ask for the next block, which it begins when this one is used up.
     give_block(&mut harness, 9_000);
-    assert_eq!(blocks_requested(&mut harness), 1);
+    assert_eq!(take_block_request_count(&mut harness), 1);
     for n in 901..1_000 {
         assert_eq!(init_producer_id(&mut harness).1.map(|given| given.id), Some(4_000 + n));
     }
     assert_eq!(init_producer_id(&mut harness).1.map(|given| given.id), Some(9_000));
-    assert_eq!(blocks_requested(&mut harness), 0);
+    assert_eq!(take_block_request_count(&mut harness), 0);
 }
 
 #[test]
@@ -201,11 +204,11 @@ fn a_block_that_does_not_come_is_asked_for_again_when_a_producer_wants_an_id() {
     let (correlation, _) = harness.last_requests[&key].clone();
     harness.run(30_000);
     assert!(!harness.timers.contains_key(&Timer::RequestTimeout(correlation)));
-    blocks_requested(&mut harness);
+    take_block_request_count(&mut harness);
     // The back-off lasts 50 ms.
     for (wait, asked) in [(0, 0), (49, 0), (1, 1)] {
         harness.wait(wait);
         init_producer_id(&mut harness);
-        assert_eq!(blocks_requested(&mut harness), asked, "after {wait} ms more");
+        assert_eq!(take_block_request_count(&mut harness), asked, "after {wait} ms more");
     }
 }

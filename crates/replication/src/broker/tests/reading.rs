@@ -4,6 +4,9 @@
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
 //! epoch, fenced, in_controlled_shutdown)` is a registration record.
+//!
+//! `batch(base_offset, record_count, epoch)` builds a batch. `.waits(min_bytes)` makes a Fetch wait, for at most 500
+//! ms; a waiting request is called parked. `1 << 30` is a `min_bytes` that is never reached.
 
 use crate::base::config::Acks;
 use crate::base::epoch::LeaderEpoch;
@@ -21,9 +24,9 @@ use crate::message::{Purpose, Request, Response};
 
 #[test]
 fn outside_the_log_is_out_of_range_and_at_its_end_is_not() {
-    let mut kept = Log::starting_at(Offset(1024));
-    kept.append(batch(1024, 1, 0));
-    let mut harness = BrokerHarness::with_log(kept);
+    let mut trimmed_log = Log::starting_at(Offset(1024));
+    trimmed_log.append(batch(1024, 1, 0));
+    let mut harness = BrokerHarness::with_log(trimmed_log);
     harness.partition(0, &[1], &[1], Some(1), 1, 1);
     assert_eq!(harness.fetch(consumer(1025)).error, ErrorCode::None);
     assert_eq!(harness.fetch(consumer(0)).error, ErrorCode::OffsetOutOfRange);
@@ -160,6 +163,7 @@ fn only_the_leader_answers_offset_for_leader_epoch() {
         let answer = &answer.partitions[0];
         (answer.error, answer.leader_epoch.0, answer.end_offset.0)
     };
+    // `ask(leader, requested epoch)` gives the error, the epoch found and its end offset.
     assert_eq!(ask(1, 0), (ErrorCode::None, 0, 3));
     assert_eq!(ask(1, 3), (ErrorCode::None, 2, 5));
     assert_eq!(ask(1, 9), (ErrorCode::None, -1, -1));

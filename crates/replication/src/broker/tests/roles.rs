@@ -4,6 +4,10 @@
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
 //! epoch, fenced, in_controlled_shutdown)` is a registration record.
+//!
+//! `harness.epochs()` lists (epoch, start offset). `harness.remote(broker)` is a follower's LEO (-1 if unknown) and the
+//! ms at which it last caught up. `harness.asked_of(broker)` is the offset, leader epoch and last fetched epoch of the
+//! last Fetch sent there.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, NodeId};
@@ -36,6 +40,7 @@ fn older_metadata_is_ignored() {
         let mut harness = BrokerHarness::new(&[]);
         harness.partition(0, &[1, 2, 3], &[1, 2], Some(leader), 3, 5);
         let before = harness.replica().clone();
+        // Names the other broker as leader, but partition epoch 4 is older than 5.
         harness.partition(0, &[1, 2], &[1], Some(3 - leader), 4, 4);
         assert_eq!(*harness.replica(), before);
     }
@@ -46,16 +51,19 @@ fn fetching_restarts_only_with_a_new_leader_epoch() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     harness.answer_fetch(2, answer(0, vec![batch(0, 2, 0)]));
-    let asked = |harness: &BrokerHarness| {
+    let last_fetch_correlation = |harness: &BrokerHarness| {
         harness.last_requests.get(&(NodeId::Broker(BrokerId(2)), Purpose::Fetch)).map(|a| a.0)
     };
-    let before = asked(&harness);
+    let before = last_fetch_correlation(&harness);
     harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 1);
-    assert_eq!(asked(&harness), before);
+    assert_eq!(last_fetch_correlation(&harness), before);
     assert_eq!(harness.broker.fetchers[&BrokerId(2)].state(id(0)).map(|s| s.lag), Some(Some(0)));
     harness.partition(0, &[1, 2, 3], &[1, 2], Some(2), 1, 2);
-    let anew = harness.broker.fetchers[&BrokerId(2)].state(id(0)).expect("a fetch state");
-    assert_eq!((anew.current_leader_epoch.0, anew.fetch_offset, anew.lag), (1, Offset(2), None));
+    let restarted_state = harness.broker.fetchers[&BrokerId(2)].state(id(0)).expect("a fetch state");
+    assert_eq!(
+        (restarted_state.current_leader_epoch.0, restarted_state.fetch_offset, restarted_state.lag),
+        (1, Offset(2), None)
+    );
     harness.partition(0, &[1, 2, 3], &[1, 3], Some(3), 2, 3);
     assert!(!harness.broker.fetchers.contains_key(&BrokerId(2)));
     assert!(harness.disconnected(), "the idle fetcher gives up its parked fetch");
@@ -111,7 +119,8 @@ fn without_a_leader_nothing_is_fetched_and_the_epoch_is_known() {
     assert_eq!(harness.fetch(consumer(0).epoch(0)).error, ErrorCode::FencedLeaderEpoch);
 }
 
-/// Recording a_new_leader_with_an_older_high_watermark. The new leader has three records and HW 1; follower 3 has HW 3.
+/// As in the real cluster's run of the story a_new_leader_with_an_older_high_watermark.
+/// The new leader has three records and HW 1; follower 3 has HW 3.
 #[test]
 fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_have_fetched() {
     let mut harness = BrokerHarness::new(&[]);

@@ -3,8 +3,11 @@
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
 //! log_end_offset)` builds a log. `BrokerHarness::leader(leader_epoch, isr, settings)` leads a log of ten records.
-//! `answer(high_watermark, batches)` is a leader's Fetch response. A producer's batch is built from its producer id,
+//! `answer(high_watermark, batches)` is a leader's Fetch response. `numbered` builds a batch from producer id,
 //! epoch, base sequence and record count.
+//!
+//! A rule is one of Kafka's safeguards, which the model can switch off. LEO is the log end offset, HW the high
+//! watermark.
 
 use std::fmt::Debug;
 
@@ -15,16 +18,16 @@ use crate::base::rule::Rule;
 use crate::broker::harness::*;
 use crate::log::producer_state_manager::NOTHING_EXPIRES;
 
-/// Runs the same steps with all rules on, then without this one.
-fn check<T: PartialEq + Debug>(
+/// Asserts that `steps` returns `with` when all rules are on, and `without` when `rule` is off.
+fn assert_on_and_off<T: PartialEq + Debug>(
     rule: Rule,
     with: T,
     without: T,
-    make: impl Fn() -> BrokerHarness,
+    make_harness: impl Fn() -> BrokerHarness,
     steps: impl Fn(&mut BrokerHarness) -> T,
 ) {
     for (off, expected) in [(false, with), (true, without)] {
-        let mut harness = make();
+        let mut harness = make_harness();
         if off {
             harness.config.rules.switch_off(rule);
         }
@@ -47,7 +50,7 @@ fn follower_of_2() -> BrokerHarness {
 
 #[test]
 fn truncation_by_epoch() {
-    check(Rule::TruncationByEpoch, 10, 3, follower_of_2, |harness| {
+    assert_on_and_off(Rule::TruncationByEpoch, 10, 3, follower_of_2, |harness| {
         harness.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
         harness.log_end_offset()
     });
@@ -55,12 +58,12 @@ fn truncation_by_epoch() {
 
 #[test]
 fn divergence_names_epoch() {
-    let make = || {
+    let make_harness = || {
         let mut harness = BrokerHarness::with_log(log(&[(0, 0), (3, 4)], 10));
         harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
         harness
     };
-    check(Rule::DivergenceNamesEpoch, Some((0, 4)), Some((2, 4)), make, |harness| {
+    assert_on_and_off(Rule::DivergenceNamesEpoch, Some((0, 4)), Some((2, 4)), make_harness, |harness| {
         let end = harness.fetch(follower(2, 6).epoch(5).last_epoch(2)).diverging_epoch?;
         Some((end.epoch.0, end.end_offset.0))
     });
@@ -69,14 +72,14 @@ fn divergence_names_epoch() {
 #[test]
 fn fetch_fenced_by_leader_epoch() {
     let (with, without) = (ErrorCode::FencedLeaderEpoch, ErrorCode::None);
-    check(Rule::FetchFencedByLeaderEpoch, with, without, leader(&[1, 2]), |harness| {
+    assert_on_and_off(Rule::FetchFencedByLeaderEpoch, with, without, leader(&[1, 2]), |harness| {
         harness.fetch(follower(2, 3).epoch(4)).error
     });
 }
 
 #[test]
 fn joins_from_epoch_start() {
-    check(Rule::JoinsFromEpochStart, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |harness| {
+    assert_on_and_off(Rule::JoinsFromEpochStart, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |harness| {
         harness.fetch(follower(2, 5));
         harness.proposed_isr()
     });
@@ -84,13 +87,13 @@ fn joins_from_epoch_start() {
 
 #[test]
 fn joins_from_high_watermark() {
-    let make = || {
+    let make_harness = || {
         let mut harness = BrokerHarness::new(&[]);
         harness.partition(0, &[1, 2], &[1], Some(1), 0, 0);
         harness.append(2);
         harness
     };
-    check(Rule::JoinsFromHighWatermark, None, Some(vec![1, 2]), make, |harness| {
+    assert_on_and_off(Rule::JoinsFromHighWatermark, None, Some(vec![1, 2]), make_harness, |harness| {
         harness.fetch(follower(2, 1));
         harness.proposed_isr()
     });
@@ -98,7 +101,7 @@ fn joins_from_high_watermark() {
 
 #[test]
 fn unknown_follower_holds_high_watermark() {
-    check(Rule::UnknownFollowerHoldsHighWatermark, 0, 10, leader(&[1, 2, 3]), |harness| {
+    assert_on_and_off(Rule::UnknownFollowerHoldsHighWatermark, 0, 10, leader(&[1, 2, 3]), |harness| {
         harness.fetch(follower(2, 10));
         harness.high_watermark()
     });
@@ -106,7 +109,7 @@ fn unknown_follower_holds_high_watermark() {
 
 #[test]
 fn leaving_member_holds_high_watermark() {
-    check(Rule::LeavingMemberHoldsHighWatermark, 3, 10, leader(&[1, 2, 3]), |harness| {
+    assert_on_and_off(Rule::LeavingMemberHoldsHighWatermark, 3, 10, leader(&[1, 2, 3]), |harness| {
         harness.fetch(follower(3, 3));
         harness.wait(30_001);
         harness.shrink_check();
@@ -118,7 +121,7 @@ fn leaving_member_holds_high_watermark() {
 
 #[test]
 fn joining_member_holds_high_watermark() {
-    check(Rule::JoiningMemberHoldsHighWatermark, 10, 11, leader(&[1, 3]), |harness| {
+    assert_on_and_off(Rule::JoiningMemberHoldsHighWatermark, 10, 11, leader(&[1, 3]), |harness| {
         harness.fetch(follower(3, 10));
         harness.fetch(follower(2, 10));
         harness.append(1);
@@ -130,14 +133,14 @@ fn joining_member_holds_high_watermark() {
 #[test]
 fn fetch_from_current_incarnation() {
     let (with, without) = (ErrorCode::NotLeaderOrFollower, ErrorCode::None);
-    check(Rule::FetchFromCurrentIncarnation, with, without, leader(&[1, 2]), |harness| {
+    assert_on_and_off(Rule::FetchFromCurrentIncarnation, with, without, leader(&[1, 2]), |harness| {
         harness.fetch(follower(2, 3).broker_epoch(1)).error
     });
 }
 
 #[test]
 fn proposes_current_incarnation() {
-    check(Rule::ProposesCurrentIncarnation, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |harness| {
+    assert_on_and_off(Rule::ProposesCurrentIncarnation, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |harness| {
         harness.fetch(follower(2, 10).broker_epoch(150));
         harness.proposed_isr()
     });
@@ -145,7 +148,7 @@ fn proposes_current_incarnation() {
 
 #[test]
 fn new_epoch_restarts_fetching() {
-    check(Rule::NewEpochRestartsFetching, 6, 5, follower_of_2, |harness| {
+    assert_on_and_off(Rule::NewEpochRestartsFetching, 6, 5, follower_of_2, |harness| {
         harness.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
         harness.broker.fetchers[&BrokerId(2)].state(id(0)).map_or(-1, |state| state.current_leader_epoch.0)
     });
@@ -153,7 +156,7 @@ fn new_epoch_restarts_fetching() {
 
 #[test]
 fn answer_is_for_present_epoch() {
-    check(Rule::AnswerIsForPresentEpoch, 10, 11, follower_of_2, |harness| {
+    assert_on_and_off(Rule::AnswerIsForPresentEpoch, 10, 11, follower_of_2, |harness| {
         harness.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
         harness.answer_fetch(2, answer(3, vec![batch(10, 1, 5)]));
         harness.log_end_offset()
@@ -163,21 +166,21 @@ fn answer_is_for_present_epoch() {
 #[test]
 fn answer_is_for_present_offset() {
     // The log is cut between the request and its answer, which continues what was there before.
-    check(Rule::AnswerIsForPresentOffset, (4, 0), (11, 1), follower_of_2, |harness| {
+    assert_on_and_off(Rule::AnswerIsForPresentOffset, (4, 0), (11, 1), follower_of_2, |harness| {
         harness.answer_fetch(2, answer(3, Vec::new()));
         let log = harness.disk.log_mut(id(0)).expect("a log");
         log.truncate_to(Offset(4), NOTHING_EXPIRES);
         let fetcher = harness.broker.fetchers.get_mut(&BrokerId(2)).expect("a fetcher");
         fetcher.state_mut(id(0)).expect("a fetch state").fetch_offset = crate::base::offset::Offset(4);
         harness.answer_fetch(2, answer(3, vec![batch(10, 1, 5)]));
-        let gap = harness.log().batch_at(crate::base::offset::Offset(10)).map_or(0, |_| 1);
-        (harness.log_end_offset(), gap)
+        let batches_at_offset_10 = harness.log().batch_at(crate::base::offset::Offset(10)).map_or(0, |_| 1);
+        (harness.log_end_offset(), batches_at_offset_10)
     });
 }
 
 #[test]
 fn records_of_known_epochs() {
-    check(Rule::RecordsOfKnownEpochs, 10, 11, follower_of_2, |harness| {
+    assert_on_and_off(Rule::RecordsOfKnownEpochs, 10, 11, follower_of_2, |harness| {
         harness.answer_fetch(2, answer(3, vec![batch(10, 1, 6)]));
         harness.log_end_offset()
     });
@@ -185,13 +188,13 @@ fn records_of_known_epochs() {
 
 #[test]
 fn min_isr_holds_high_watermark() {
-    let make = || {
+    let make_harness = || {
         let mut harness = BrokerHarness::new(&[]);
         harness.topic_config("min.insync.replicas", "2");
         harness.partition(0, &[1, 2], &[1], Some(1), 0, 0);
         harness
     };
-    check(Rule::MinIsrHoldsHighWatermark, 0, 1, make, |harness| {
+    assert_on_and_off(Rule::MinIsrHoldsHighWatermark, 0, 1, make_harness, |harness| {
         harness.append(1);
         harness.high_watermark()
     });
@@ -199,14 +202,14 @@ fn min_isr_holds_high_watermark() {
 
 #[test]
 fn truncation_forgets_empty_epochs() {
-    let make = || {
+    let make_harness = || {
         let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
         harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
         harness.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
         harness
     };
     let (with, without) = (vec![(4, 0)], vec![(4, 0), (5, 10)]);
-    check(Rule::TruncationForgetsEmptyEpochs, with, without, make, |harness| {
+    assert_on_and_off(Rule::TruncationForgetsEmptyEpochs, with, without, make_harness, |harness| {
         let mut diverging = answer(3, Vec::new());
         diverging.diverging_epoch = Some(crate::log::leader_epoch_cache::EpochEndOffset {
             epoch: crate::base::epoch::LeaderEpoch(4),
@@ -220,7 +223,7 @@ fn truncation_forgets_empty_epochs() {
 #[test]
 fn refused_proposal_stays_pending() {
     let (with, without) = ((vec![1, 2, 3], 0), (vec![1, 2], 10));
-    check(Rule::RefusedProposalStaysPending, with, without, leader(&[1, 2, 3]), |harness| {
+    assert_on_and_off(Rule::RefusedProposalStaysPending, with, without, leader(&[1, 2, 3]), |harness| {
         harness.wait(1);
         harness.fetch(follower(2, 10));
         harness.wait(30_001);
@@ -233,7 +236,7 @@ fn refused_proposal_stays_pending() {
 #[test]
 fn duplicates_are_recognised() {
     let (with, without) = ((ErrorCode::None, 10), (ErrorCode::None, 12));
-    check(Rule::DuplicatesAreRecognised, with, without, leader(&[1]), |harness| {
+    assert_on_and_off(Rule::DuplicatesAreRecognised, with, without, leader(&[1]), |harness| {
         harness.append_batch(numbered(7, 0, 0, 2));
         harness.append_batch(numbered(7, 0, 0, 2))
     });
@@ -242,7 +245,7 @@ fn duplicates_are_recognised() {
 #[test]
 fn sequences_have_no_gaps() {
     let (with, without) = ((ErrorCode::OutOfOrderSequenceNumber, -1), (ErrorCode::None, 12));
-    check(Rule::SequencesHaveNoGaps, with, without, leader(&[1]), |harness| {
+    assert_on_and_off(Rule::SequencesHaveNoGaps, with, without, leader(&[1]), |harness| {
         harness.append_batch(numbered(7, 0, 0, 2));
         harness.append_batch(numbered(7, 0, 3, 1))
     });
@@ -250,5 +253,7 @@ fn sequences_have_no_gaps() {
 
 #[test]
 fn consumers_read_committed() {
-    check(Rule::ConsumersReadCommitted, 0, 10, leader(&[1, 2]), |harness| harness.fetch(consumer(0)).records.len());
+    assert_on_and_off(Rule::ConsumersReadCommitted, 0, 10, leader(&[1, 2]), |harness| {
+        harness.fetch(consumer(0)).records.len()
+    });
 }

@@ -3,7 +3,10 @@
 //!
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `answer(high_watermark, batches)` is
-//! a leader's Fetch response. A producer's batch is built from its producer id, epoch, base sequence and record count.
+//! a leader's Fetch response. `transactional(producer_id, epoch, base_sequence, record_count)` builds a batch.
+//!
+//! `harness.end_transaction(producer_id, epoch, result)` writes a marker; `harness.ended` is the answer, once it has
+//! come.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -35,7 +38,7 @@ fn read_committed_reads_up_to_the_first_open_or_uncommitted_transaction() {
     harness.append(2);
     harness.append_batch(transactional(a, 0, 9, 10));
     assert_eq!(harness.log_end_offset(), 26);
-    let check = |harness: &mut BrokerHarness, expected: i64| {
+    let assert_stable_up_to = |harness: &mut BrokerHarness, expected: i64| {
         assert_eq!(last_stable_offset(harness), expected);
         let end = harness.log_end_offset();
         for offset in [0, 8, 14, 26, 27, 28].into_iter().filter(|at| *at <= end) {
@@ -46,17 +49,17 @@ fn read_committed_reads_up_to_the_first_open_or_uncommitted_transaction() {
         }
     };
     harness.fetch(follower(2, 26));
-    check(&mut harness, 0);
+    assert_stable_up_to(&mut harness, 0);
     let committed = harness.end_transaction(a, 0, Commit);
-    check(&mut harness, 0);
+    assert_stable_up_to(&mut harness, 0);
     harness.fetch(follower(2, 27));
-    check(&mut harness, 8);
+    assert_stable_up_to(&mut harness, 8);
     assert_eq!(harness.ended(committed), Some(ErrorCode::None));
     let aborted = harness.end_transaction(b, 0, Abort);
-    check(&mut harness, 8);
+    assert_stable_up_to(&mut harness, 8);
     assert_eq!(harness.ended(aborted), None);
     harness.fetch(follower(2, 28));
-    check(&mut harness, 28);
+    assert_stable_up_to(&mut harness, 28);
     assert_eq!(harness.ended(aborted), Some(ErrorCode::None));
 }
 
@@ -98,9 +101,9 @@ fn only_read_committed_fetches_list_aborted_transactions() {
     harness.end_transaction(1, 0, Abort);
     harness.fetch(follower(2, 4));
     let aborted = AbortedTransaction { producer_id: 1, first_offset: Offset(0) };
-    for (reader, named) in [(read_committed(0), vec![aborted]), (consumer(0), vec![])] {
+    for (reader, expected_aborted) in [(read_committed(0), vec![aborted]), (consumer(0), vec![])] {
         let read = harness.fetch(reader);
-        assert_eq!((read.records.len(), read.aborted_transactions), (3, named));
+        assert_eq!((read.records.len(), read.aborted_transactions), (3, expected_aborted));
     }
     // A reader that starts after it gets an empty list.
     let read = harness.fetch(read_committed(4));
@@ -148,15 +151,15 @@ fn a_marker_without_a_transaction_holds_nothing_back() {
     assert_eq!(last_stable_offset(&harness), 2);
 }
 
-/// A follower bounds it by its own high watermark.
+/// A follower bounds the last stable offset by its own high watermark.
 #[test]
 fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
-    let mut other = leader();
-    other.append_batch(transactional(1, 0, 0, 2));
-    other.end_transaction(1, 0, Abort);
-    let batches: Vec<_> = other.log().batches().cloned().collect();
+    let mut leader_harness = leader();
+    leader_harness.append_batch(transactional(1, 0, 0, 2));
+    leader_harness.end_transaction(1, 0, Abort);
+    let batches: Vec<_> = leader_harness.log().batches().cloned().collect();
     harness.answer_fetch(2, answer(2, batches));
     assert_eq!((harness.high_watermark(), last_stable_offset(&harness)), (2, 0));
     harness.answer_fetch(2, answer(3, Vec::new()));

@@ -29,6 +29,7 @@ pub struct SentMarkers {
 }
 
 impl SentMarkers {
+    /// Whether the request carries this transaction's marker for this partition.
     pub fn includes(&self, key: &Key, partition: TopicPartition) -> bool {
         self.markers.iter().any(|(sent_key, marker)| sent_key == key && marker.partitions.contains(&partition))
     }
@@ -54,8 +55,8 @@ impl Broker {
                 continue;
             };
             let marker = EndTransactionMarker { result, coordinator_epoch: state_partition.leader_epoch.0 };
-            let leader = |id: &TopicPartition| Some((*id, self.metadata.image.partitions.get(id)?.leader));
-            let without_marker: Vec<_> = entry.metadata.partitions.iter().filter_map(leader).collect();
+            let with_leader = |id: &TopicPartition| Some((*id, self.metadata.image.partitions.get(id)?.leader));
+            let without_marker: Vec<_> = entry.metadata.partitions.iter().filter_map(with_leader).collect();
             if without_marker.is_empty() {
                 let write = Write {
                     key: key.clone(),
@@ -65,7 +66,7 @@ impl Broker {
                 };
                 self.write_txn_state(context, write);
             }
-            for (leader, partitions) in self.sendable(context, key, without_marker) {
+            for (leader, partitions) in self.sendable_by_leader(context, key, without_marker) {
                 let transaction_version = if entry.metadata.bumps_epoch { 2 } else { 0 };
                 let marker =
                     WritableTxnMarker { producer: entry.metadata.producer, marker, transaction_version, partitions };
@@ -97,9 +98,9 @@ impl Broker {
         }
     }
 
-    /// Groups by leader the partitions whose marker can be sent now: it is not on its way, and the leader has no request
+    /// Groups by leader the partitions whose marker can be sent now: it is not in flight, and the leader has no request
     /// to answer. Schedules a retry if a partition has no leader.
-    fn sendable(
+    fn sendable_by_leader(
         &mut self,
         context: &mut Context<'_>,
         key: &Key,

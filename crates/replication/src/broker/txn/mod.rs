@@ -33,10 +33,10 @@ use crate::base::txn::{TxnEvent, TxnTimer};
 use crate::base::why::Why;
 use crate::message::{Api, Connection, Purpose, Request};
 
-/// Created when a broker first meets a transaction.
+/// A broker's transaction state, created on first use.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Transactions {
-    /// The ids that it coordinates.
+    /// The `transactional.id`s that this broker coordinates.
     pub entries: Map<Key, TxnEntry>,
     /// Records of `__transaction_state` that wait for replication.
     pub writes: Map<WriteId, Write>,
@@ -95,6 +95,7 @@ impl Broker {
             (Some(to), Purpose::TxnVerification) => self.verifications_lost(context, to),
             _ => {
                 let txn = self.txn_mut();
+                // Requests that came over this connection can no longer be answered.
                 let writing = txn.writes.values_mut().filter_map(|write| Some(&mut write.asked.as_mut()?.0));
                 for requester in writing.chain(txn.unverified.values_mut().map(|held| &mut held.requester)) {
                     requester.lost |= requester.connection == connection;
@@ -121,6 +122,7 @@ impl Broker {
     }
 }
 
+/// Records a transaction event, to explain the current step to the user.
 pub(super) fn report(context: &mut Context<'_>, event: TxnEvent) {
     context.out.explain(Why::Txn(Box::new(event)));
 }

@@ -95,18 +95,19 @@ impl Broker {
                 (RequestKind::AddOffsets, decided)
             }
             Request::EndTxn(end) => {
-                let fences = context.config.rules.on(Rule::CoordinatorFencesOldEpochs);
+                let checks_epoch = context.config.rules.on(Rule::CoordinatorFencesOldEpochs);
                 let decided = self.decide(context, &end.transactional_id, &|entry, inputs| {
-                    entry.end(if fences { end.producer } else { entry.metadata.producer }, end.result, inputs)
+                    entry.end(if checks_epoch { end.producer } else { entry.metadata.producer }, end.result, inputs)
                 });
                 (RequestKind::End, decided)
             }
+            // A transactional Produce, or a TxnOffsetCommit.
             _ => return self.verify_then_write(context, requester, request),
         };
         match decided {
             Ok((key, Some(metadata))) => {
-                let fences = asked == RequestKind::Init && metadata.prepared().is_some();
-                let cause = if fences { TxnCause::Fenced } else { TxnCause::Requested };
+                let fences_previous_producer = asked == RequestKind::Init && metadata.prepared().is_some();
+                let cause = if fences_previous_producer { TxnCause::Fenced } else { TxnCause::Requested };
                 self.write_txn_state(context, Write { key, metadata, cause, asked: Some((requester, asked)) });
             }
             Ok((key, None)) => requester.answer(context, asked.response(self.txn_entry(&key))),
@@ -190,6 +191,7 @@ impl Broker {
         }
     }
 
+    /// The keys of the entries that `wanted` accepts.
     pub(super) fn txn_keys(&self, wanted: &dyn Fn(&Key, &TxnEntry) -> bool) -> Vec<Key> {
         let entries = self.txn.iter().flat_map(|txn| &txn.entries);
         entries.filter(|(key, entry)| wanted(key, entry)).map(|(key, _)| key.clone()).collect()

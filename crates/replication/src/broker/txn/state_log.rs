@@ -36,11 +36,12 @@ pub struct Write {
     pub key: Key,
     pub metadata: TxnMetadata,
     pub cause: TxnCause,
-    /// The request that waits for it.
+    /// The request to answer once the record is replicated; `None` if the coordinator acts by itself.
     pub asked: Option<(Requester, RequestKind)>,
 }
 
 impl Broker {
+    /// Appends the change to `__transaction_state`; `finish_txn_write` applies it once it is replicated.
     pub(super) fn write_txn_state(&mut self, context: &mut Context<'_>, write: Write) {
         let partition = write.key.partition;
         let record = CoordinatorRecords::Transaction(write.key.id.clone(), write.metadata.clone());
@@ -115,6 +116,7 @@ impl Broker {
                 let TxnMetadata { state, producer, .. } = entry.metadata;
                 report(context, TxnEvent::MarkersResumed { transactional_id: key.id.clone(), producer, state });
             } else {
+                // With no partitions left, the transaction completes without any marker being sent.
                 entry.metadata.partitions.retain(|_| false);
             }
             prepared.push(key.clone());

@@ -73,25 +73,28 @@ impl TxnEntry {
         inputs: TransitionContext<'_>,
     ) -> Decision {
         self.check_idle()?;
-        let known = self.metadata.producer;
+        let stored_producer = self.metadata.producer;
         // "Rotated": the epochs of the old producer id ran out, and a new id replaced it.
-        let is_new = known.epoch < 0;
+        let is_new = stored_producer.epoch < 0;
         let was_rotated =
             |old: ProducerIdAndEpoch| Some(old.id) == self.metadata.previous_producer_id && old.epoch >= LAST_EPOCH;
-        require(is_new || current.is_none_or(|it| it.id == known.id || was_rotated(it)), ErrorCode::ProducerFenced)?;
+        require(
+            is_new || current.is_none_or(|it| it.id == stored_producer.id || was_rotated(it)),
+            ErrorCode::ProducerFenced,
+        )?;
         if self.metadata.state == TxnState::Ongoing {
             return self.fence(inputs);
         }
         let mut next = TxnMetadata { timeout, started: None, ..self.next(TxnState::Empty) };
-        if let Some(stale) = current.filter(|current| !is_new && current.epoch != known.epoch) {
-            // The answer to the last bump was lost: it gets the same one again.
+        if let Some(stale) = current.filter(|current| !is_new && current.epoch != stored_producer.epoch) {
+            // The answer to the last epoch bump was lost: the producer gets the same epoch again.
             require(Some(stale.epoch) == next.last_epoch, ErrorCode::ProducerFenced)?;
             return Ok(Some(next));
         }
-        next.last_epoch = current.map(|_| known.epoch);
-        next.producer = match known.epoch >= LAST_EPOCH {
+        next.last_epoch = current.map(|_| stored_producer.epoch);
+        next.producer = match stored_producer.epoch >= LAST_EPOCH {
             true => ProducerIdAndEpoch { id: (inputs.new_producer_id)()?, epoch: 0 },
-            false => ProducerIdAndEpoch { epoch: known.epoch + 1, ..known },
+            false => ProducerIdAndEpoch { epoch: stored_producer.epoch + 1, ..stored_producer },
         };
         Ok(Some(next))
     }
@@ -135,7 +138,7 @@ impl TxnEntry {
         result: TransactionResult,
         inputs: TransitionContext<'_>,
     ) -> Decision {
-        let TxnMetadata { state, producer: known, previous_producer_id, .. } = self.metadata;
+        let TxnMetadata { state, producer: stored_producer, previous_producer_id, .. } = self.metadata;
         let completed = match state {
             TxnState::CompleteCommit => Some(TransactionResult::Commit),
             TxnState::CompleteAbort => Some(TransactionResult::Abort),
@@ -144,9 +147,9 @@ impl TxnEntry {
         let is_retry = if inputs.bumps_epoch {
             self.check_idle()?;
             // A retry still carries the epoch from before the bump.
-            let was_bumped = producer.id == known.id && producer.epoch == known.epoch - 1;
+            let was_bumped = producer.id == stored_producer.id && producer.epoch == stored_producer.epoch - 1;
             let was_rotated =
-                previous_producer_id == Some(producer.id) && (producer.epoch, known.epoch) == (LAST_EPOCH, 0);
+                previous_producer_id == Some(producer.id) && (producer.epoch, stored_producer.epoch) == (LAST_EPOCH, 0);
             completed.is_some() && (was_bumped || was_rotated)
         } else {
             self.check_producer(producer)?;
@@ -157,7 +160,7 @@ impl TxnEntry {
             return require(completed == Some(result), ErrorCode::InvalidTxnState).map(|()| None);
         }
         self.check_producer(producer)?;
-        // Under version 2 a producer cannot know whether a leader has added a partition, so it may abort an empty one.
+        // Under version 2 a producer cannot know whether a leader has added a partition, so an empty abort is valid.
         let may_be_empty = inputs.bumps_epoch && result == TransactionResult::Abort;
         require(state == TxnState::Ongoing || may_be_empty, ErrorCode::InvalidTxnState)?;
         self.prepare(result, inputs)

@@ -14,21 +14,22 @@ const TIMEOUT: Millis = Millis(60_000);
 const PARTITION: TopicPartition = TopicPartition { topic: TopicId(1), partition: 0 };
 
 /// The state and epoch once a request has taken effect.
-type After = Result<(TxnState, i16), ErrorCode>;
+type StateAndEpoch = Result<(TxnState, i16), ErrorCode>;
 
-fn at(epoch: i16) -> ProducerIdAndEpoch {
+fn producer_at(epoch: i16) -> ProducerIdAndEpoch {
     ProducerIdAndEpoch { id: ID, epoch }
 }
 
 fn entry(state: TxnState, epoch: i16) -> TxnEntry {
-    TxnEntry::new(TxnMetadata { state, producer: at(epoch), ..TxnMetadata::new(ID, TIMEOUT) })
+    TxnEntry::new(TxnMetadata { state, producer: producer_at(epoch), ..TxnMetadata::new(ID, TIMEOUT) })
 }
 
+/// Runs `decide` under this `transaction.version`, and applies its record as if it had been replicated.
 fn apply(
     entry: &mut TxnEntry,
     version: i16,
     decide: impl Fn(&mut TxnEntry, TransitionContext<'_>) -> Decision,
-) -> After {
+) -> StateAndEpoch {
     let inputs =
         TransitionContext { at: SimTime::ZERO, bumps_epoch: version == 2, new_producer_id: &mut || Ok(NEXT_ID) };
     if let Some(written) = decide(entry, inputs)? {
@@ -37,12 +38,12 @@ fn apply(
     Ok((entry.metadata.state, entry.metadata.producer.epoch))
 }
 
-fn init(entry: &mut TxnEntry, current: impl Into<Option<ProducerIdAndEpoch>> + Copy) -> After {
+fn init(entry: &mut TxnEntry, current: impl Into<Option<ProducerIdAndEpoch>> + Copy) -> StateAndEpoch {
     apply(entry, 2, |entry, inputs| entry.init(current.into(), TIMEOUT, inputs))
 }
 
-fn end(entry: &mut TxnEntry, version: i16, epoch: i16, result: TransactionResult) -> After {
-    apply(entry, version, |entry, inputs| entry.end(at(epoch), result, inputs))
+fn end(entry: &mut TxnEntry, version: i16, epoch: i16, result: TransactionResult) -> StateAndEpoch {
+    apply(entry, version, |entry, inputs| entry.end(producer_at(epoch), result, inputs))
 }
 
 #[test]
@@ -57,13 +58,13 @@ fn a_new_producer_has_the_ongoing_transaction_aborted_and_must_ask_again() {
 #[test]
 fn a_repeated_epoch_bump_gets_the_same_epoch() {
     let mut entry = entry(Empty, 10);
-    assert_eq!(init(&mut entry, at(10)), Ok((Empty, 11)));
-    assert_eq!(init(&mut entry, at(10)), Ok((Empty, 11)));
+    assert_eq!(init(&mut entry, producer_at(10)), Ok((Empty, 11)));
+    assert_eq!(init(&mut entry, producer_at(10)), Ok((Empty, 11)));
 }
 
 #[test]
 fn an_epoch_bump_from_an_old_epoch_or_another_id_is_fenced() {
-    assert_eq!(init(&mut entry(Empty, 10), at(9)), Err(ProducerFenced));
+    assert_eq!(init(&mut entry(Empty, 10), producer_at(9)), Err(ProducerFenced));
     assert_eq!(init(&mut entry(Empty, 10), ProducerIdAndEpoch { id: NEXT_ID, epoch: 10 }), Err(ProducerFenced));
 }
 

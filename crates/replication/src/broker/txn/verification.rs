@@ -1,5 +1,5 @@
 //! Before a leader lets a transaction write to a partition for the first time, it asks the coordinator. Under
-//! `transaction.version` 2 that request adds the partition; under earlier versions it checks that the producer has.
+//! `transaction.version` 2 that request adds the partition; under earlier versions it checks that the producer added it.
 //! Without it a record could open a transaction of which no coordinator knows, and which would hang.
 //!
 //! Source: ReplicaManager.handleProduceAppend, maybeSendPartitionsToTransactionCoordinator, AddPartitionsToTxnManager;
@@ -41,7 +41,8 @@ pub struct UnverifiedRequest {
 struct Part {
     partition: TopicPartition,
     sequence: i32,
-    /// The guard (see `log/txn_verification.rs`), or why the partition is refused. `Ok(None)` if the transaction is
+    /// The guard, a token that must still be valid at the append (see `log/txn_verification.rs`), or why the
+    /// partition is refused. `Ok(None)` if the transaction is
     /// already open there and needs no verification.
     guard: Result<Option<u64>, ErrorCode>,
 }
@@ -162,7 +163,7 @@ impl Broker {
         Ok(producers.needs_verification(producer)?.then(|| producers.start_verification(producer.id, new).guard))
     }
 
-    /// Takes the oldest request that waits for such an answer.
+    /// Removes the oldest held request whose AddPartitionsToTxn (coordinator, correlation id) `awaits` accepts.
     fn take_unverified(
         &mut self,
         context: &mut Context<'_>,

@@ -1,5 +1,7 @@
 //! The consumer's fetcher: which broker each partition is fetched from, and how a response moves the position.
 //!
+//! Here a position is the next offset that the consumer will read in a partition.
+//!
 //! Source: AbstractFetch.prepareFetchRequests, handleFetchSuccess; FetchCollector; CompletedFetch.
 
 use super::subscription::{
@@ -105,7 +107,8 @@ impl Consumer {
         out: &mut Outbox,
     ) {
         self.give_up_offline_replicas(at);
-        let busy: Set<BrokerId> = self.client.in_flight().filter(|(.., sent)| sent.is_fetch()).map(|f| f.0).collect();
+        let brokers_with_fetch_in_flight: Set<BrokerId> =
+            self.client.in_flight().filter(|(.., sent)| sent.is_fetch()).map(|(broker, ..)| broker).collect();
         let mut by_node: Map<BrokerId, Vec<(RequestedPartition<Offset>, FetchPosition)>> = Map::new();
         let mut leader_missing = false;
         for (name, partition) in self.assigned.iter().filter(|(_, partition)| !partition.is_paused) {
@@ -113,7 +116,7 @@ impl Consumer {
                 continue;
             };
             match self.target(name, partition, at) {
-                Some(node) if busy.contains(&node) => {}
+                Some(node) if brokers_with_fetch_in_flight.contains(&node) => {}
                 Some(node) => {
                     by_node.entry(node).or_default().push((requested_partition(name, id, position.offset), position))
                 }

@@ -9,6 +9,8 @@
 //!
 //! Simplified: `max.poll.records` is not modelled: an answer is handed over whole.
 //!
+//! Here a position is the next offset that the consumer will read in a partition.
+//!
 //! Source: AbstractFetch, FetchCollector, OffsetFetcher, SubscriptionState; KIP-320, KIP-392.
 
 mod fetcher;
@@ -72,15 +74,16 @@ pub struct Consumer {
     /// The metadata version against which the positions were last validated.
     validated_version: u32,
     group: Option<Box<GroupClient>>,
-    /// See `steady.rs`.
+    /// Every assigned partition is in an unanswered Fetch, so the next one can be built cheaply (`steady.rs`).
     is_steady: bool,
 }
 
 impl Consumer {
     /// Starts the client; it contacts a bootstrap broker when it is assigned something.
     pub fn start(id: ClientId, bootstrap: Vec<BrokerId>, at: SimTime, config: &NodeConfig, _out: &mut Outbox) -> Self {
+        let asks_for_new_topics_alone = false;
         Consumer {
-            client: NetworkClient::new(id, Metadata::new(bootstrap, false)),
+            client: NetworkClient::new(id, Metadata::new(bootstrap, asks_for_new_topics_alone)),
             assigned: Map::new(),
             saved: Map::new(),
             fetch_sessions: Map::new(),

@@ -2,6 +2,8 @@
 //!
 //! A failed request is retried with fresh metadata after a constant `retry.backoff.ms`.
 //!
+//! Here a position is the next offset to read. Validating it checks that a new leader's log still contains it.
+//!
 //! Source: OffsetFetcher, OffsetFetcherUtils, OffsetsForLeaderEpochUtils; KIP-320.
 
 use super::fetcher::requested_partition;
@@ -28,6 +30,7 @@ use crate::message::offset_for_leader_epoch::{
 };
 use crate::outbox::Outbox;
 
+/// Partitions to ask about, by broker. `Q` is what is asked: a position to validate, or a reset strategy.
 type ByNode<Q> = Map<BrokerId, Vec<RequestedPartition<Q>>>;
 
 impl Consumer {

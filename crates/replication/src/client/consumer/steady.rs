@@ -18,12 +18,12 @@ use crate::message::fetch_session::SessionId;
 use crate::outbox::Outbox;
 
 impl Consumer {
-    /// To be called when one of its settings has changed, since the next Fetch may then differ in every partition.
+    /// To be called when a consumer setting has changed, since the next Fetch may then differ in every partition.
     pub fn end_steady_state(&mut self) {
         self.is_steady = false;
     }
 
-    /// Whether the Fetch requests in flight are exactly those that it would send now.
+    /// Whether the Fetch requests in flight are exactly those that the consumer would send now.
     pub(super) fn is_fetching_everything(&self, config: &ConsumerConfig) -> bool {
         let is_current = |node: BrokerId, entry: &RequestedPartition<Offset>| {
             let partition = self.assigned.get(&entry.name)?;
@@ -37,15 +37,15 @@ impl Consumer {
                     && *sent == fetch_partition(entry.id, position, config),
             )
         };
-        let mut count = 0;
+        let mut partitions_in_flight = 0;
         for (node, _, sent) in self.client.in_flight() {
             let SentRequest::Fetch(sent) = sent else { continue };
             if !sent.iter().all(|entry| is_current(node, entry) == Some(true)) {
                 return false;
             }
-            count += sent.len();
+            partitions_in_flight += sent.len();
         }
-        count == self.assigned.len()
+        partitions_in_flight == self.assigned.len()
     }
 
     /// Whether this response needs no more than taking its records and fetching again.
@@ -56,7 +56,7 @@ impl Consumer {
             && self.group().is_none_or(|group| group.has_nothing_due(at))
     }
 
-    /// Does what `poll` would after such an answer has been handled.
+    /// Does what `poll` would after a response that `stays_steady` has accepted.
     pub(super) fn fetch_again(
         &mut self,
         node: BrokerId,

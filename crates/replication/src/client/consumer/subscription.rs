@@ -1,6 +1,6 @@
 //! A consumer's position in each assigned partition, and how a leader change affects it.
 //!
-//! A position is used only in the state `Fetching`. After a leader change it is first compared with the new leader's
+//! A position is the next offset to read. It is used only in the state `Fetching`. After a leader change it is first compared with the new leader's
 //! log, if the consumer knows the epoch of what it read last (KIP-320); a position set by hand or by a reset has no
 //! such epoch and is never compared.
 //!
@@ -108,7 +108,7 @@ pub struct AssignedPartition {
     pub preferred_read_replica: Option<PreferredReadReplica>,
 }
 
-/// What an answer to a validation means for the position.
+/// What the leader's OffsetForLeaderEpoch answer means for the position.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Validation {
     /// The leader's log has it.
@@ -209,12 +209,12 @@ pub fn validate(
     end_offset: Offset,
     policy: AutoOffsetReset,
 ) -> Validation {
-    let undefined = answer_epoch < LeaderEpoch::ZERO || end_offset < Offset::ZERO;
+    let is_epoch_unknown = answer_epoch < LeaderEpoch::ZERO || end_offset < Offset::ZERO;
     let truncation =
         |divergent_offset| Validation::Failed(ReadError::LogTruncation { position: position.offset, divergent_offset });
     match reset_strategy(policy) {
-        Some(strategy) if undefined => Validation::Reset(strategy),
-        None if undefined => truncation(None),
+        Some(strategy) if is_epoch_unknown => Validation::Reset(strategy),
+        None if is_epoch_unknown => truncation(None),
         _ if end_offset >= position.offset => Validation::Valid,
         Some(_) => Validation::Truncated { to: end_offset, epoch: answer_epoch },
         None => truncation(Some(end_offset)),

@@ -36,7 +36,7 @@ fn assign(harness: &mut ConsumerHarness, index: i32, from: StartPosition) {
     harness.input(Input::Command(&Command::Assign { topic: "t".into(), partition: index, from }));
 }
 
-fn at(offset: i64) -> StartPosition {
+fn from_offset(offset: i64) -> StartPosition {
     StartPosition::Offset(Offset(offset))
 }
 
@@ -122,6 +122,7 @@ fn answer_validation(harness: &mut ConsumerHarness, epoch: i32, end_offset: i64)
     harness.answer(&request, Response::OffsetForLeaderEpoch(response));
 }
 
+/// The partition's next offset to read, and the epoch of the batch that was read last.
 fn position(harness: &ConsumerHarness, index: i32) -> Option<(i64, Option<i32>)> {
     let position = harness.client.assigned()[&name(index)].position()?;
     Some((position.offset.0, position.offset_epoch.map(|epoch| epoch.0)))
@@ -134,7 +135,7 @@ fn is_fetching(harness: &ConsumerHarness) -> bool {
 /// Each Fetch carries the current leader epoch, while the position takes the epoch of the batch that was read.
 #[test]
 fn reading_moves_the_position_and_its_epoch() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 99)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 99)]);
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(99))])]);
     answer_fetch(
         &mut harness,
@@ -157,7 +158,7 @@ fn reading_moves_the_position_and_its_epoch() {
 /// A batch that begins below the position is handed over from the position on.
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
-    let mut harness = consumer_reading(&[], at(1), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(1), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(0, 3, 0)], ..empty(0) }]);
     let Some(Completion::Received { from, next, .. }) = harness.completed.pop() else {
         panic!();
@@ -167,9 +168,9 @@ fn a_position_inside_a_batch_reads_from_there() {
 
 #[test]
 fn one_fetch_per_broker_carries_all_its_partitions() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
-    assign(&mut harness, 1, at(0));
-    assign(&mut harness, 2, at(7));
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0), (2, 0), (1, 0)]);
+    assign(&mut harness, 1, from_offset(0));
+    assign(&mut harness, 2, from_offset(7));
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]);
     let since = harness.at;
     assert_eq!(
@@ -183,7 +184,7 @@ fn one_fetch_per_broker_carries_all_its_partitions() {
 /// The metrics records-lag and records-lead.
 #[test]
 fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     let lag = |harness: &ConsumerHarness, isolation| harness.client.records_lag(&name(0), isolation);
     assert_eq!(lag(&harness, Isolation::ReadUncommitted), None);
     answer_fetch(
@@ -270,7 +271,7 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
         ErrorCode::UnknownTopicId,
         ErrorCode::InconsistentTopicId,
     ] {
-        let mut harness = consumer_reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[("client.rack", "r")], from_offset(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
         assert_eq!(fetches(&harness)[0].0, 3);
         let asked = harness.metadata_requests;
@@ -284,7 +285,7 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
 /// The replica does not have the position; no reset.
 #[test]
 fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
-    let mut harness = consumer_reading(&[], at(9), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(9), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     assert_eq!(position(&harness, 0), Some((9, None)));
@@ -295,7 +296,7 @@ fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
 #[test]
 fn out_of_range_at_the_leader_resets_as_configured() {
     for (policy, spec) in [("latest", ResetStrategy::Latest), ("earliest", ResetStrategy::Earliest)] {
-        let mut harness = consumer_reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
+        let mut harness = consumer_reading(&[("auto.offset.reset", policy)], from_offset(9), &[(1, 0)]);
         answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
         assert_eq!(harness.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
         assert_eq!(harness.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
@@ -305,13 +306,13 @@ fn out_of_range_at_the_leader_resets_as_configured() {
 /// The application is told once.
 #[test]
 fn without_a_reset_policy_poll_throws() {
-    let mut harness = consumer_reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
+    let mut harness = consumer_reading(&[("auto.offset.reset", "none")], from_offset(9), &[(1, 0)]);
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
     assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     harness.advance(10_000);
     assert_eq!(fetches(&harness), []);
-    assign(&mut harness, 0, at(0));
+    assign(&mut harness, 0, from_offset(0));
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))])]);
 }
 
@@ -319,13 +320,13 @@ fn without_a_reset_policy_poll_throws() {
 #[test]
 fn transient_errors_are_retried_and_others_fail_the_partition() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
-        let mut harness = consumer_reading(&[], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[], from_offset(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![refused(0, error)]);
         assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(3))])], "{error:?}");
         assert!(!harness.client.client().metadata.update_requested());
     }
     for error in [ErrorCode::CorruptMessage, ErrorCode::InvalidRequest] {
-        let mut harness = consumer_reading(&[], at(0), &[(1, 3)]);
+        let mut harness = consumer_reading(&[], from_offset(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![refused(0, error)]);
         let error = ReadError::Broker(error);
         assert_eq!(harness.completed, [Completion::ReadFailed { partition: partition(0), error }]);
@@ -335,7 +336,7 @@ fn transient_errors_are_retried_and_others_fail_the_partition() {
 /// A replica that metadata does not have is not used.
 #[test]
 fn a_preferred_replica_must_be_known() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     assert_eq!(fetches(&harness)[0].0, 2);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
@@ -346,7 +347,7 @@ fn a_preferred_replica_must_be_known() {
 /// As Kafka's FetchRequestManagerTest.testFetchDisconnectedShouldClearPreferredReadReplica.
 #[test]
 fn a_lost_fetch_clears_the_preferred_replica() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     harness.disconnect(2);
     assert_eq!(harness.client.assigned()[&name(0)].preferred_read_replica, None);
@@ -356,7 +357,7 @@ fn a_lost_fetch_clears_the_preferred_replica() {
 
 /// A consumer at 10, having read up to there in epoch 5, whose leader becomes broker 2 in epoch 6.
 fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
-    let mut harness = consumer_reading(settings, at(9), &[(1, 5)]);
+    let mut harness = consumer_reading(settings, from_offset(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
     answer_fetch(&mut harness, vec![FetchedPartition { records: vec![batch(9, 1, 5)], ..empty(0) }]);
     harness.completed.clear();
@@ -420,7 +421,7 @@ fn truncation_without_a_policy_throws_and_an_unknown_epoch_resets() {
 fn an_answer_about_another_position_is_ignored() {
     let mut harness = after_leader_change(&[]);
     harness.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
-    assign(&mut harness, 0, at(20));
+    assign(&mut harness, 0, from_offset(20));
     answer_validation(&mut harness, 5, 5);
     assert_eq!(position(&harness, 0), Some((20, None)));
     // What was saved has an epoch, so going back there is checked.
@@ -449,7 +450,7 @@ fn an_answer_in_an_older_leader_epoch_is_ignored() {
 /// A position without an epoch is never checked.
 #[test]
 fn a_position_from_seek_is_not_validated_with_a_new_leader() {
-    let mut harness = consumer_reading(&[], at(9), &[(1, 5)]);
+    let mut harness = consumer_reading(&[], from_offset(9), &[(1, 5)]);
     harness.cluster = Some(cluster(&[(2, 6)]));
     answer_fetch(&mut harness, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
     harness.requests.clear();
@@ -460,9 +461,9 @@ fn a_position_from_seek_is_not_validated_with_a_new_leader() {
 /// The hint is used at once, metadata is asked for all the same, and the other partition is left alone.
 #[test]
 fn a_leader_hint_redirects_the_partition_it_names() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 5), (1, 5)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 5), (1, 5)]);
     answer_fetch(&mut harness, vec![empty(0)]);
-    assign(&mut harness, 1, at(0));
+    assign(&mut harness, 1, from_offset(0));
     answer_fetch(&mut harness, vec![empty(0)]);
     let hint = CurrentLeader { leader: Some(BrokerId(3)), leader_epoch: LeaderEpoch(105) };
     answer_fetch(
@@ -478,7 +479,7 @@ fn a_leader_hint_redirects_the_partition_it_names() {
 
 #[test]
 fn an_unanswered_fetch_closes_the_connection_and_the_next_follows() {
-    let mut harness = consumer_reading(&[], at(0), &[(1, 0)]);
+    let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     harness.advance(30_000);
     assert_eq!(harness.closed, [crate::client::harness::to(1)]);
     harness.requests.clear();
@@ -508,7 +509,8 @@ fn markers_and_aborted_records_are_skipped() {
         })
     };
     let (commit, abort) = (Some(TransactionResult::Commit), Some(TransactionResult::Abort));
-    // Producer 1 aborts 0 and 2 by 5, and commits 6 by 8; producer 2 commits 1 and 4 by 7; 3 is outside.
+    // Producer 1 aborts offsets 0 and 2 with the marker at 5, and commits 6 with the marker at 8.
+    // Producer 2 commits 1 and 4 with the marker at 7. Offset 3 is not transactional.
     let log = [
         txn_batch(0, 1, None),
         txn_batch(1, 2, None),
@@ -526,7 +528,7 @@ fn markers_and_aborted_records_are_skipped() {
         ("read_committed", 2, vec![2, 5, 7, 8]),
         ("read_uncommitted", 0, vec![5, 7, 8]),
     ] {
-        let mut harness = consumer_reading(&[("isolation.level", isolation)], at(from), &[(1, 1)]);
+        let mut harness = consumer_reading(&[("isolation.level", isolation)], from_offset(from), &[(1, 1)]);
         let is_read_committed = isolation == "read_committed";
         answer_fetch(
             &mut harness,

@@ -39,7 +39,7 @@ pub struct Queue {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RecordAccumulator {
     queues: Map<TopicPartition, Queue>,
-    /// Partitions that were ever appended to; see `Candidates::all_known`.
+    /// Partitions that were ever appended to. The sticky partitioner compares queue lengths only once all are.
     appended_to: Set<TopicPartition>,
     sticky: Map<TopicId, StickyPartition>,
     /// With one request in flight per connection: partitions whose batch is in flight.
@@ -244,7 +244,7 @@ impl RecordAccumulator {
         queued.rotate_left(skipped);
         let mut drained = Vec::new();
         let mut size = 0;
-        // A whole round ends on the partition before the first.
+        // Unless draining stops early, it ends on the partition before `begin`, wrapping around.
         let mut stopped_at = led_partitions[..begin].last().or(led_partitions.last());
         for partition in queued.into_iter().map(|index| &led_partitions[index]) {
             let Some(batch) = self.drainable(*partition) else {
@@ -313,8 +313,9 @@ impl RecordAccumulator {
         let batches = &mut self.queues.entry(batch.partition).or_default().batches;
         let index = match sequence(&batch) {
             None => 0,
-            Some(own) => {
-                let lower = batches.iter().take_while(|other| sequence(other).is_some_and(|other| other < own));
+            Some(own_sequence) => {
+                let lower =
+                    batches.iter().take_while(|other| sequence(other).is_some_and(|other| other < own_sequence));
                 lower.count()
             }
         };
@@ -351,6 +352,7 @@ impl RecordAccumulator {
     ) {
         let parts = batch.split(config.batch_size.into(), self.next_batch);
         self.next_batch += parts.len() as u64;
+        // In reverse, because a part without a sequence goes to the very front.
         for part in parts.into_iter().rev() {
             if let Some(transactions) = &mut transactions {
                 transactions.add_in_flight(&part);

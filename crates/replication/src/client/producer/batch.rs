@@ -30,7 +30,7 @@ pub struct ProducerBatch {
     pub number: u64,
     pub partition: TopicPartition,
     records: Records,
-    /// By the v2 layout, header included.
+    /// In Kafka's record batch format v2, header included.
     size_in_bytes: i64,
     /// What it may grow to: `batch.size`, or the first record if that is larger.
     capacity: i64,
@@ -40,13 +40,13 @@ pub struct ProducerBatch {
     pub attempts: u32,
     /// When it was last re-enqueued; initially its creation time.
     pub last_attempt: SimTime,
-    /// When it was sent last.
+    /// When it was last taken from its queue to be sent.
     pub drained: Option<SimTime>,
     /// It was re-enqueued, and `retry.backoff.ms` is not over yet.
     pub backing_off: bool,
     /// Its outcome was reported while its request was in flight; the answer changes nothing any more.
     pub is_done: bool,
-    /// From the first time it is drained, if its producer is idempotent.
+    /// Set when it is first sent, if its producer is idempotent.
     producer_state: Option<ProducerState>,
     /// Its sequence was reassigned since it was last sent.
     pub sequence_has_been_reset: bool,

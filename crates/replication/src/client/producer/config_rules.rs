@@ -78,24 +78,24 @@ pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) ->
 
 /// Whether the producer is idempotent. acks 0 or 1 and `retries=0` switch the default off, and conflict with an
 /// explicit `true`. More than five requests in flight are rejected unless it is explicitly `false`, even if it would
-/// have been switched off.
+/// have been switched off. `is_written` tells whether `enable.idempotence` was set explicitly.
 pub fn effective_idempotence(config: &ProducerConfig, is_written: bool) -> Result<bool, ConfigException> {
     if !config.enable_idempotence {
         return Ok(false);
     }
     let no_retries = config.retries == 0;
-    let other_acks = config.acks != Acks::All;
+    let acks_not_all = config.acks != Acks::All;
     if is_written && no_retries {
         return Err(ConfigException::IdempotenceNeedsRetries);
     }
-    if is_written && other_acks {
+    if is_written && acks_not_all {
         return Err(ConfigException::IdempotenceNeedsAcksAll);
     }
     let max_in_flight = config.max_in_flight;
     if max_in_flight > MAX_IN_FLIGHT_FOR_IDEMPOTENCE {
         return Err(ConfigException::IdempotenceNeedsFewInFlight { max_in_flight });
     }
-    Ok(!no_retries && !other_acks)
+    Ok(!no_retries && !acks_not_all)
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
 //! An idempotent producer against scripted brokers: ids, sequences, epochs and retries. Source: SenderTest, TransactionManagerTest.
+//!
+//! `partitions` arguments list each partition's leader (0 for none) and leader epoch. `advance(120)` and `advance(240)`
+//! wait out the first and the second retry back-off. An offset of -1 is unknown.
 
 use super::transaction_manager::{IdState, Numbering};
 use super::*;
@@ -12,7 +15,7 @@ use crate::message::{Body, Envelope, Request, Response};
 
 type ProducerHarness = ClientHarness<Producer>;
 
-/// Any producer id; tests of the real client use this one.
+/// An arbitrary producer id, taken from Kafka's own tests.
 const ID: i64 = 343_434;
 
 /// A producer that knows topic `t` and has asked for its id. Everything is sent at once.
@@ -506,6 +509,7 @@ fn the_parts_of_a_batch_keep_its_sequences() {
     let ProcessConfig::Producer(config) = &mut harness.config.process else {
         panic!("a producer's config");
     };
+    // Room for one record: 61 bytes of header and 22 of record.
     config.batch_size = 83;
     refuse(&mut harness, ErrorCode::MessageTooLarge);
     assert_eq!(in_flight(&harness), [numbered(0, "a", 0, 0)]);

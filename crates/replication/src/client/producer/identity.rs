@@ -81,6 +81,7 @@ impl Producer {
         }
     }
 
+    /// InitProducerId was lost or got a retriable error: it is repeated after `retry.backoff.ms`.
     pub(super) fn producer_id_failed(&mut self, config: &ProducerConfig, out: &mut Outbox) {
         if let Some(transactions) = &mut self.transactions {
             transactions.id_failed();
@@ -88,7 +89,7 @@ impl Producer {
         }
     }
 
-    /// Assigns new sequences to these batches, whether they are queued or in flight.
+    /// Assigns new sequences to these batches, given by their `number`, whether they are queued or in flight.
     pub(super) fn renumber(&mut self, renumbered: Vec<(u64, ProducerState)>) {
         for (number, state) in renumbered {
             self.accumulator.renumber(number, state);

@@ -54,7 +54,7 @@ pub struct Call {
     pub record: RecordToSend,
 }
 
-/// The first call waits for metadata of its topic.
+/// The wait of the first pending `send()` for metadata of its topic.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct MetadataWait {
     pub since: SimTime,
@@ -130,8 +130,9 @@ impl Producer {
     /// Starts the client; its sender asks the bootstrap brokers for metadata at once. `enable.idempotence` must have
     /// been settled by `config_rules::settle`.
     pub fn start(id: ClientId, bootstrap: Vec<BrokerId>, at: SimTime, config: &NodeConfig, out: &mut Outbox) -> Self {
+        let asks_for_new_topics_alone = true;
         let mut producer = Producer {
-            client: NetworkClient::new(id, Metadata::new(bootstrap, true)),
+            client: NetworkClient::new(id, Metadata::new(bootstrap, asks_for_new_topics_alone)),
             accumulator: RecordAccumulator::default(),
             topic_names: Map::new(),
             transactions: None,
@@ -450,9 +451,9 @@ impl Producer {
     pub fn why_batch_waits(&self, partition: TopicPartition, at: SimTime, config: &ProducerConfig) -> Option<Why> {
         let snapshot = self.client.metadata.snapshot();
         let readiness = self.accumulator.readiness(partition, snapshot, at, config, self.is_flushing())?;
-        let unsent = self.accumulator.queues().get(&partition)?.batches.front()?;
+        let first_batch = self.accumulator.queues().get(&partition)?.batches.front()?;
         let transactions = self.transactions.as_ref();
-        let stops = transactions.and_then(|transactions| transactions.stops(unsent));
+        let stops = transactions.and_then(|transactions| transactions.stops(first_batch));
         let because = match (readiness, stops) {
             (_, Some(BatchWaits::NoProducerId)) => BatchWaits::NoProducerId,
             (Err(because), _) => because,

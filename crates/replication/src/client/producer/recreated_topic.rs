@@ -1,7 +1,7 @@
 //! A producer whose topic was deleted and created again.
 //!
 //! The Java producer keeps batches and sequence numbers by topic name, and looks the id up for each request. So what it still
-//! holds for the old topic goes to the new one, with the same numbers. This model keeps them by id, and moves them when a name
+//! holds for the old topic goes to the new one, with the same sequences. This model keeps them by id, and moves them when a name
 //! comes back with another id.
 //!
 //! Source: Sender.sendProduceRequest, handleProduceResponse; KIP-516.
@@ -10,7 +10,7 @@ use super::{Producer, SentRequest};
 use crate::base::id::TopicPartition;
 
 impl Producer {
-    /// Called when the metadata may have changed.
+    /// Moves batches and sequences to a recreated topic's new id. Called when the metadata may have changed.
     pub(super) fn follow_recreated_topics(&mut self) {
         for (id, name) in &self.client.metadata.snapshot().names {
             self.topic_names.insert(*id, name.clone());

@@ -127,8 +127,8 @@ impl Producer {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> bool {
-        let check = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.is_flushing());
-        for topic in check.unknown_leader_topics {
+        let ready = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.is_flushing());
+        for topic in ready.unknown_leader_topics {
             if let Some(name) = self.client.metadata.snapshot().names.get(&topic).cloned() {
                 self.client.metadata.add_topic(&name, at);
             }
@@ -136,7 +136,7 @@ impl Producer {
         }
         self.client.maybe_update_metadata(at, settings, out);
         let mut drained: Vec<(BrokerId, Vec<ProducerBatch>)> = Vec::new();
-        for node in check.nodes {
+        for node in ready.nodes {
             if self.client.ready(node, at, settings, out).is_ok() {
                 let snapshot = self.client.metadata.snapshot();
                 let batches = self.accumulator.drain(node, snapshot, at, config, self.transactions.as_mut());
@@ -167,7 +167,8 @@ impl Producer {
         let mut give_up = |batch: &ProducerBatch, ever_sent: bool| {
             report(batch, failed(SendError::Timeout { ever_sent }, at), out);
             if let Some(transactions) = transactions {
-                transactions.failed(batch, None, false);
+                let was_refused = false;
+                transactions.failed(batch, None, was_refused);
                 if batch.attempts > 0 {
                     transactions.mark_unresolved(batch);
                 }
@@ -177,7 +178,8 @@ impl Producer {
         for batch in in_flight.chain(drained.iter_mut().flat_map(|(_, batches)| batches)) {
             if !batch.is_done && batch.has_reached_delivery_timeout(config.delivery_timeout, at) {
                 batch.is_done = true;
-                give_up(batch, true);
+                let ever_sent = true;
+                give_up(batch, ever_sent);
             }
         }
         for batch in self.accumulator.expired(at, config) {

@@ -50,7 +50,7 @@ fn batch(partition: i32, values: &str, attempt: u32) -> (i32, String, u32) {
     (partition, values.to_string(), attempt)
 }
 
-/// Answers the oldest request, the same for each of its partitions.
+/// Answers the oldest request, the same for each of its partitions. `hint` is the new leader and its epoch.
 fn answer(harness: &mut ProducerHarness, error: ErrorCode, base_offset: i64, hint: Option<(i32, i32)>) {
     let request = harness.next_request().expect("a request in flight");
     let Body::Request(Request::Produce(produce)) = &request.body else {
@@ -144,7 +144,7 @@ fn a_batch_lingers() {
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
 }
 
-/// One batch of 61 + 2 × (21 + 1) bytes is full with two records.
+/// One batch of 61 + 2 × (21 + 1) bytes holds two records. At `batch.size` 106 it is full only when a third does not fit.
 #[test]
 fn a_full_batch_does_not_linger() {
     let mut harness = producer_with_topic(&[("linger.ms", "10"), ("batch.size", "106")], &[(1, 0)]);
@@ -579,7 +579,7 @@ fn each_produce_error_is_retried_or_fails_as_in_kafka() {
     }
 }
 
-/// 4.3 brokers do not send it; it counts as success all the same.
+/// 4.3 brokers do not send DUPLICATE_SEQUENCE_NUMBER; it counts as success all the same.
 #[test]
 fn a_duplicate_sequence_is_a_success_without_an_offset() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);

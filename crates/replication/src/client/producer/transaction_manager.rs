@@ -309,9 +309,10 @@ impl TransactionManager {
     /// A batch that was sent more than once has run out of time. Source: TransactionManager.markSequenceUnresolved.
     pub(super) fn mark_unresolved(&mut self, batch: &ProducerBatch) {
         let Some(state) = batch.producer_state() else { return };
-        let after = increment_sequence(state.base_sequence, batch.records().len() as i32);
+        let sequence_after_batch = increment_sequence(state.base_sequence, batch.records().len() as i32);
         let known = self.unresolved.get(&batch.partition).copied();
-        self.unresolved.insert(batch.partition, known.map_or(after, |known| known.max(after)));
+        self.unresolved
+            .insert(batch.partition, known.map_or(sequence_after_batch, |known| known.max(sequence_after_batch)));
     }
 
     /// Once nothing of the partition is in flight: if a later batch was acknowledged, the expired one was stored;
@@ -334,8 +335,10 @@ impl TransactionManager {
 
     /// Whether the next pass of the sender loop has sequences to resolve or an epoch to bump.
     pub(super) fn has_pending_work(&self) -> bool {
-        let bumps = !self.to_rewrite.is_empty() && self.producer().is_some();
-        bumps || self.failure.is_some() || self.unresolved.keys().any(|partition| !self.has_in_flight(*partition))
+        let needs_epoch_bump = !self.to_rewrite.is_empty() && self.producer().is_some();
+        needs_epoch_bump
+            || self.failure.is_some()
+            || self.unresolved.keys().any(|partition| !self.has_in_flight(*partition))
     }
 
     /// Bumps the epoch if a partition requested it. In-flight batches of those partitions get new sequences; others
@@ -353,6 +356,7 @@ impl TransactionManager {
         Some(EpochBump { producer, partitions, rewritten })
     }
 
+    /// Renumbers the in-flight batches of `to_rewrite` from sequence 0. Returns each one's `number` and new state.
     /// Source: TxnPartitionMap.startSequencesAtBeginning.
     fn rewrite(&mut self, producer: ProducerIdAndEpoch) -> Vec<(u64, ProducerState)> {
         let mut rewritten = Vec::new();

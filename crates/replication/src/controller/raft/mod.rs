@@ -30,18 +30,19 @@ use crate::quorum::raft::{RaftClient, RaftContext};
 pub struct Member {
     pub client: RaftClient,
     pub is_active: bool,
-    /// Oldest first.
+    /// Answers that wait for a commit, oldest first.
     pub deferred: Vec<Arc<DeferredAnswer>>,
     /// Whether the request being served asks for an unclean election.
     serves_unclean_election: bool,
-    /// On a combined node: the broker's waiting fetch with its offset, and the leader that it was last told of.
+    /// On a combined node: the broker's waiting fetch with its offset. A combined node is a broker and a controller in one process.
     local_fetch: Option<(Connection, CorrelationId, i64)>,
+    /// The quorum's leader as last reported to that broker.
     told_leader: Option<ControllerId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct DeferredAnswer {
-    /// The high watermark that releases it.
+    /// The answer is sent once the high watermark reaches this offset.
     pub offset: i64,
     pub request: Envelope,
     response: Response,

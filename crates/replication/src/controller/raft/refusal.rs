@@ -15,6 +15,7 @@ use crate::message::reassignment::AlterPartitionReassignmentsResponse;
 use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 
+/// Refuses a request that only the active controller may serve.
 pub(super) fn not_controller(envelope: &Envelope, out: &mut Outbox) {
     let Envelope { connection, correlation, body: Body::Request(request) } = envelope else { return };
     let error = ErrorCode::NotController;
@@ -57,7 +58,7 @@ pub(super) fn not_controller(envelope: &Envelope, out: &mut Outbox) {
             let partitions = alter.partitions.iter().map(|moved| (moved.partition.clone(), error, None)).collect();
             Response::AlterPartitionReassignments(AlterPartitionReassignmentsResponse { partitions })
         }
-        // A lost connection makes a broker look for the active controller just as well.
+        // For other APIs, close the connection: that also makes a broker look for the active controller.
         _ => return out.disconnect(*connection),
     };
     out.reply(*connection, *correlation, response);

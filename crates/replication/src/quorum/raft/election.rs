@@ -32,13 +32,14 @@ pub struct Votes {
 }
 
 impl Votes {
+    /// Whether so many have refused that a majority is out of reach.
     fn is_lost(&self, voters: usize) -> bool {
         self.refused.len() + majority(voters) > voters
     }
 }
 
 impl RaftContext<'_> {
-    /// Brokers never become candidates, so they need neither this timer nor the next.
+    /// Only on controllers, like `restart_fetch_timeout`: brokers never become candidates.
     fn restart_election_timeout(&mut self) {
         let least = self.config.quorum_election_timeout.micros();
         if self.node.controller().is_some() {
@@ -59,7 +60,7 @@ impl RaftClient {
     pub(super) fn take_stored_role(&mut self, context: &mut RaftContext<'_>) {
         let Election { leader, voted_for, .. } = context.stored().election;
         match leader {
-            // It may have lost the end of its log, and must not write other records at those offsets in the same epoch.
+            // A restarted leader resigns: it may have lost the end of its log, and must not rewrite it in the same epoch.
             Some(leader) if NodeId::Controller(leader) == context.node => self.become_resigned(Vec::new(), context),
             _ if voted_for.is_some_and(|voted| context.is_me(&voted)) && context.is_voter() => {
                 context.store().election.leader = None;
@@ -73,6 +74,7 @@ impl RaftClient {
         }
     }
 
+    /// Changes the role, and drops the requests and the search for a leader of the old one.
     pub(super) fn enter(&mut self, role: Role, context: &mut RaftContext<'_>) {
         self.stop_leading(context);
         self.role = role;
@@ -123,6 +125,7 @@ impl RaftClient {
     pub(super) fn resign(&mut self, context: &mut RaftContext<'_>) {
         let Some(leader) = self.as_leader() else { return };
         let mut successors = context.other_voters();
+        // Longest log first.
         sort_by_key(&mut successors, |voter| -leader.end_offset_of(voter));
         self.become_resigned(successors, context);
     }

@@ -15,6 +15,7 @@ use crate::message::raft::{RaftFetchRequest, RaftFetchResponse};
 
 const LONGEST_PAUSE: Millis = Millis(250);
 
+/// The state of asking the controllers in turn who leads.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct LeaderSearch {
     /// Fetches in a row that found no leader.
@@ -26,6 +27,7 @@ pub(super) struct LeaderSearch {
 }
 
 impl LeaderSearch {
+    /// Notes that a request to `peer` failed. Unless `peer` is the known leader, the search pauses.
     pub fn failed(&mut self, peer: ControllerId, context: &mut RaftContext<'_>) {
         self.doubts_leader = context.stored().election.leader == Some(peer);
         if !self.doubts_leader {

@@ -39,7 +39,7 @@ pub struct RaftHarness {
     client: Option<RaftClient>,
     disk: Disk,
     now: SimTime,
-    /// A random time-out takes its least value.
+    /// When each running timer fires. A random time-out takes its least value.
     timers: Map<Timer, SimTime>,
     /// Requests that the test has not answered, and responses that it has not read.
     sent: Vec<Envelope>,
@@ -62,11 +62,12 @@ impl RaftHarness {
         let stored = RaftDisk { election, log, initial_voters, bootstrap: Arc::default(), is_combined: false };
         let disk = Disk { raft: Some(Arc::new(stored)), ..Disk::default() };
         let mut harness = RaftHarness { client: None, disk, now: SimTime::ZERO, timers: Map::new(), sent: Vec::new() };
+        // Starts the client.
         harness.act(|_, _| {});
         harness
     }
 
-    /// The leader of epoch 7, whose LeaderChange record follows these.
+    /// The leader of epoch 7, whose log has one record for each of `epochs` and then its LeaderChange record.
     pub fn leader(voters: &[i32], epochs: &[i32]) -> Self {
         let mut harness = RaftHarness::start(voters, election(7, None, Some(1)), epochs);
         voters[1..].iter().for_each(|id| harness.answer_vote(*id, true));
@@ -128,6 +129,7 @@ impl RaftHarness {
         self.input(Input::Timer(Timer::Raft(RaftTimer::Linger)));
     }
 
+    /// Appends NoOp records until the log ends at `offset`.
     pub fn grow_to(&mut self, offset: i64) {
         (self.stored().log.end_offset()..offset).for_each(|_| self.append(MetadataRecord::NoOp));
     }

@@ -58,6 +58,7 @@ struct ParkedFetch {
 }
 
 impl RaftContext<'_> {
+    /// Check-quorum: a leader resigns unless a majority fetches within 1.5 times the fetch time-out.
     pub(super) fn restart_check_quorum(&mut self) {
         self.set_timer(RaftTimer::Role, Millis(self.config.quorum_fetch_timeout.0 * 3 / 2));
     }
@@ -109,6 +110,7 @@ impl Leader {
         }
     }
 
+    /// The highest offset that a majority has reached, if that raises the high watermark.
     /// Records of earlier epochs are committed only along with one of this epoch. Until then a voter whose log ends in a later epoch
     /// than theirs could still be elected, and overwrite them. Source: LeaderState.maybeUpdateHighWatermark.
     fn next_high_watermark(&self, context: &RaftContext<'_>) -> Option<i64> {

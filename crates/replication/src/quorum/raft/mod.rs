@@ -53,9 +53,9 @@ pub struct RaftClient {
     /// Records below it are known to be committed. It starts at 0 with the process and never falls.
     pub high_watermark: i64,
     pub is_stopping: bool,
-    /// It has detected a protocol violation. Kafka throws, and its fault handler ends the process.
+    /// The client has detected a protocol violation. Kafka throws, and its fault handler ends the process.
     is_halted: bool,
-    /// It has asked for pre-votes since it last heard of a leader or a new epoch. Further rounds are not reported.
+    /// The client has asked for pre-votes since it last heard of a leader or a new epoch. Further rounds are not reported.
     has_requested_pre_votes: bool,
     peers: Peers,
     search: LeaderSearch,
@@ -178,7 +178,7 @@ impl RaftClient {
         if let Role::Leader(leader) = &self.role { Some(leader) } else { None }
     }
 
-    /// Up to where the owner may apply the log. Source: KafkaRaftClient.updateListenersProgress.
+    /// The offset up to which the controller or broker may apply the log. Source: KafkaRaftClient.updateListenersProgress.
     pub(crate) fn applicable_end(&self, context: &RaftContext<'_>) -> i64 {
         if context.rules.on(Rule::OnlyCommittedIsApplied) {
             self.high_watermark
@@ -247,6 +247,7 @@ impl RaftClient {
         true
     }
 
+    /// Returns whether the request is one of the quorum's APIs.
     fn handle_request(&mut self, envelope: &Envelope, request: &Request, context: &mut RaftContext<'_>) -> bool {
         let response = match request {
             Request::Vote(vote) => Some(Response::Vote(self.handle_vote(vote, context))),
@@ -270,6 +271,7 @@ impl RaftClient {
             Response::Vote(vote) => &vote.status,
             Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => status,
             Response::RaftFetch(fetched) => return self.handle_fetch_response(fetched, context),
+            // The only other request is ApiVersions, which a leader sends to a voter that it is adding.
             _ => return self.new_voter_answered(peer, true, context),
         };
         self.learn(status.epoch, status.leader, context);

@@ -31,7 +31,7 @@ struct Peer {
 enum State {
     #[default]
     Ready,
-    /// A request from an earlier role is not wanted any more, but still occupies the connection.
+    /// A request is in flight. After a change of role its answer is not wanted, but it still occupies the connection.
     Awaiting {
         correlation: CorrelationId,
         is_wanted: bool,
@@ -53,7 +53,7 @@ impl Peers {
         self.peers.values().any(|peer| matches!(peer.state, State::Awaiting { is_wanted: true, .. }))
     }
 
-    /// Returns whether the peer was ready for it.
+    /// Sends the request if the peer is ready. Returns whether it was sent.
     pub fn maybe_send(&mut self, id: ControllerId, request: Request, context: &mut RaftContext<'_>) -> bool {
         if !self.is_ready(id) {
             return false;
@@ -118,6 +118,7 @@ impl Peers {
     }
 }
 
+/// `wait`, at least 1 ms, doubled `times` times, but at most 16 times so that it cannot overflow.
 pub(super) fn doubled(wait: Millis, times: u32) -> Millis {
     Millis(wait.0.max(1) << times.min(16))
 }

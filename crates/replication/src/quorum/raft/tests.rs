@@ -1,5 +1,9 @@
 //! Situations and values of Kafka's LeaderStateTest, KafkaRaftClientTest, KafkaRaftClientPreVoteTest, KafkaRaftClientFetchTest and
 //! KafkaRaftClientReconfigTest. Those that take a whole cluster are the stories `crates/scenario/cases/quorum_*`.
+//!
+//! The node under test is controller 1; ids 8 and 9 are not voters. `end` takes an epoch and an offset; `election` takes an
+//! epoch, its leader and the vote. Waits are in ms: the election time-out is 1,000, the fetch time-out 2,000, and a leader
+//! resigns after 3,000 without fetches from a majority.
 
 use super::RaftClient;
 use super::harness::{RaftHarness, election, end, voter};
@@ -11,13 +15,13 @@ use crate::log::metadata_record::MetadataRecord;
 use crate::message::raft::{EndQuorumEpochRequest, RaftStatus, VoteResponse};
 use crate::message::{Request, Response};
 
-const THREE: &[i32] = &[1, 2, 3];
+const THREE_VOTERS: &[i32] = &[1, 2, 3];
 const PRE_VOTE: bool = true;
 const VOTE: bool = false;
 
 /// Follows c2 in epoch 5, with three records of epoch 3.
 fn follower() -> RaftHarness {
-    RaftHarness::start(THREE, election(5, Some(2), None), &[3; 3])
+    RaftHarness::start(THREE_VOTERS, election(5, Some(2), None), &[3; 3])
 }
 
 #[test]
@@ -34,7 +38,7 @@ fn the_high_watermark_is_what_a_majority_has_beyond_the_start_of_the_epoch() {
     let mut two = RaftHarness::leader(&[1, 2], &[1; 10]);
     two.grow_to(13);
     assert_eq!([3, 10, 11, 13].map(|offset| two.fetch_at(2, offset)), [None, None, Some(11), Some(13)]);
-    let mut three = RaftHarness::leader(THREE, &[1; 10]);
+    let mut three = RaftHarness::leader(THREE_VOTERS, &[1; 10]);
     three.grow_to(15);
     assert_eq!([three.fetch_at(2, 10), three.fetch_at(3, 10), three.fetch_at(3, 15)], [None, None, Some(15)]);
     three.grow_to(20);
@@ -46,7 +50,7 @@ fn a_new_voter_can_raise_the_high_watermark_but_not_lower_it() {
     let mut harness = RaftHarness::leader(&[1, 2], &[1; 5]);
     harness.grow_to(15);
     assert_eq!([harness.fetch_at(2, 10), harness.fetch_at(3, 15)], [Some(10); 2]);
-    harness.set_voters(THREE);
+    harness.set_voters(THREE_VOTERS);
     assert_eq!(harness.fetch_at(4, 10), Some(15));
     harness.set_voters(&[1, 2, 3, 4]);
     assert_eq!([harness.high_watermark(), harness.fetch_at(3, 16), harness.fetch_at(4, 16)], [15, 15, 16].map(Some));
@@ -54,8 +58,8 @@ fn a_new_voter_can_raise_the_high_watermark_but_not_lower_it() {
 
 #[test]
 fn a_leader_that_removes_itself_needs_both_others_and_then_resigns() {
-    let mut harness = RaftHarness::leader(THREE, &[1; 13]);
-    harness.set_voters(THREE);
+    let mut harness = RaftHarness::leader(THREE_VOTERS, &[1; 13]);
+    harness.set_voters(THREE_VOTERS);
     assert_eq!(harness.fetch_at(2, 15), Some(15));
     let on_another_disk = Request::RemoveRaftVoter(Voter { directory: Some(DirectoryId(1)), ..voter(1) });
     assert_eq!(harness.ask(9, on_another_disk).unwrap().first_error(), ErrorCode::VoterNotFound);
@@ -71,7 +75,7 @@ fn a_leader_that_removes_itself_needs_both_others_and_then_resigns() {
 
 #[test]
 fn a_restarted_leader_has_resigned_and_raises_its_epoch_once() {
-    let mut harness = RaftHarness::start(THREE, election(2, Some(1), None), &[]);
+    let mut harness = RaftHarness::start(THREE_VOTERS, election(2, Some(1), None), &[]);
     assert_eq!(harness.state(), ("resigned", 2));
     assert!(!harness.vote(2, 2, end(1, 9), VOTE).granted);
     assert!(harness.vote(2, 2, end(1, 9), PRE_VOTE).granted);
@@ -83,7 +87,7 @@ fn a_restarted_leader_has_resigned_and_raises_its_epoch_once() {
 
 #[test]
 fn a_restarted_candidate_asks_again_and_wins_with_one_vote() {
-    let mut harness = RaftHarness::start(THREE, election(2, None, Some(1)), &[]);
+    let mut harness = RaftHarness::start(THREE_VOTERS, election(2, None, Some(1)), &[]);
     assert_eq!(harness.state(), ("candidate", 2));
     harness.answer_vote(2, true);
     assert_eq!(harness.state(), ("leader", 2));
@@ -109,9 +113,9 @@ fn after_the_fetch_timeout_a_voter_asks_for_pre_votes_and_an_observer_does_not()
 
 #[test]
 fn a_vote_is_stored_and_given_once_in_an_epoch() {
-    let mut harness = RaftHarness::start(THREE, election(2, None, None), &[]);
+    let mut harness = RaftHarness::start(THREE_VOTERS, election(2, None, None), &[]);
     assert!(harness.vote(2, 2, end(1, 1), VOTE).granted);
-    let mut restarted = RaftHarness::start(THREE, harness.stored().election, &[]);
+    let mut restarted = RaftHarness::start(THREE_VOTERS, harness.stored().election, &[]);
     assert!(!restarted.vote(3, 2, end(1, 1), VOTE).granted);
     restarted.wait(1_000);
     assert_eq!(restarted.state(), ("prospective", 2));
@@ -184,7 +188,7 @@ fn a_refused_candidate_waits_out_its_election_timeout() {
 
 #[test]
 fn only_fetches_of_voters_keep_a_leader_from_resigning() {
-    let mut harness = RaftHarness::leader(THREE, &[]);
+    let mut harness = RaftHarness::leader(THREE_VOTERS, &[]);
     for id in [2, 3, 2, 9] {
         harness.wait(1_500);
         harness.fetch_at(id, 1);
@@ -197,7 +201,7 @@ fn only_fetches_of_voters_keep_a_leader_from_resigning() {
 
 #[test]
 fn a_leader_announces_itself_every_second_to_voters_that_do_not_fetch() {
-    let mut harness = RaftHarness::leader(THREE, &[]);
+    let mut harness = RaftHarness::leader(THREE_VOTERS, &[]);
     harness.wait(1_000);
     (2..=3).for_each(|id| harness.acknowledge_epoch(id));
     harness.wait(500);
@@ -226,7 +230,7 @@ fn successors_start_elections_in_the_listed_order() {
 
 #[test]
 fn a_stopping_leader_lists_the_longest_log_first_and_still_votes() {
-    let mut harness = RaftHarness::leader(THREE, &[]);
+    let mut harness = RaftHarness::leader(THREE_VOTERS, &[]);
     harness.grow_to(3);
     harness.fetch_at(2, 1);
     harness.fetch_at(3, 3);
@@ -239,7 +243,7 @@ fn a_stopping_leader_lists_the_longest_log_first_and_still_votes() {
 
 #[test]
 fn a_follower_truncates_where_the_leader_reports_divergence() {
-    let mut leader = RaftHarness::leader(THREE, &[1, 1, 1, 3, 3, 3, 5, 5, 5]);
+    let mut leader = RaftHarness::leader(THREE_VOTERS, &[1, 1, 1, 3, 3, 3, 5, 5, 5]);
     assert_eq!(leader.fetch(2, end(2, 6), 0).unwrap().diverging, Some(end(1, 3)));
     let mut harness = follower();
     harness.answer_fetch(2, Some(end(3, 2)));
@@ -248,7 +252,7 @@ fn a_follower_truncates_where_the_leader_reports_divergence() {
 
 #[test]
 fn a_fetch_is_parked_only_while_it_knows_the_high_watermark() {
-    let mut harness = RaftHarness::leader(THREE, &[]);
+    let mut harness = RaftHarness::leader(THREE_VOTERS, &[]);
     harness.grow_to(3);
     harness.fetch_at(2, 1);
     assert_eq!(harness.fetch(9, end(7, 3), 0).unwrap().high_watermark, Some(1));

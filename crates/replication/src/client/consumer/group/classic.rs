@@ -15,6 +15,7 @@ use crate::message::{Api, Request, Response};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct ClassicState {
     pub needs_rejoin: bool,
+    /// When the coordinator was found or last answered; the session time-out counts from here.
     pub last_heard: SimTime,
     /// Only on the group's leader: each member's subscription, and each topic's partition count at the last assignment.
     members: Map<MemberId, Topics>,
@@ -22,7 +23,7 @@ pub(super) struct ClassicState {
 }
 
 impl Member<'_> {
-    /// The coordinator does not watch a classic group's topics. Its leader does, whenever it gets metadata.
+    /// The coordinator does not watch a classic group's topics, so the group's leader compares partition counts.
     pub(super) fn must_rejoin(&self) -> bool {
         let classic = &self.group.classic;
         classic.needs_rejoin
@@ -118,6 +119,7 @@ fn assign_ranges(members: &Map<MemberId, Topics>, sizes: &Map<Arc<str>, i32>) ->
     for (topic, size) in sizes {
         let subscribers = members.iter().filter(|(_, topics)| topics.contains(topic));
         let count = subscribers.clone().count() as i32;
+        // The first partition of the member at `index`. The first `size % count` members get one more than the rest.
         let start = |index: i32| index * (size / count) + index.min(size % count);
         for (index, (id, _)) in (0..).zip(subscribers) {
             let range =

@@ -18,8 +18,9 @@ use crate::client::network::{LostRequests, coordinator_node};
 use crate::message::coordinator::FindCoordinatorRequest;
 use crate::message::{Api, Request, Response};
 
-/// JoinGroup is parked for up to the rebalance time-out. Source: AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE.
-const JOIN_TIMEOUT_LAPSE: i64 = 5_000;
+/// The coordinator may hold a JoinGroup for the whole rebalance time-out, so the client waits this much longer.
+/// Source: AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE.
+const JOIN_TIMEOUT_MARGIN_MS: i64 = 5_000;
 
 impl Member<'_> {
     /// Whether a request of this API is in flight.
@@ -81,7 +82,7 @@ impl Member<'_> {
         let mut settings = self.settings;
         if api == Api::JoinGroup {
             settings.request_timeout =
-                settings.request_timeout.max(Millis(self.config.max_poll_interval.0 + JOIN_TIMEOUT_LAPSE));
+                settings.request_timeout.max(Millis(self.config.max_poll_interval.0 + JOIN_TIMEOUT_MARGIN_MS));
         }
         let sent = SentGroupRequest { api, generation: self.group.generation, commit_count: self.group.commit_count };
         self.client.send(node, request, SentRequest::Group(sent), self.at, &settings, self.out);
@@ -103,6 +104,7 @@ impl Member<'_> {
             self.group.classic.last_heard = self.at;
             return;
         }
+        // Doubles with each failed lookup; the exponent is capped so that the shift cannot overflow.
         let backoff = Millis(self.config.retry_backoff.0.saturating_mul(1 << self.group.failed_lookups.min(20)));
         self.group.retry_at = self.at + backoff.min(self.config.retry_backoff_max);
         self.group.failed_lookups += 1;

@@ -17,7 +17,7 @@ impl Member<'_> {
         topics.iter().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
         self.group.classic.needs_rejoin |= self.is_classic() && self.group.topics != *topics;
         self.group.topics = topics.clone();
-        // With the consumer protocol it joins at its next `poll()`, and never after a fatal error.
+        // With the consumer protocol the member joins at its next `poll()`, and never after a fatal error.
         if self.is_classic() && matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) {
             self.begin_joining();
         }
@@ -130,6 +130,7 @@ impl Member<'_> {
         self.assigned.retain(|name, _| target.contains(name));
         self.assigned
             .extend(gained.iter().map(|name| (name.clone(), AssignedPartition::new(FetchState::Initializing))));
+        // Partitions count as lost, not revoked, if the membership has already ended.
         let lost = matches!(self.group.phase, Phase::Fenced | Phase::Failed);
         self.report(GroupEvent::Assigned { gained, revoked: owned.difference(&target).cloned().collect(), lost });
     }
@@ -191,6 +192,7 @@ impl Member<'_> {
             _ if error != ErrorCode::RebalanceInProgress && !error.is_retriable() => {
                 self.end_membership(Phase::Failed);
                 self.apply_assignment(Assignment::new());
+                // The exception's class name without its package.
                 self.throw(error.exception().rsplit('.').next().unwrap_or_default());
             }
             _ if self.group.phase == Phase::Syncing => self.group.phase = Phase::Joining,

@@ -62,12 +62,12 @@ pub struct GroupClient {
     pub coordinator: Option<BrokerId>,
     pub phase: Phase,
     pub member: Option<MemberId>,
-    /// Generation or member epoch.
+    /// The generation in the classic protocol; the member epoch in the consumer protocol (KIP-848).
     pub generation: i32,
     /// Id and generation of its latest membership, which outlast that membership: `groupMetadata()`. A producer sends
     /// them with its offsets, so the coordinator can refuse a member that it has replaced (KIP-447).
     metadata: Option<(MemberId, i32)>,
-    /// False between `stop-polling` and `resume-polling`.
+    /// False between a story's `stop-polling` and `resume-polling`.
     pub polling: bool,
     /// The time of the last `poll()`, while the application is not polling.
     pub last_poll: Option<SimTime>,
@@ -266,6 +266,7 @@ impl Member<'_> {
         true
     }
 
+    /// Decides for each assigned partition whether its fetching is paused.
     fn pause_partitions(&mut self) {
         let group = &*self.group;
         let is_revoked =
@@ -277,6 +278,7 @@ impl Member<'_> {
         }
     }
 
+    /// Sets `Timer::GroupPoll` to the earliest future time at which something is due.
     fn schedule_wake_up(&mut self) {
         let (group, config) = (&*self.group, self.config);
         let times = [

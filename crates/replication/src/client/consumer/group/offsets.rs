@@ -42,7 +42,8 @@ pub(super) struct Commit {
     last_error: ErrorCode,
 }
 
-/// A position that is being validated is left out. Source: SubscriptionState.allConsumed.
+/// The next offset to read in each partition, except those being validated or reset.
+/// Source: SubscriptionState.allConsumed.
 fn positions(assigned: &Map<NamedPartition, AssignedPartition>) -> Offsets {
     let valid = assigned.iter().filter_map(|(name, partition)| match partition.state {
         FetchState::Fetching(position) => {
@@ -54,7 +55,7 @@ fn positions(assigned: &Map<NamedPartition, AssignedPartition>) -> Offsets {
 }
 
 impl Consumer {
-    /// Its positions and `groupMetadata()`, as an application passes them to `sendOffsetsToTransaction()`.
+    /// The consumer's positions and `groupMetadata()`, as an application passes them to `sendOffsetsToTransaction()`.
     pub fn offsets_to_commit(&self) -> Option<OffsetCommitRequest> {
         let group = self.group.as_ref()?;
         let (member, generation) = group.metadata.unzip();
@@ -151,7 +152,8 @@ impl Member<'_> {
         self.report_commit(kind, Err(CommitFailure { exception, error: last_error }));
     }
 
-    /// `close()` waits for its own commit, but for no other that has no coordinator. Source: CommitRequestManager.poll.
+    /// Consumer protocol: without a coordinator `close()` fails the queued commits, unless one of them is a
+    /// `commitSync()` or a commit before revocation. Source: CommitRequestManager.poll.
     pub(super) fn drop_commits_on_close(&mut self) {
         let is_awaited = self.group.has_commit(CommitKind::Sync) || self.group.has_commit(CommitKind::BeforeRevocation);
         while !self.is_classic() && !is_awaited && self.group.coordinator.is_none() && self.group.is_committing() {

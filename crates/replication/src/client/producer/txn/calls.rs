@@ -64,7 +64,7 @@ impl TxnSession {
         }
     }
 
-    /// Lets the blocked call return if it has its result.
+    /// Lets the blocked call return if it has its result. Returns whether it did.
     pub(super) fn maybe_return(&mut self, out: &mut Outbox) -> bool {
         let Some(awaited) = self.awaited.take_if(|awaited| awaited.result.is_some()) else { return false };
         out.cancel_timer(Timer::Txn(TxnTimer::MaxBlock));
@@ -87,7 +87,8 @@ impl TxnSession {
         explain(TxnEvent::CallEnded { producer: self.client, method: call.method(), thrown }, out);
     }
 
-    /// Takes a record into the transaction. Under version 2 its leader will add the partition at the coordinator;
+    /// Takes a record into the transaction. Under `transaction.version` 2 the leader adds the partition at the
+    /// coordinator;
     /// under earlier versions the producer does, before it sends.
     #[inline(never)]
     pub(in crate::client::producer) fn add_record(

@@ -102,15 +102,17 @@ pub struct TxnSession {
     awaited: Option<PendingCall>,
     /// Requests to make, one at a time. The first stays here until it is answered.
     pending: VecDeque<TxnRequest>,
+    /// A request to a coordinator, or to find one, is unanswered.
     is_in_flight: bool,
     /// `TxnTimer::RequestRetry` is running.
     backs_off: bool,
     /// The coordinator may know of the transaction, so ending it takes a request.
     is_started: bool,
-    /// Under version 1, sequences are in doubt after a failed record: the abort is followed by a new epoch.
+    /// Under `transaction.version` 1, sequences are in doubt after a failed record: the abort is followed by a new epoch.
     needs_new_epoch: bool,
     /// `needs_new_epoch` as it was when the application ended the transaction.
     asked_for_new_epoch: bool,
+    /// The first record of the present transaction, which identifies the transaction in events.
     first_record: Option<RecordId>,
 }
 
@@ -217,6 +219,7 @@ impl Producer {
     pub(super) fn run_txn(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         while self.make_next_call(at, config, out) {}
         self.run_sender(at, config, out);
+        // The sender may have unblocked a call. It runs again only if the application then makes progress.
         while self.make_next_call(at, config, out) {
             while self.make_next_call(at, config, out) {}
             self.run_sender(at, config, out);

@@ -1,4 +1,4 @@
-//! The sender's requests to coordinators: one at a time, each repeated until it succeeds or cannot.
+//! The sender's requests to coordinators: one at a time, each repeated until it succeeds or fails for good.
 //!
 //! Source: TransactionManager.nextRequest and the subclasses of TxnRequestHandler.
 
@@ -82,7 +82,7 @@ impl TxnSession {
     fn advance_to_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
         while let Some(request) = self.pending.front() {
             match (request, self.state.error()) {
-                // Every record must have its result first, or it could arrive behind the marker.
+                // Every record must have its result first, or it could reach the log after the commit or abort marker.
                 (TxnRequest::End(_), _) if has_incomplete_batches => return false,
                 (_, Some(error)) => self.finish(Err(error)),
                 (TxnRequest::End(_), None) if !self.is_started => self.succeed(out),

@@ -16,10 +16,11 @@ use crate::message::txn::{AddPartitionsToTxnResponse, EndTxnResponse};
 use crate::message::{Api, Request};
 
 const OK: ErrorCode = ErrorCode::None;
-const FIRST: ProducerIdAndEpoch = ProducerIdAndEpoch { id: 13_131, epoch: 1 };
-const SECOND: ProducerIdAndEpoch = ProducerIdAndEpoch { epoch: 2, ..FIRST };
+const FIRST_EPOCH_PRODUCER: ProducerIdAndEpoch = ProducerIdAndEpoch { id: 13_131, epoch: 1 };
+const SECOND_EPOCH_PRODUCER: ProducerIdAndEpoch = ProducerIdAndEpoch { epoch: 2, ..FIRST_EPOCH_PRODUCER };
 const ABORTABLE: SessionState = SessionState::AbortableError(TxnError::Broker(TransactionAbortable));
 
+/// A producer under test, with the test playing its coordinator and its partition's leader.
 struct Script {
     harness: ClientHarness<Producer>,
     /// What the coordinator hands out next.
@@ -30,12 +31,15 @@ impl Script {
     /// A producer that has begun a transaction and sent one record to `t-0`; `version` is `transaction.version`,
     /// and a `leader` of 0 is none.
     fn sending(version: i16, leader: i32, settings: &[(&str, &str)]) -> Self {
-        let own = [("enable.idempotence", "true"), ("transactional.id", "foobar"), ("linger.ms", "0")];
-        let mut script = Script { harness: ClientHarness::producer(&[&own, settings].concat()), producer: FIRST };
+        let base_settings = [("enable.idempotence", "true"), ("transactional.id", "foobar"), ("linger.ms", "0")];
+        let mut script = Script {
+            harness: ClientHarness::producer(&[&base_settings, settings].concat()),
+            producer: FIRST_EPOCH_PRODUCER,
+        };
         (script.harness.cluster, script.harness.transaction_version) = (Some(cluster(&[(leader, 0)])), version);
         script.answer(Api::FindCoordinator, OK);
         script.answer(Api::InitProducerId, OK);
-        script.producer = SECOND;
+        script.producer = SECOND_EPOCH_PRODUCER;
         script.call(TxnCall::Begin);
         script.harness.send(0, &["a"]);
         script
@@ -107,7 +111,7 @@ impl Script {
 
 #[test]
 fn under_version_2_the_next_transaction_uses_the_id_and_epoch_from_end_txn() {
-    for next in [SECOND, ProducerIdAndEpoch { id: FIRST.id + 1, epoch: 0 }] {
+    for next in [SECOND_EPOCH_PRODUCER, ProducerIdAndEpoch { id: FIRST_EPOCH_PRODUCER.id + 1, epoch: 0 }] {
         let mut script = Script::sending(2, 1, &[]);
         assert!(script.session().partitions.contains(&partition(0)));
         script.call(TxnCall::Commit);
@@ -201,7 +205,7 @@ fn invalid_txn_state_from_a_leader_is_abortable_and_the_next_batch_closes_the_ga
     assert_eq!((script.session().state, script.last_failure()), (ABORTABLE, Some(SendError::Broker(InvalidTxnState))));
     script.answer(Api::Produce, OutOfOrderSequenceNumber);
     script.harness.advance(200);
-    assert_eq!(script.numbering_in_flight(), (Some(FIRST), 0));
+    assert_eq!(script.numbering_in_flight(), (Some(FIRST_EPOCH_PRODUCER), 0));
     script.answer(Api::Produce, OK);
     script.abort_succeeds();
 }
