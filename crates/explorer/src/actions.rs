@@ -1,4 +1,4 @@
-//! Building blocks of fault plans.
+//! Building blocks of the fuzzer's fault plans, which are short random sequences of faults and waits.
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
@@ -22,9 +22,9 @@ pub fn produce_and_wait(run: &mut FuzzRun) {
 /// The partition's leader and a random follower, if both are up.
 pub fn leader_and_follower(run: &mut FuzzRun, picked: &PartitionState) -> Option<(BrokerId, BrokerId)> {
     let leader = picked.leader().filter(|leader| run.is_up(*leader))?;
-    let others: Vec<BrokerId> =
+    let followers: Vec<BrokerId> =
         picked.record.replicas.iter().copied().filter(|broker| *broker != leader && run.is_up(*broker)).collect();
-    Some((leader, run.random.pick_if_any(&others)?))
+    Some((leader, run.random.pick_if_any(&followers)?))
 }
 
 /// Holds fetches between some of the replicas other than `excluded`.
@@ -64,12 +64,12 @@ pub fn take_down(run: &mut FuzzRun, broker: BrokerId) {
     if !run.is_up(broker) {
         return;
     }
-    let ways: &[&str] = match run.disks_lose_records {
+    let commands: &[&str] = match run.disks_lose_records {
         true => &["crash", "stop", "power-loss", "power-loss", "lose-disk"],
         false => &["crash", "crash", "stop"],
     };
-    let way = run.random.pick(ways);
-    run.execute(format!("{way} {broker}"));
+    let command = run.random.pick(commands);
+    run.execute(format!("{command} {broker}"));
 }
 
 /// A random link between the replicas, the controller and the producers, as a story writes it.
@@ -141,7 +141,7 @@ pub fn heal_and_wait(run: &mut FuzzRun) {
     }
 }
 
-/// A single random operation.
+/// Does one random act, such as a crash, a restart or a link fault, and then waits.
 pub fn single_fault(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     match run.random.between(0, 9) {

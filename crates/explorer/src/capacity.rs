@@ -19,7 +19,7 @@ pub(crate) fn settings(run: &mut FuzzRun) -> String {
     )
 }
 
-/// Gives most brokers a rate, and in half of the runs gives `t` a retention.
+/// Gives most brokers a rate, and in half of the runs gives the topic `t` retention limits.
 pub(crate) fn set_up(run: &mut FuzzRun) {
     for broker in run.brokers() {
         if run.random.chance(70) {
@@ -45,19 +45,21 @@ pub(crate) fn change_retention(run: &mut FuzzRun) {
     ));
 }
 
+/// Sets a broker's replication throttles, in bytes per second. An empty string clears one.
 pub(crate) fn set_throttle(run: &mut FuzzRun, broker: BrokerId, leader: &str, follower: &str) {
     run.execute(format!(
         "config broker {broker} leader.replication.throttled.rate={leader} follower.replication.throttled.rate={follower}"
     ));
 }
 
+/// Removes every limit on disk space.
 pub(crate) fn enlarge_disks(run: &mut FuzzRun) {
     for broker in run.brokers_where(|run, broker| run.world().cluster.capacity(broker).is_some()) {
         run.execute(format!("capacity {broker} off"));
     }
 }
 
-/// Removes all capacities, and raises every rate to `FINAL_RATE`. The cluster has to recover under those rates.
+/// Removes all limits on disk space, and sets every bandwidth to `FINAL_RATE`. The cluster has to recover under those rates.
 pub(crate) fn relax_hardware(run: &mut FuzzRun) {
     enlarge_disks(run);
     for broker in run.brokers() {

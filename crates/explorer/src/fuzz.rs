@@ -11,7 +11,7 @@ use crate::options::FuzzOptions;
 use crate::run::FuzzRun;
 use crate::setup;
 
-/// A run ends early after this many steps, so that its story stays within the limits of the language.
+/// A run ends early after this many steps, so that its story stays within the limits of the story language.
 const MAX_STEPS: u64 = 800_000;
 
 /// The result of one seed.
@@ -20,6 +20,7 @@ pub struct FuzzResult {
     pub steps: u64,
     /// The digest of all state at the end.
     pub digest: u64,
+    /// How much of the run the invariants applied to.
     pub coverage: Coverage,
     pub failure: Option<Failure>,
 }
@@ -31,6 +32,7 @@ pub struct Failure {
     pub position: Position,
     /// The number of the invariant, such as `I-12`, or `liveness`.
     pub code: &'static str,
+    /// The description of what went wrong.
     pub text: String,
     /// A story that reproduces it.
     pub story: String,
@@ -38,10 +40,10 @@ pub struct Failure {
 
 /// Runs one seed to its end or to the first violation.
 pub fn fuzz(seed: u64, options: &FuzzOptions) -> FuzzResult {
-    let (run, ended) = run_faults_and_heal(seed, options);
+    let (run, repair_result) = run_faults_and_heal(seed, options);
     let world = run.world();
     let violation = run.violations().first();
-    let failure = match (violation, ended) {
+    let failure = match (violation, repair_result) {
         (Some((position, violation)), _) => {
             Some((*position, violation.invariant, violation_at_step(world, *position, violation)))
         }
@@ -64,8 +66,8 @@ fn run_faults_and_heal(seed: u64, options: &FuzzOptions) -> (FuzzRun, Result<(),
     if !run.violations().is_empty() {
         return (run, Ok(()));
     }
-    let ended = repair(&mut run);
-    (run, ended)
+    let repair_result = repair(&mut run);
+    (run, repair_result)
 }
 
 /// The state digests of twenty short runs, one per line. They are the same on every machine.

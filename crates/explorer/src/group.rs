@@ -19,7 +19,7 @@ use crate::run::{FuzzRun, Protocols};
 pub(crate) const GROUP: &str = "workers";
 pub(crate) const MEMBERS: [&str; 3] = ["w1", "w2", "w3"];
 
-/// Draws the protocols, and returns the group's part of the `cluster` line.
+/// Picks the members' group protocols at random, and returns the group's part of the `cluster` line.
 pub(crate) fn settings(run: &mut FuzzRun) -> String {
     run.group = Some(run.random.pick(&[Protocols::Classic, Protocols::Consumer, Protocols::Mixed]));
     let session = run.random.pick(&[8_000, 45_000]);
@@ -105,7 +105,8 @@ pub(crate) fn elect_leaders(run: &mut FuzzRun) {
 
 /// Makes every member of a healed cluster run, poll and subscribe again.
 pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
-    // A log that mixes two histories can give two members the same target, and one waits for ever. New processes have new ids.
+    // If the coordinator's log mixes records from before and after a loss, two members can be assigned the same partition, and
+    // one waits for ever. Restarted members get new ids, which ends that.
     let World { cluster, truth, .. } = run.world();
     let mixes_histories =
         |tracked: &PartitionTruth| tracked.gaps.logs_may_differ() || tracked.reused_below > Offset::ZERO;
@@ -124,12 +125,13 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     Ok(())
 }
 
-/// Reports a partition that does not have exactly one reader in the end.
+/// Reports a partition that is not assigned to exactly one member in the end.
 pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     // A run without a group has nothing to check.
     cluster.client_named(MEMBERS[0])?;
     let log = cluster.group_partition(GROUP)?;
+    // A group cannot recover if a loss of records has left its partition of `__consumer_offsets` without a leader.
     if (is_exempt(world, log) || has_uncovered_loss(world, log)) && cluster.acting_leader(log).is_none() {
         return None;
     }

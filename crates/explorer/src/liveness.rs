@@ -74,7 +74,7 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
             run.wait_until(300_000_000, |run, world| run.leader_in(world, picked.partition).is_some());
         }
     }
-    // A cancellation is refused while it would leave the ISR empty, so the first one may have failed.
+    // A cancellation is refused while it would leave the ISR empty, so the cancellation above may have failed.
     cancel_contradictory_moves(run);
     txn::await_timeouts(run);
     settle(run)
@@ -96,8 +96,8 @@ fn cancel_contradictory_moves(run: &mut FuzzRun) {
     }
 }
 
-/// Followers whose log ends inside one of the leader's batches, with that end. Each of their appends fails (UnifiedLog.append,
-/// UnexpectedAppendOffsetException).
+/// Each follower whose log ends inside one of the leader's batches, and its log end offset. Its appends all fail
+/// (UnifiedLog.append, UnexpectedAppendOffsetException).
 fn stuck_followers(world: &World, id: TopicPartition) -> Vec<(BrokerId, Offset)> {
     let cluster = &world.cluster;
     let Some(leaders_log) = cluster.registration(id).and_then(|record| cluster.log(record.leader?, id)) else {
@@ -124,7 +124,7 @@ fn replace_diverged_copies(run: &mut FuzzRun) {
 }
 
 /// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges among
-/// them. If it is stuck, an operator deletes the records again and restarts it.
+/// them. If such a follower is stuck, an operator deletes the records again and restarts the follower.
 fn free_stuck_followers(run: &mut FuzzRun, state: &PartitionState) {
     let (Some(leader), Some(id)) = (state.leader(), run.world().cluster.partition_named("t", state.partition as i32))
     else {

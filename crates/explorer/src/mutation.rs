@@ -7,6 +7,7 @@ pub struct Mutation {
     pub rules: &'static [&'static str],
 }
 
+/// The rules of replication, which need no option of the fuzzer.
 pub static MUTATIONS: [Mutation; 9] = [
     Mutation { rules: &["truncation-by-epoch"] },
     Mutation { rules: &["divergence-names-epoch"] },

@@ -5,7 +5,7 @@ use scenario::facts::state;
 
 use crate::run::{FuzzRun, QuorumKind};
 
-/// Draws the quorum, and returns its part of the `cluster` line.
+/// Picks the kind of quorum at random, and returns its part of the `cluster` line.
 pub(crate) fn settings(run: &mut FuzzRun, controllers: u64) -> String {
     let kind = match run.random.pick(&[
         QuorumKind::Static,
@@ -19,16 +19,17 @@ pub(crate) fn settings(run: &mut FuzzRun, controllers: u64) -> String {
         kind => kind,
     };
     run.quorum = Some(kind);
+    // A combined node shares its disk with a voter, and static voters must not lose records.
     run.disks_lose_records &= kind != QuorumKind::Combined;
     let mode = match kind {
         QuorumKind::Static => "",
         QuorumKind::Combined => " process.roles=broker,controller",
         QuorumKind::Reconfigured | QuorumKind::LosingDisks => " kraft.version=1",
     };
-    // Without NoOp records logs are more often equally long, so that more voters can win.
-    let (idle, linger) = (run.random.pick(&[500, 5_000, 0]), run.random.pick(&[25, 25, 0]));
+    // An idle interval of 0 turns NoOp records off. Then logs are more often equally long, so that more voters can win.
+    let (idle_interval_ms, linger_ms) = (run.random.pick(&[500, 5_000, 0]), run.random.pick(&[25, 25, 0]));
     format!(
-        " controllers={controllers}{mode} metadata.max.idle.interval.ms={idle} controller.quorum.append.linger.ms={linger}"
+        " controllers={controllers}{mode} metadata.max.idle.interval.ms={idle_interval_ms} controller.quorum.append.linger.ms={linger_ms}"
     )
 }
 
@@ -50,6 +51,7 @@ pub(crate) fn controllers(run: &FuzzRun) -> Vec<ControllerId> {
     run.world().cluster.controllers().collect()
 }
 
+/// `running`, `paused` or `down`.
 pub(crate) fn state_of(run: &FuzzRun, id: ControllerId) -> &'static str {
     state(&run.world().cluster, NodeId::Controller(id))
 }

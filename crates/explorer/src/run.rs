@@ -18,7 +18,7 @@ use simulation::world::World;
 use crate::random::Random;
 
 /// A wait is split into pieces of at most this length in µs, to notice a consumer that spins.
-const LONGEST_WAIT: u64 = 4_000_000;
+const LONGEST_WAIT_MICROS: u64 = 4_000_000;
 /// More steps than this in one piece of a wait mean that a process is spinning: it fetches in a tight loop.
 const SPINNING_STEPS: u64 = 3_000;
 
@@ -42,7 +42,7 @@ pub(crate) struct FuzzRun {
     pub brokers: u64,
     /// How many keys have been used.
     pub sent: u64,
-    /// The names of the consumers other than `reader`.
+    /// The names of the consumers other than the one named `reader`, which every run has.
     pub consumers: Vec<&'static str>,
     pub quorum: Option<QuorumKind>,
     pub transactions: Option<TxnKind>,
@@ -58,7 +58,7 @@ pub(crate) struct FuzzRun {
 pub(crate) enum QuorumKind {
     Static,
     Combined,
-    /// Dynamic; c1 leaves the voters and joins them again at any moment.
+    /// Dynamic voters (`kraft.version=1`); controller c1 leaves the voters and joins them again at any moment.
     Reconfigured,
     /// Dynamic; voters lose their disks and are replaced.
     LosingDisks,
@@ -67,7 +67,9 @@ pub(crate) enum QuorumKind {
 /// What the transactional applications do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum TxnKind {
+    /// They only write records in transactions.
     Writing,
+    /// They also copy one topic to another, exactly once.
     Copying,
 }
 
@@ -149,7 +151,7 @@ impl FuzzRun {
     pub fn wait(&mut self, micros: u64) {
         let mut left = micros.max(1);
         while left > 0 {
-            let (piece, steps) = (left.min(LONGEST_WAIT), self.world().cluster.steps);
+            let (piece, steps) = (left.min(LONGEST_WAIT_MICROS), self.world().cluster.steps);
             self.execute(format!("run {}", print_duration(piece)));
             left -= piece;
             if self.world().cluster.steps - steps > SPINNING_STEPS {
@@ -172,9 +174,9 @@ impl FuzzRun {
 
     /// Runs until a condition holds or the time is up. It looks ahead first, so that the story line can name the exact
     /// time.
-    pub fn wait_until(&mut self, at_most: u64, is_done: impl Fn(&Self, &World) -> bool) {
+    pub fn wait_until(&mut self, timeout_micros: u64, is_done: impl Fn(&Self, &World) -> bool) {
         let mut ahead = self.world().clone();
-        let until = ahead.cluster.now.0 + at_most;
+        let until = ahead.cluster.now.0 + timeout_micros;
         while !is_done(self, &ahead) && ahead.cluster.next_due_at().is_some_and(|at| at.0 <= until) {
             ahead.act(&Act::Due);
         }
@@ -295,6 +297,8 @@ impl FuzzRun {
     }
 }
 
+/// The leaders whose epoch cache lacks the epoch of their last batch.
+///
 /// A replica that has lost its tail twice can lack the cache entry for the epoch of its last batch
 /// (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries). While it leads and appends nothing, its followers copy that epoch and
 /// are told to truncate it, without a pause.

@@ -14,13 +14,13 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     let replicas = random.pick(&[2, 3, 3, 3, 3, 4]).min(brokers);
     let min_isr = random.pick(&[1, 1, 2, 2, 2, 3]).min(replicas);
     // Short limits mean more elections and more changes of the ISR in the same time.
-    let lag = random.pick(&[600, 1_000, 3_000, 10_000, 30_000]);
-    let session = random.pick(&[2_000, 3_000, 9_000]);
+    let lag_ms = random.pick(&[600, 1_000, 3_000, 10_000, 30_000]);
+    let session_ms = random.pick(&[2_000, 3_000, 9_000]);
     let weights = (0..fault_plans).map(|_| random.pick(&[0, 1, 1, 2, 6])).collect();
     let mut run = FuzzRun::new(random, brokers, partitions);
     run.weights = weights;
     run.disks_lose_records = run.random.chance(40);
-    (run.lag_timeout, run.session_timeout) = (lag * 1_000, session * 1_000);
+    (run.lag_timeout, run.session_timeout) = (lag_ms * 1_000, session_ms * 1_000);
     let mut settings = options.controllers.map_or(String::new(), |controllers| quorum::settings(&mut run, controllers));
     if options.groups {
         settings += &group::settings(&mut run);
@@ -32,7 +32,7 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
         run.capacity = true;
         settings += &capacity::settings(&mut run);
     }
-    add_cluster(&mut run, lag, session, &settings);
+    add_cluster(&mut run, lag_ms, session_ms, &settings);
     for rule in &options.without {
         run.execute(format!("rule {rule} off"));
     }
@@ -62,20 +62,21 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     run
 }
 
-fn add_cluster(run: &mut FuzzRun, lag: u64, session: u64, settings: &str) {
+fn add_cluster(run: &mut FuzzRun, lag_ms: u64, session_ms: u64, settings: &str) {
     let (brokers, seed) = (run.brokers, run.random.seed());
     let elr = run.random.pick(&[1, 1, 0]);
-    let heartbeat = session / 4;
+    let heartbeat = session_ms / 4;
     let mut expiration = String::new();
     // As in Kafka, a replica whose producers have all expired does not reopen a transaction whose marker it truncates.
-    // Transactions rely on an expiration far longer than an outage. Source: UnifiedLog.rebuildProducerState.
+    // So only runs without transactions get a short expiration. Source: UnifiedLog.rebuildProducerState.
     if run.transactions.is_none() && run.random.chance(20) {
-        let after = run.random.pick(&[8_000, 20_000]);
-        expiration = format!(" producer.id.expiration.ms={after} producer.id.expiration.check.interval.ms=2000");
-        run.producer_id_expiration = Some(after * 1_000);
+        let expiration_ms = run.random.pick(&[8_000, 20_000]);
+        expiration =
+            format!(" producer.id.expiration.ms={expiration_ms} producer.id.expiration.check.interval.ms=2000");
+        run.producer_id_expiration = Some(expiration_ms * 1_000);
     }
     run.execute(format!(
-        "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag} broker.session.timeout.ms={session} \
+        "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag_ms} broker.session.timeout.ms={session_ms} \
          broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{expiration}{settings}"
     ));
 }
@@ -83,9 +84,10 @@ fn add_cluster(run: &mut FuzzRun, lag: u64, session: u64, settings: &str) {
 /// Adds a producer `careful` with acks=all that is usually idempotent, a producer `hasty` with acks=1, and a
 /// consumer.
 fn add_clients(run: &mut FuzzRun) {
-    let (delivery, request) = run.random.pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
-    run.request_timeout = request * 1_000;
-    let mut settings = format!("delivery.timeout.ms={delivery} request.timeout.ms={request}");
+    let (delivery_timeout_ms, request_timeout_ms) =
+        run.random.pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
+    run.request_timeout = request_timeout_ms * 1_000;
+    let mut settings = format!("delivery.timeout.ms={delivery_timeout_ms} request.timeout.ms={request_timeout_ms}");
     // With one record per batch, more batches are in flight.
     if run.random.chance(50) {
         settings += " batch.size=1 linger.ms=0";
@@ -109,14 +111,15 @@ fn add_clients(run: &mut FuzzRun) {
     }
 }
 
+/// Random replicas for each partition, as a story writes them: `1,2,3/3,1,2`.
 fn draw_assignment(run: &mut FuzzRun, replicas: u64) -> String {
     let mut assignments = Vec::new();
     for _ in 0..run.partitions {
-        let mut left: Vec<u64> = (1..=run.brokers).collect();
+        let mut unused_brokers: Vec<u64> = (1..=run.brokers).collect();
         let mut chosen = Vec::new();
         for _ in 0..replicas {
-            let one = run.random.pick(&left);
-            left.retain(|other| *other != one);
+            let one = run.random.pick(&unused_brokers);
+            unused_brokers.retain(|other| *other != one);
             chosen.push(one.to_string());
         }
         assignments.push(chosen.join(","));

@@ -3,17 +3,17 @@
 
 use explorer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
-/// A range of seeds for each test, so that the test runner's threads share the work.
-fn assert_no_failure(first: u64, seeds: u64) {
+/// Runs `seed_count` seeds from `first_seed` on. Each test takes one range, so that the test runner's threads share the work.
+fn assert_no_failure(first_seed: u64, seed_count: u64) {
     let (mut total, mut exempt) = (0, 0);
-    for seed in first..first + seeds {
+    for seed in first_seed..first_seed + seed_count {
         let outcome = fuzz(seed, &FuzzOptions::default());
         if let Some(failure) = outcome.failure {
             panic!("seed {seed}: {}\n{}", failure.text, failure.story);
         }
         (total, exempt) = (total + outcome.coverage.total, exempt + outcome.coverage.exempt);
     }
-    // Finding nothing counts only while the invariants apply.
+    // A clean run proves little if partitions were exempt from the invariants, so that must be under 4 % of the time.
     assert!(exempt * 25 < total, "{exempt} of {total} µs of partition time were exempt");
 }
 

@@ -83,8 +83,8 @@ pub enum Operation {
     /// The process stops running but keeps its memory and its connections.
     Pause(NodeId),
     Resume(NodeId),
-    /// A crash that also loses unflushed records. By default each log is cut at its recovery point; a chooser may let
-    /// more batches survive.
+    /// A crash that also loses unflushed records. By default each log is cut at its recovery point; the `Chooser`, which makes
+    /// the simulation's random decisions, may let more batches survive.
     PowerLoss(BrokerId),
     /// A crash that also empties the disk.
     LoseDisk(BrokerId),
@@ -141,6 +141,7 @@ pub enum Operation {
     },
     /// Makes the controllers that are added later a KRaft quorum. It must come before any process is added.
     FormatQuorum(Box<Setup>),
+    /// A power loss, a lost disk or a slow disk on a controller.
     ControllerDisk {
         id: ControllerId,
         fault: DiskFault,
@@ -189,7 +190,7 @@ pub enum ClientKind {
 pub struct Links {
     pub from: NodeId,
     pub to: NodeId,
-    /// `None` means every purpose.
+    /// The kind of traffic, such as fetches. `None` means every kind.
     pub purpose: Option<Purpose>,
     /// Includes the opposite direction.
     pub both_ways: bool,

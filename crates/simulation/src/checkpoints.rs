@@ -8,7 +8,7 @@ use std::sync::Arc;
 use crate::history::Position;
 use crate::world::World;
 
-/// Each takes some 35 KB in a small busy cluster. Fewer would make seeking in a long run slower.
+/// A checkpoint takes some 35 KB in a small busy cluster. Fewer would make seeking in a long run slower.
 const MAX_CHECKPOINTS: usize = 40;
 /// Bounds of the cost between the newest checkpoint and the end of the run. A unit takes about a microsecond.
 const MIN_SPACING: u64 = 400;
@@ -53,6 +53,7 @@ impl Checkpoints {
     }
 
     /// Drops the checkpoints after a position.
+    /// The steps after the last remaining checkpoint then count as one unit each.
     pub fn truncate(&mut self, position: Position) {
         self.kept.retain(|(_, world)| world.cluster.steps <= position);
         let (cost, world) = self.newest();
@@ -64,7 +65,7 @@ impl Checkpoints {
     }
 }
 
-/// Frees the spare capacity of what has changed since the last checkpoint. The next one would hold it for ever.
+/// Frees the spare capacity of what has changed since the last checkpoint. The next checkpoint would never release it.
 fn shrink_to_fit(world: &mut World) {
     world.cluster.network.shrink_to_fit();
     for slot in world.cluster.slots.values_mut().filter_map(shrink_unshared) {

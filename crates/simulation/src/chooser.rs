@@ -1,7 +1,7 @@
 //! The source of all randomness in a run.
 //!
 //! A handler never draws a number: it gives a range, and the simulation asks a chooser. The default answer is a hash of
-//! the seed, the question and how often it was asked before. With a stream of numbers, one changed setting would
+//! the seed, the question and how often it was asked before. With a sequential generator, one changed setting would
 //! reshuffle every later latency. A scripted chooser answers from its list first.
 
 use std::collections::VecDeque;
@@ -37,6 +37,7 @@ pub type Chooser<'a> = dyn FnMut(&Question) -> u64 + 'a;
 /// A uniformly distributed number in `min..=max` that depends only on `seed` and `about`.
 pub fn draw(seed: u64, about: &impl Hash, min: u64, max: u64) -> u64 {
     let span = max.saturating_sub(min).saturating_add(1);
+    // Scales the 64-bit hash down to `0..span`.
     min + ((u128::from(Digest::of(&(seed, about))) * u128::from(span)) >> 64) as u64
 }
 

@@ -1,6 +1,9 @@
 //! Client activity for the time line: one mark for each request sent, refused, acknowledged, failed or read.
 //!
 //! A long run has too many to keep or draw. Neighbouring marks of the same kind are then merged into one with a count.
+//!
+//! A *mark* is one entry of this trace. A *raw* request is one that the admin client sends exactly as given, without a
+//! producer.
 
 use replication::base::id::{TopicId, TopicPartition};
 use replication::base::map::Map;
@@ -186,8 +189,8 @@ mod tests {
     fn merging_marks_keeps_their_counts() {
         let mut trace = ClientTrace::default();
         let partition = |n| Some(TopicPartition::new(TopicId(1), n));
-        let all = 40_000u64;
-        for n in 0..all {
+        let total = 40_000u64;
+        for n in 0..total {
             let activity = if n % 4 == 3 { ClientActivity::Refused } else { ClientActivity::Acknowledged };
             trace.add(&step(n), activity, partition((n % 2) as i32), 10);
         }
@@ -196,8 +199,8 @@ mod tests {
             let of = trace.marks().filter(|mark| mark.activity == activity);
             of.fold((0, 0), |(count, records), mark| (count + u64::from(mark.count), records + mark.records))
         };
-        assert_eq!(sum(ClientActivity::Refused), (all / 4, all / 4 * 10));
-        assert_eq!(sum(ClientActivity::Acknowledged), (all / 4 * 3, all / 4 * 30));
+        assert_eq!(sum(ClientActivity::Refused), (total / 4, total / 4 * 10));
+        assert_eq!(sum(ClientActivity::Acknowledged), (total / 4 * 3, total / 4 * 30));
         assert!(trace.marks().is_sorted_by_key(|mark| mark.position));
         assert_eq!(trace.marks().next().unwrap().position, 0);
     }

@@ -3,6 +3,10 @@
 //! Only `apply` changes it. By default it runs the earliest entry of the schedule; entries of the same microsecond run
 //! in insertion order. A process handles its input with an empty outbox, whose effects are then applied in order.
 //! Processes sit behind `Arc`, so a clone of the cluster shares everything that neither side has changed.
+//!
+//! A *link* holds the state of one connection, and a *lane* is one direction of it: a queue of packets. The *chooser*
+//! supplies random numbers. The *ground truth* is what the simulation records about a run beyond what any process
+//! knows.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -59,6 +63,7 @@ pub struct ScheduledTimer {
     pub caused_by_step: u64,
 }
 
+/// An input that a paused process handles once it is resumed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Waiting {
     /// The first packet of this lane waits in the socket buffer.
@@ -90,6 +95,7 @@ pub struct Cluster {
     pub quorum: Option<Arc<Quorum>>,
     /// `None` until a broker is given a rate.
     pub(crate) bandwidth: Option<Arc<Bandwidth>>,
+    /// The last number that `take_seq` returned.
     next_seq: u64,
     /// The number of random draws so far, by subject.
     draw_counts: Map<Subject, u32>,
@@ -294,7 +300,7 @@ impl Cluster {
         self.arrive(id, direction, context)
     }
 
-    /// The first packet of a lane reaches its receiver. It waits in the socket if that is paused, and is otherwise lost or
+    /// The first packet of a lane reaches its receiver. If the receiver is paused it waits in the socket; otherwise it is lost or
     /// received.
     fn arrive<W: Observer>(
         &mut self,
@@ -553,6 +559,7 @@ impl Cluster {
         chooser(&question).clamp(question.min, question.max)
     }
 
+    /// A number higher than all earlier ones. It orders the events of one microsecond.
     pub(crate) fn take_seq(&mut self) -> u64 {
         self.next_seq += 1;
         self.next_seq
@@ -564,15 +571,15 @@ impl Cluster {
             self.update_transfer(id, direction);
         }
         let link = self.network.link_mut(id);
-        let wanted = link.head_arrives_at(direction).map(|at| at.max(self.now));
+        let arrives_at = link.head_arrives_at(direction).map(|at| at.max(self.now));
         let lane = link.lane_mut(direction);
-        if lane.due.map(|(at, _)| at) == wanted {
+        if lane.due.map(|(at, _)| at) == arrives_at {
             return;
         }
         if let Some(key) = lane.due.take() {
             self.queue.remove(key);
         }
-        if let Some(at) = wanted {
+        if let Some(at) = arrives_at {
             self.next_seq += 1;
             let key = (at, self.next_seq);
             lane.due = Some(key);
@@ -738,7 +745,7 @@ mod tests {
         send_request(&mut cluster, Purpose::Fetch, 2);
         send_response(&mut cluster, Purpose::Fetch, 1);
         operate(&mut cluster, Operation::Crash(B));
-        // What A sends before it knows is lost as well.
+        // What A sends before it learns of the crash is lost as well.
         send_request(&mut cluster, Purpose::Fetch, 3);
         assert_eq!(arrivals(&mut cluster), [-1]);
         // A process that is down refuses; the other side knows after a round trip.

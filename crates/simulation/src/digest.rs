@@ -1,7 +1,7 @@
 //! Digests: two states are equal if and only if (for all practical purposes) their digests are.
 //!
 //! `derive(Hash)` feeds lengths as `usize` and discriminants as `isize`, which have other widths in wasm32; `Digest` widens
-//! both, and reads bytes as little-endian words, so that the same state has the same digest everywhere. Not for adversaries.
+//! both, and reads bytes as little-endian words, so that the same state has the same digest everywhere. It is not cryptographic.
 
 use std::hash::{Hash, Hasher};
 
@@ -14,6 +14,7 @@ const MULTIPLIER: u64 = 0x9E37_79B9_7F4A_7C15;
 
 impl Default for Digest {
     fn default() -> Self {
+        // An arbitrary start value: "hw.diges" in ASCII.
         Digest(0x6877_2E64_6967_6573)
     }
 }
@@ -26,7 +27,7 @@ impl Digest {
         digest.finish()
     }
 
-    /// Inlined, it would be repeated for every field of the state.
+    /// Not inlined, because its code would be repeated for every field of the state.
     #[inline(never)]
     fn mix_in(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(MULTIPLIER);

@@ -1,4 +1,7 @@
 //! Scheduled events, and the report of one step.
+//!
+//! A *lane* is one direction of a connection: a queue of packets. A *feed* is an application that sends records at a
+//! rate. `caused_by_step` is the number of the step that sent the packet or set the timer.
 
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! When the invariants about committed records do not apply to a partition.
 //!
-//! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps, or when a replica
-//! leads that has lost records beyond what min ISR covers. It ends when the ISR has all that is committed again and no log
-//! differs from the leader's. From then on only the records that were lost meanwhile stay excused, and it begins again
-//! only if a replica restarts with a checkpoint from before the loss.
+//! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps (`gaps.rs`), or
+//! when a replica that has lost records beyond what min ISR covers becomes leader. It ends when the ISR has all that is
+//! committed again and no log differs from the leader's. From then on only the records that were lost meanwhile may be
+//! missing. The exemption returns only if a replica restarts with a checkpoint from before the loss.
 
 use std::sync::Arc;
 
@@ -81,6 +81,7 @@ pub fn has_uncovered_loss(world: &World, partition: TopicPartition) -> bool {
     !is_covered
 }
 
+/// `None` if no exemption of the partition has ended yet.
 pub fn last_recovery(world: &World, partition: TopicPartition) -> Option<Recovery> {
     world.truth.partitions.get(&partition)?.recovery
 }
@@ -166,9 +167,9 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
 
 /// Whether a log is a prefix of the leader's and knows the epoch of its last record. A log that was truncated within a
 /// batch ends above its last record, and never copies the leader's records in that gap.
-fn is_prefix_of_leader(log: &Log, leaders: &Log) -> bool {
-    let start = log.log_start_offset().max(leaders.log_start_offset());
+fn is_prefix_of_leader(log: &Log, leaders_log: &Log) -> bool {
+    let start = log.log_start_offset().max(leaders_log.log_start_offset());
     (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())
-        && log.log_end_offset() <= leaders.log_end_offset()
-        && first_difference_from(start, log, leaders, log.log_end_offset()).is_none()
+        && log.log_end_offset() <= leaders_log.log_end_offset()
+        && first_difference_from(start, log, leaders_log, log.log_end_offset()).is_none()
 }

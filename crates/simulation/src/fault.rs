@@ -1,4 +1,7 @@
 //! Operations on a cluster from outside: adding, starting and stopping processes, injecting and healing faults.
+//!
+//! A *lane* is one direction of a connection. A *slot* is a process with its disk and configuration. A *combined node*
+//! runs a broker and a controller in one process.
 
 use std::sync::Arc;
 
@@ -130,7 +133,7 @@ impl Cluster {
                 Ok(())
             }
             Operation::FormatQuorum(setup) => self.format_quorum(setup),
-            // A controller has flushed everything that it wrote.
+            // A controller flushes everything that it writes, so its disk loses nothing.
             Operation::ControllerDisk { id, fault: DiskFault::PowerLoss } => {
                 let id = NodeId::Controller(*id);
                 if self.slot_mut(id)?.process.is_some() {
@@ -180,6 +183,7 @@ impl Cluster {
         }
     }
 
+    /// Whether `Operation::HoldReplicas` keeps this replica from fetching.
     pub fn is_held_back(&self, broker: BrokerId, partition: TopicPartition) -> bool {
         self.slots.get(&NodeId::Broker(broker)).is_some_and(|slot| slot.disk.held_back.contains(&partition))
     }

@@ -70,23 +70,23 @@ impl Cluster {
         context: &mut StepContext<'_, '_, W>,
     ) -> Result<(), Rejected> {
         self.running_slot(NodeId::Client(client))?;
-        let number = self.take_seq();
+        let feed_id = self.take_seq();
         let active = ActiveFeed { client, feed: Arc::new(feed.clone()), due: None };
-        self.feeds.insert(number, active);
-        self.feed(number, context);
+        self.feeds.insert(feed_id, active);
+        self.feed(feed_id, context);
         Ok(())
     }
 
     /// Sends the next record of a feed.
-    pub(crate) fn feed<W: Observer>(&mut self, number: u64, context: &mut StepContext<'_, '_, W>) -> StepKind {
-        let Some(mut active) = self.feeds.remove(&number) else {
+    pub(crate) fn feed<W: Observer>(&mut self, feed_id: u64, context: &mut StepContext<'_, '_, W>) -> StepKind {
+        let Some(mut active) = self.feeds.remove(&feed_id) else {
             return StepKind::Rejected(Rejected::NothingDue);
         };
         let client = active.client;
         if self.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused) {
-            // The application is paused with its client, and misses its turn.
-            self.feeds.insert(number, active);
-            self.schedule_feed(number);
+            // The application is paused with its client, so it tries again one interval later.
+            self.feeds.insert(feed_id, active);
+            self.schedule_feed(feed_id);
             return StepKind::Waited;
         }
         let feed = Arc::make_mut(&mut active.feed);
@@ -94,8 +94,8 @@ impl Cluster {
         let topic = feed.topic.clone();
         active.due = None;
         if feed.left > 0 {
-            self.feeds.insert(number, active);
-            self.schedule_feed(number);
+            self.feeds.insert(feed_id, active);
+            self.schedule_feed(feed_id);
         }
         self.call_client(client, &Command::Send { topic, records }, context);
         StepKind::FeedRecord { client }
@@ -117,36 +117,37 @@ impl Cluster {
     /// Changes the interval of all feeds of a client.
     pub(crate) fn change_rate(&mut self, client: ClientId, every: Option<Micros>) -> Result<(), Rejected> {
         let own_feeds = self.feeds.iter().filter(|(_, active)| active.client == client);
-        let numbers: Vec<u64> = own_feeds.map(|(number, _)| *number).collect();
-        if numbers.is_empty() {
+        let feed_ids: Vec<u64> = own_feeds.map(|(feed_id, _)| *feed_id).collect();
+        if feed_ids.is_empty() {
             return Err(Rejected::NothingDue);
         }
-        for number in numbers {
-            let active = self.feeds.get_mut(&number).expect("it was just listed");
+        for feed_id in feed_ids {
+            let active = self.feeds.get_mut(&feed_id).expect("it was just listed");
             Arc::make_mut(&mut active.feed).every = every;
             if let Some(due) = active.due.take() {
                 self.queue.remove(due);
             }
-            self.schedule_feed(number);
+            self.schedule_feed(feed_id);
         }
         Ok(())
     }
 
     /// Removes the feeds of a client that has gone down.
     pub(crate) fn end_feeds(&mut self, client: ClientId) {
+        // Pausing the feeds takes them off the schedule. It fails only if the client has none.
         if self.change_rate(client, None).is_ok() {
             self.feeds.retain(|_, active| active.client != client);
         }
     }
 
-    fn schedule_feed(&mut self, number: u64) {
+    fn schedule_feed(&mut self, feed_id: u64) {
         let seq = self.take_seq();
-        let Some(active) = self.feeds.get_mut(&number) else {
+        let Some(active) = self.feeds.get_mut(&feed_id) else {
             return;
         };
         let Some(every) = active.feed.every else { return };
         let due = (self.now + every, seq);
         active.due = Some(due);
-        self.queue.enter(due, Event::Feed(number));
+        self.queue.enter(due, Event::Feed(feed_id));
     }
 }

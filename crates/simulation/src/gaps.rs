@@ -2,6 +2,7 @@
 //! each of them begins an exemption from the invariants (`exemption.rs`). `recorder.rs` and `ground_truth/updates.rs`
 //! detect them.
 
+/// Which of these situations have arisen for one partition since it was last healthy.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Gaps {
     /// A leader was re-elected without having learnt that another broker led in between. It kept the log end offsets of
@@ -29,11 +30,11 @@ pub struct Gaps {
     /// A reassignment was cancelled with no original replica in the ISR, and with unclean elections allowed. The first replica
     /// became the ISR although it was fenced. Source: PartitionReassignmentRevert.
     pub reverted_to_fenced: bool,
-    /// After committed records were lost, a replica crashed before it wrote its next checkpoint. It takes new records for
+    /// After committed records were lost, a replica crashed before it wrote its next checkpoint. It treats new records as
     /// committed, up to where the lost ones were. Source: Partition.createLog, ReplicaManager.checkpointHighWatermarks.
     pub stale_checkpoint: bool,
     /// A replica truncated below its log start after committed records were lost, and crashed before it wrote its next
-    /// checkpoint. It restarts with the old log start, and with a high watermark there, above all that is committed.
+    /// checkpoint. It restarts with the old log start, and with an equal high watermark, above all that is committed.
     /// Source: observed on 4.3.1; LogLoader.load, LogManager.truncateTo.
     pub stale_log_start: bool,
 }

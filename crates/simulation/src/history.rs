@@ -3,6 +3,9 @@
 //! Default steps are not stored: the history holds only the other acts, and checkpoints from which the rest is
 //! replayed. A position is a number of steps; position 0 is the empty cluster. Acting at an earlier position discards
 //! the later steps. A clone keeps them, and shares all unchanged state with the original.
+//!
+//! A *default step* runs the next scheduled event (`Act::Due`) with the seed's random numbers. The *track* is the index
+//! of the run for the time line.
 
 use replication::base::map::Map;
 use replication::base::set::Set;
@@ -65,7 +68,7 @@ const RECENT_MOMENTS: usize = 16;
 #[derive(Clone, Debug)]
 pub struct History {
     world: World,
-    /// The by-products of the last step.
+    /// What the last step cost and touched.
     notes: StepNotes,
     /// Keyed by the position before the step.
     choices: Map<Position, Choice>,
@@ -183,6 +186,7 @@ impl History {
         self.advance_with(Choice::of(act.clone()))
     }
 
+    /// Like `advance`, with given values for the step's random draws.
     pub fn advance_with(&mut self, choice: Choice) -> Step {
         let position = self.position();
         if position < self.end {
@@ -263,8 +267,8 @@ impl History {
         self.move_to(world);
     }
 
-    /// Keeps the world before the last moments up to a position, if it lies on the way there. Reading their events then replays
-    /// only those steps.
+    /// Keeps the world before the last moments up to a position, if a seek would pass it anyway. Reading their events
+    /// then replays only those steps.
     fn cache_before_moments(&mut self, position: Position) {
         let Some(first) = self.track.moments_up_to(position).nth_back(RECENT_MOMENTS) else { return };
         if first.position > self.latest_known(|world| world.cluster.steps <= position).cluster.steps {

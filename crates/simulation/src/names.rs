@@ -82,7 +82,7 @@ pub fn send_error(error: SendError) -> &'static str {
     }
 }
 
-/// What a connection is for, as a story writes it.
+/// The purposes of connections, each with the word that a story uses for it.
 pub const PURPOSES: [(&str, Purpose); 9] = [
     ("fetch", Purpose::Fetch),
     ("heartbeat", Purpose::Heartbeat),

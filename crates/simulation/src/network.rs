@@ -13,6 +13,9 @@
 //!
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
 //! is limited only where a broker has been given a rate (see `bandwidth`).
+//!
+//! A *link* is the state of one connection. A *held* lane keeps its packets until they are released or let through one
+//! by one. A *raw* request is sent exactly as a story or tool gives it.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -27,9 +30,9 @@ use crate::act::{Direction, Links};
 use crate::chooser::draw;
 
 /// One-way latency lies between these, in µs.
-const LATENCY: (u64, u64) = (200, 400);
+const LATENCY_RANGE_MICROS: (u64, u64) = (200, 400);
 /// Time a process takes to get to a request, in µs.
-const SERVICE: (u64, u64) = (50, 100);
+const SERVICE_TIME_RANGE_MICROS: (u64, u64) = (50, 100);
 
 /// The index of a link. Links are numbered in order of first use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -78,6 +81,7 @@ pub struct Condition {
     pub responses_pass: bool,
     /// The next arrival is dropped and resets its connection.
     pub lose: bool,
+    /// Latency that is added to each message.
     pub slow: Option<Micros>,
 }
 
@@ -234,8 +238,8 @@ impl Link {
         self.lane_mut(direction).push(content, now, delay, service, sent_in_step);
     }
 
-    /// Queues a message, or drops it if its connection is gone. `append` is the delay of the receiver's disk.
-    pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, append: Micros, sent_in_step: u64) {
+    /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks add.
+    pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, disk_delay: Micros, sent_in_step: u64) {
         let direction = direction_of(&envelope);
         match direction {
             Direction::Request => {
@@ -246,7 +250,7 @@ impl Link {
                 if expects_response(&envelope) {
                     self.unanswered.push(Unanswered { correlation: envelope.correlation, delivered: false });
                 }
-                let service = self.service + append;
+                let service = self.service + disk_delay;
                 self.push(direction, Content::Message(envelope), now, service, sent_in_step);
             }
             Direction::Response => {
@@ -257,7 +261,7 @@ impl Link {
                 if let Some(next) = self.requests.packets.front_mut() {
                     next.arrives_at = next.arrives_at.max(now + self.service);
                 }
-                self.push(direction, Content::Message(envelope), now, append, sent_in_step);
+                self.push(direction, Content::Message(envelope), now, disk_delay, sent_in_step);
             }
         }
     }
@@ -413,8 +417,13 @@ impl Network {
             responses: Lane::default(),
             unanswered: Vec::new(),
             one_at_a_time,
-            latency: Micros(draw(self.seed, &(low, high), LATENCY.0, LATENCY.1)),
-            service: Micros(draw(self.seed, &(connection.to, connection.from), SERVICE.0, SERVICE.1)),
+            latency: Micros(draw(self.seed, &(low, high), LATENCY_RANGE_MICROS.0, LATENCY_RANGE_MICROS.1)),
+            service: Micros(draw(
+                self.seed,
+                &(connection.to, connection.from),
+                SERVICE_TIME_RANGE_MICROS.0,
+                SERVICE_TIME_RANGE_MICROS.1,
+            )),
         };
         for direction in [Direction::Request, Direction::Response] {
             link.lane_mut(direction).condition = self.condition_of_lane(&link, direction);
@@ -492,6 +501,7 @@ fn packed(connection: Connection) -> (u64, u64) {
     (word(connection.from), word(connection.to) << 4 | connection.purpose as u64)
 }
 
+/// The sender and receiver of each direction that `links` covers.
 fn directions(links: Links) -> impl Iterator<Item = (NodeId, NodeId)> {
     let forward = (links.from, links.to);
     let back = links.both_ways.then_some((links.to, links.from));

@@ -266,11 +266,13 @@ events! {
         page none;
     }
 
+    /// A broker holds a Fetch in its purgatory. `key` identifies it there.
     FetchParked { broker: BrokerId, key: u64, connection: Connection } => {
         trace Detail format!("{broker} parks the fetch of {}", connection.from.label(cluster));
         page none;
     }
 
+    /// A broker holds a Produce in its purgatory. `key` identifies it there.
     ProduceParked { broker: BrokerId, key: u64, connection: Connection } => {
         trace Detail format!("{broker} parks the produce of {}", connection.from.label(cluster));
         page none;
@@ -781,7 +783,7 @@ events! {
         }
     }
 
-    /// The offset is -1 if the group has none.
+    /// A member fetched its group's committed offset of a partition: -1 if there is none.
     MemberStarts { consumer: ClientId, partition: TopicPartition, offset: Offset } => {
         moment MemberStarts("member-starts", 4, "committed offset fetched") in partition;
         trace Always match *offset {

@@ -53,10 +53,12 @@ struct BatchOutcome {
 #[derive(Hash)]
 struct SendResult {
     client: String,
+    /// The number of the batch's first record among those of its client.
     first: u32,
     records: u32,
     partition: Option<PartitionName>,
     acks: Option<i16>,
+    /// The name of the result, and the base offset if one was acknowledged.
     result: Option<(String, Option<i64>)>,
 }
 

@@ -10,16 +10,16 @@ use std::sync::Arc;
 use replication::base::chunks::Chunks;
 
 /// Items in a block.
-const BLOCK: usize = 32;
+const ITEMS_PER_BLOCK: usize = 32;
 /// This many of the newest items stay uncompressed, because they are the ones that still change.
-const RECENT: usize = 16;
+const UNCOMPRESSED_ITEMS: usize = 16;
 /// A column's header is one word: its minimum, and in the lowest bits its width.
 const WIDTH_BITS: u32 = 6;
 
 /// An item as a fixed number of integers. The conversion need only cover the common case: a block with an item that does not
 /// survive the round trip stays uncompressed.
 pub trait Row: Clone + PartialEq {
-    /// An array.
+    /// `[u64; N]`, with one element for each column.
     type Columns: Default + AsRef<[u64]> + AsMut<[u64]>;
 
     fn to_columns(&self) -> Option<Self::Columns>;
@@ -54,13 +54,13 @@ impl<T: Row> PackedList<T> {
     }
 
     fn tail_start(&self) -> usize {
-        self.blocks.len() * BLOCK
+        self.blocks.len() * ITEMS_PER_BLOCK
     }
 
     pub fn push(&mut self, item: T) {
         let tail = Arc::make_mut(&mut self.tail);
-        if tail.len() == BLOCK + RECENT {
-            self.blocks.push(Block::of(tail.drain(..BLOCK).as_slice()));
+        if tail.len() == ITEMS_PER_BLOCK + UNCOMPRESSED_ITEMS {
+            self.blocks.push(Block::of(tail.drain(..ITEMS_PER_BLOCK).as_slice()));
         }
         tail.push(item);
     }
@@ -68,7 +68,7 @@ impl<T: Row> PackedList<T> {
     pub fn get(&self, n: usize) -> Option<Cow<'_, T>> {
         match n.checked_sub(self.tail_start()) {
             Some(n) => self.tail.get(n).map(Cow::Borrowed),
-            None => Some(self.blocks.get(n / BLOCK)?.get(n % BLOCK)),
+            None => Some(self.blocks.get(n / ITEMS_PER_BLOCK)?.get(n % ITEMS_PER_BLOCK)),
         }
     }
 
@@ -76,7 +76,7 @@ impl<T: Row> PackedList<T> {
     pub fn get_mut(&mut self, n: usize) -> Option<&mut T> {
         match n.checked_sub(self.tail_start()) {
             Some(n) => Arc::make_mut(&mut self.tail).get_mut(n),
-            None => self.blocks.get_mut(n / BLOCK)?.items_mut().get_mut(n % BLOCK),
+            None => self.blocks.get_mut(n / ITEMS_PER_BLOCK)?.items_mut().get_mut(n % ITEMS_PER_BLOCK),
         }
     }
 
@@ -105,9 +105,9 @@ impl<T: Row> PackedList<T> {
     }
 
     pub fn truncate(&mut self, length: usize) {
-        if let Some(block) = self.blocks.get(length / BLOCK) {
+        if let Some(block) = self.blocks.get(length / ITEMS_PER_BLOCK) {
             self.tail = Arc::new(block.to_vec());
-            self.blocks.truncate(length / BLOCK);
+            self.blocks.truncate(length / ITEMS_PER_BLOCK);
         }
         let in_tail = length - self.tail_start();
         Arc::make_mut(&mut self.tail).truncate(in_tail);
@@ -143,7 +143,7 @@ impl<T: Row> Block<T> {
     }
 
     fn to_vec(&self) -> Vec<T> {
-        (0..BLOCK).map(|n| self.get(n).into_owned()).collect()
+        (0..ITEMS_PER_BLOCK).map(|n| self.get(n).into_owned()).collect()
     }
 
     fn items_mut(&mut self) -> &mut Vec<T> {
@@ -159,7 +159,7 @@ impl<T: Row> Block<T> {
 
 /// Takes the values of a block row by row. Returns the header of each column, followed by the bits of each column.
 fn pack(values: &[u64]) -> Arc<[u64]> {
-    let columns = values.len() / BLOCK;
+    let columns = values.len() / ITEMS_PER_BLOCK;
     let mut words = vec![0; columns];
     let mut bit = 64 * columns;
     for column in 0..columns {
@@ -167,7 +167,7 @@ fn pack(values: &[u64]) -> Arc<[u64]> {
         let (min, max) = values.clone().fold((u64::MAX, 0), |(min, max), &value| (min.min(value), max.max(value)));
         let width = (64 - (max - min).leading_zeros()) as usize;
         words[column] = min << WIDTH_BITS | width as u64;
-        words.resize((bit + BLOCK * width).div_ceil(64), 0);
+        words.resize((bit + ITEMS_PER_BLOCK * width).div_ceil(64), 0);
         for value in values.take_while(|_| width > 0) {
             let (word, shift) = (bit / 64, bit % 64);
             words[word] |= (value - min) << shift;
@@ -191,7 +191,7 @@ fn unpack(words: &[u64], row: usize, values: &mut [u64]) {
             let (word, shift) = (bit / 64, bit % 64);
             let overhang = if shift + width > 64 { words[word + 1] << (64 - shift) } else { 0 };
             *value += (words[word] >> shift | overhang) & ((1 << width) - 1);
-            column_start += BLOCK * width;
+            column_start += ITEMS_PER_BLOCK * width;
         }
     }
 }
@@ -201,7 +201,7 @@ mod tests {
     use super::*;
     use crate::chooser::draw;
 
-    /// The conversion loses the flag.
+    /// Converting to columns loses the `bool`, so a block in which one is `true` stays uncompressed.
     type Item = (u64, u64, bool);
 
     impl Row for Item {

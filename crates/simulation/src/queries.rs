@@ -135,8 +135,8 @@ pub fn proposes(node: &Node, partition: TopicPartition) -> bool {
 /// The brokers from which this node fetches the partition.
 pub fn fetches_from(node: &Node, partition: TopicPartition) -> Vec<BrokerId> {
     let Node::Broker(broker) = node else { return Vec::new() };
-    let pulls = |fetcher: &Fetcher| fetcher.state(partition).is_some();
-    broker.fetchers.iter().filter(|(_, fetcher)| pulls(fetcher)).map(|(source, _)| *source).collect()
+    let fetches_partition = |fetcher: &Fetcher| fetcher.state(partition).is_some();
+    broker.fetchers.iter().filter(|(_, fetcher)| fetches_partition(fetcher)).map(|(source, _)| *source).collect()
 }
 
 /// Whether a broker process considers itself running, that is registered, caught up and unfenced.
@@ -206,6 +206,7 @@ impl Cluster {
         replica_of(slot.node()?, &slot.disk, partition)
     }
 
+    /// `None` unless the broker is up and believes that it leads the partition.
     pub fn leading(&self, broker: BrokerId, partition: TopicPartition) -> Option<LeaderState> {
         leading_of(self.node(NodeId::Broker(broker))?, partition)
     }
@@ -260,6 +261,7 @@ impl Cluster {
     }
 
     pub fn controllers(&self) -> impl Iterator<Item = ControllerId> {
+        // Controllers sort before all other nodes.
         self.slots.keys().map_while(|id| id.controller())
     }
 

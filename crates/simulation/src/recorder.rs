@@ -2,6 +2,10 @@
 //!
 //! Only partitions that the input can change are compared, so the cost does not grow with the cluster. The old log is
 //! kept only where the input may truncate it, because holding the pointer forces a copy on write.
+//!
+//! The *ground truth* is what the simulation records beyond what any process knows. An *exemption* is a period in which
+//! Kafka's guarantees do not hold for a partition, and a *recovery* is its end (`exemption.rs`). A *raw* request is one
+//! that the admin client sends exactly as given, without a producer.
 
 use std::sync::Arc;
 
@@ -537,8 +541,8 @@ impl Recorder<'_> {
                 self.truth.record_result(when, records, outcome);
             }
             Completion::Received { partition, batches, left_out, from, next } => {
-                let shown = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
-                let records: i64 = shown.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
+                let delivered = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
+                let records: i64 = delivered.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
                 *self.truth.received.entry(client).or_default() += records as u64;
                 let restarted = self.truth.restarted.remove(&(client, *partition));
                 let reads = self.truth.reads.entry((client, *partition)).or_default();

@@ -3,6 +3,8 @@
 //! The history that led to such a state is unknown, so a short one is played. Its metadata records are dictated to the
 //! controller. Everything else happens as in any run: records are produced and fetched, brokers shut down. Logs, high
 //! watermarks and the ledger therefore agree with each other afterwards.
+//!
+//! The *assumed records* are three placeholders per partition, which stand for whatever the observed logs held.
 
 use std::sync::Arc;
 
@@ -120,6 +122,7 @@ impl GivenPartition {
         self.leader.is_some() && self.isr.len() == self.replicas.len() && !is_moving
     }
 
+    /// The state in which the partition is created: it has a leader, and all replicas are in sync.
     fn healthy_state(&self) -> PartitionRegistration {
         PartitionRegistration {
             replicas: self.replicas.clone(),
@@ -136,7 +139,7 @@ impl GivenPartition {
         }
     }
 
-    /// Naming the leader again starts a new epoch. Without one the leader would go on waiting for the dropped replicas until
+    /// Naming the leader again starts a new epoch. Without a new epoch it would go on waiting for the dropped replicas until
     /// `replica.lag.time.max.ms` is over.
     fn without_lagging_replicas(&self) -> Option<PartitionChange> {
         let (isr, leader) = (self.complete_replicas(), Some(Some(self.writing_leader())));

@@ -29,6 +29,7 @@ impl Schedule {
         self.entries.last().map(|((at, _), _)| *at)
     }
 
+    /// Schedules an event.
     pub(crate) fn enter(&mut self, due: Due, event: Event) {
         let index = self.index_of(due);
         self.entries.insert(index, (due, event));
@@ -41,7 +42,7 @@ impl Schedule {
         }
     }
 
-    /// How many entries are due later. Messages arrive within milliseconds, so the last few are tried first.
+    /// How many entries are due later. Most events are due soon, so the last four entries are tried before a binary search.
     #[inline]
     fn index_of(&self, due: Due) -> usize {
         let is_later = |(other, _): &(Due, Event)| *other > due;

@@ -2,6 +2,9 @@
 //!
 //! Heartbeats, idle long polls, checkpoints and periodic checks do not count. A dead broker's session, an
 //! unacknowledged record or a lagging follower does.
+//!
+//! A *feed* is an application that sends records at a rate. A *raw* request is one that the admin client sends exactly
+//! as given.
 
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -41,6 +44,7 @@ pub enum NotSettled {
         next: Offset,
         high_watermark: Offset,
     },
+    /// A timer that stands for pending work, such as a retry, is running.
     TimerRuns(NodeId, Timer),
     /// A broker is down or paused, and its session has not expired yet.
     SessionRuns(BrokerId),
@@ -75,6 +79,7 @@ pub enum NotSettled {
     },
     /// A majority of the voters can talk, but none of them is active yet.
     NoActiveController,
+    /// A process still has work with the controller quorum, which the phrase describes.
     QuorumMember(NodeId, &'static str),
     /// A coordinator has a marker, or the completion of a transaction, to write here.
     TransactionEnds(TopicPartition),
@@ -242,8 +247,8 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
     if leading.as_ref().is_some_and(|leading| leading.proposed_isr.is_some()) {
         pending.push(NotSettled::ProposalPending(partition));
     }
-    let may_move = leading.is_some_and(|leading| !leading.under_min_isr);
-    if may_move && leader.high_watermark < leader.log_end_offset {
+    let may_high_watermark_move = leading.is_some_and(|leading| !leading.under_min_isr);
+    if may_high_watermark_move && leader.high_watermark < leader.log_end_offset {
         pending.push(NotSettled::HighWatermarkBehind {
             partition,
             high_watermark: leader.high_watermark,
@@ -252,8 +257,8 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
     }
     for broker in record.replicas.iter().copied().filter(|broker| *broker != leader_id) {
         let slot = world.cluster.slots.get(&NodeId::Broker(broker));
-        let live = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
-        if !live || world.cluster.is_held_back(broker, partition) {
+        let is_up_and_unpaused = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
+        if !is_up_and_unpaused || world.cluster.is_held_back(broker, partition) {
             continue;
         }
         let replica = world.cluster.replica(broker, partition);

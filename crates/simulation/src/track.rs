@@ -1,8 +1,10 @@
 //! The index of a run for the time line and for playback: its moments, and each partition's leaders and offsets.
 //!
 //! It is recorded when a step is first run, and only read after that. A moment is a notable step, whose kind has a
-//! weight. A partition's lane keeps every change of leader and ISR, and a sample of its high watermark and log end
-//! offset.
+//! weight (its importance, 1 to 10). A partition's lane keeps every change of leader and ISR, and a sample of its high
+//! watermark and log end offset.
+//!
+//! A *lane* is the history of one partition. A *raw* request is one that the admin client sends exactly as given.
 
 use std::ops::Range;
 
@@ -293,7 +295,7 @@ impl Track {
 
 /// The moments of a step, each with the partition it concerns.
 pub(crate) fn moments_of(observed: &ObservedStep) -> impl Iterator<Item = (MomentKind, Option<TopicPartition>)> {
-    let own = match (&observed.act, &observed.step.kind) {
+    let of_whole_step = match (&observed.act, &observed.step.kind) {
         (_, StepKind::Rejected(_)) => None,
         (Act::Operate(_), _) => Some((MomentKind::Acted, None)),
         (_, StepKind::Lost { .. }) => Some((MomentKind::ConnectionLost, None)),
@@ -308,7 +310,7 @@ pub(crate) fn moments_of(observed: &ObservedStep) -> impl Iterator<Item = (Momen
         Completion::ReadFailed { partition, .. } => (MomentKind::Refused, Some(*partition)),
         Completion::Answered { .. } => (MomentKind::Acknowledged, None),
     });
-    own.into_iter().chain(completions).chain(observed.changes.iter().filter_map(Change::moment))
+    of_whole_step.into_iter().chain(completions).chain(observed.changes.iter().filter_map(Change::moment))
 }
 
 impl Lane {
@@ -331,6 +333,7 @@ impl Lane {
                 n % 2 == 1 || n == last
             });
             self.offsets.shrink_to(MAX_OFFSET_POINTS + 1);
+            // One change in `stride + 1` is kept, so this halves the sampling rate.
             self.stride = self.stride * 2 + 1;
         }
     }

@@ -75,8 +75,8 @@ pub struct SteadyProduce {
 }
 
 /// Records per batch, and the time from batch to batch.
-const BATCH: u32 = 10;
-const PERIOD: Micros = Micros(100_000);
+const RECORDS_PER_BATCH: u32 = 10;
+const BATCH_INTERVAL: Micros = Micros(100_000);
 
 impl SteadyProduce {
     fn new(producer: ClientId, partitions: i32, begin: SimTime) -> Self {
@@ -96,10 +96,10 @@ impl SteadyProduce {
             return None;
         }
         if cluster.now >= self.next_send {
-            self.next_send = self.next_send + PERIOD;
-            let partition = (self.sent / BATCH) as i32 % self.partitions;
+            self.next_send = self.next_send + BATCH_INTERVAL;
+            let partition = (self.sent / RECORDS_PER_BATCH) as i32 % self.partitions;
             let client = self.producer;
-            let command = self.send(partition, BATCH);
+            let command = self.send(partition, RECORDS_PER_BATCH);
             return Some(Act::Operate(Operation::Command { client, command }));
         }
         let until = self.next_send.min(end);
@@ -170,6 +170,7 @@ impl Workload {
             enable_idempotence: config.acks == Acks::All,
             ..ProducerConfig::default()
         };
+        // Clients get their ids in this order: admin 0, producer 1, consumer 2.
         let mut kinds = vec![("admin", ClientKind::Admin), ("producer", ClientKind::Producer(producer))];
         if config.consumer {
             kinds.push(("consumer", ClientKind::Consumer(ConsumerConfig::default())));

@@ -1,4 +1,6 @@
 //! A cluster together with its ground truth. This is what a checkpoint holds.
+//!
+//! The *ground truth* is what no Kafka process can know, such as the fate of each record.
 
 use crate::act::Act;
 use crate::chooser::{Chooser, by_seed};
@@ -26,7 +28,7 @@ impl World {
         self.apply(act, &mut chooser, &mut StepNotes::default())
     }
 
-    /// Applies an act and updates the ground truth. `notes` receives the step's by-products.
+    /// Applies an act and updates the ground truth. `notes` receives what the step cost and touched.
     pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>, notes: &mut StepNotes) -> Step {
         let mut recorder = self.truth.recorder(notes);
         let step = self.cluster.apply_observed(act, chooser, &mut recorder);

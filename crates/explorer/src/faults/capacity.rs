@@ -1,7 +1,8 @@
 //! Fault plans around limited resources: faults in the middle of a transfer, throttled moves, full disks, slow recoveries,
 //! retention that overtakes a follower, and the loss of a rack.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. The producer `careful` uses
+//! acks=all, and `hasty` acks=1.
 
 use replication::base::id::BrokerId;
 
@@ -74,6 +75,7 @@ fn throttled_move(run: &mut FuzzRun) {
     produce_bulk(run, picked.partition);
     run.wait_random();
     let rate = run.random.pick(&["20000", "200000", "1000000"]);
+    // The throttle rates of the two sides; an empty one means no throttle.
     let (leader, follower) = run.random.pick(&[(rate, rate), (rate, ""), ("", rate)]);
     run.execute(
         "config topic t leader.replication.throttled.replicas=* follower.replication.throttled.replicas=*".into(),
@@ -105,6 +107,7 @@ fn disk_fills(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     for &broker in &picked.record.replicas {
         if run.random.chance(70) {
+            // From 200 KB below the current use to 1.8 MB above it.
             let capacity = run.world().cluster.disk_usage(broker) + run.random.between(0, 2_000_000);
             run.execute(format!("capacity {broker} {}B", capacity.saturating_sub(200_000).max(1)));
         }

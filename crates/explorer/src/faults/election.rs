@@ -1,7 +1,8 @@
 //! Fault plans around elections: quick successive ones, delayed metadata, and leaders that are down or deposed without
 //! knowing it.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. A wait just over
+//! `session_timeout` lets the controller fence a silent broker. To `depose` a leader is to stop it or ask for an election.
 
 use crate::actions::{
     depose, elect, hold_fetches, leader_and_follower, produce, produce_and_wait, restart_all, take_down, wait_briefly,
@@ -78,6 +79,7 @@ pub(crate) fn late_metadata(run: &mut FuzzRun) {
 pub(crate) fn old_epochs(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     let partition = picked.partition;
+    // The second replica is likely to lead in between, so the broker that falls behind is one of the rest.
     let [preferred, _, others @ ..] = &picked.record.replicas[..] else {
         return produce_and_wait(run);
     };

@@ -12,6 +12,7 @@ use crate::run::FuzzRun;
 
 /// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
+    // `change_member` is listed twice, to double its chance.
     let plans: [FaultPlan; 4] = [change_member, change_member, failover_after_commit, failover_in_rebalance];
     run.random.pick(&plans)(run);
     if run.random.chance(30) {
@@ -61,7 +62,7 @@ fn failover_after_commit(run: &mut FuzzRun) {
 fn failover_in_rebalance(run: &mut FuzzRun) {
     change_member(run);
     let state = |world: &World| world.cluster.coordinated_group(GROUP).map(|group| group.membership.state());
-    run.wait_until(6_000_000, |run, ahead| state(ahead) != state(run.world()));
+    run.wait_until(6_000_000, |run, later_world| state(later_world) != state(run.world()));
     if let Some(broker) = coordinator(run) {
         take_down(run, broker);
     }

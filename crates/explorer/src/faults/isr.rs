@@ -1,7 +1,8 @@
 //! Fault plans around the ISR: followers fall behind, restart and return while AlterPartition requests about them are
 //! in flight.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. A wait over `lag_timeout`
+//! lets a follower drop out of the ISR; one over `session_timeout` lets the controller fence a silent broker.
 
 use crate::actions::{depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;
@@ -17,12 +18,12 @@ pub(crate) fn lagging_follower(run: &mut FuzzRun) {
         run.execute(format!("hold {leader}>{}:alter-partition", run.controller));
     }
     if run.random.chance(70) {
-        let early = run.random.between(100_000, run.lag_timeout + 100_000);
-        run.wait(early);
+        let wait_before_produce = run.random.between(100_000, run.lag_timeout + 100_000);
+        run.wait(wait_before_produce);
     }
     produce(run, picked.partition);
-    let late = run.lag_timeout + run.random.between(0, run.lag_timeout);
-    run.wait(late);
+    let wait_past_lag_limit = run.lag_timeout + run.random.between(0, run.lag_timeout);
+    run.wait(wait_past_lag_limit);
     if run.random.chance(50) {
         produce(run, picked.partition);
         run.wait_random();

@@ -17,6 +17,7 @@ use self::producer::{idle_producer, lost_response};
 use crate::actions::{FaultPlan, heal_and_wait, produce_and_wait, single_fault};
 use crate::run::FuzzRun;
 
+/// The plans that any run can use. `FuzzRun::weights` has one weight for each, in this order.
 pub(crate) static FAULT_PLANS: [FaultPlan; 16] = [
     produce_and_wait,
     single_fault,
@@ -36,7 +37,7 @@ pub(crate) static FAULT_PLANS: [FaultPlan; 16] = [
     controller_outage,
 ];
 
-/// Runs the next fault plan, preceded by plans for the optional features of the run.
+/// Runs the next fault plan, sometimes after plans for the run's optional features. `chance` takes a percentage.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     if run.group.is_some() && run.random.chance(60) {
         group::run_fault_plan(run);
@@ -52,13 +53,13 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     }
     run.controller = run.world().cluster.deciding_controller().unwrap_or(run.controller);
     // One plan in eight ignores the seed's weights, so that every plan can occur.
-    let chosen = if run.random.chance(12) || run.weights.iter().sum::<u64>() == 0 {
+    let plan_index = if run.random.chance(12) || run.weights.iter().sum::<u64>() == 0 {
         run.random.between(0, FAULT_PLANS.len() as u64 - 1) as usize
     } else {
         let weights = run.weights.clone();
         run.random.weighted_index(&weights)
     };
-    FAULT_PLANS[chosen](run);
+    FAULT_PLANS[plan_index](run);
     if run.random.chance(55) {
         heal_and_wait(run);
     }

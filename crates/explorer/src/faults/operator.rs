@@ -56,14 +56,15 @@ pub(crate) fn reassignment(run: &mut FuzzRun) {
     run.wait_random();
 }
 
-/// Shrinks a partition to its leader, which leaves the dropped replicas in the ELR. Then stops the leader and adds the
+/// Reassigns a partition to its leader alone, which leaves the dropped replicas in the ELR. Then stops the leader and adds the
 /// others again, which have deleted their logs by now.
 pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
     heal_and_wait(run);
     let picked = run.pick_partition();
     let (partition, replicas) = (picked.partition, &picked.record.replicas);
     let is_healthy = picked.record.isr.len() == replicas.len() && picked.record.adding_replicas.is_empty();
-    // The controller takes min ISR from the replica count of partition 0, so partitions of unequal size break its promises.
+    // The controller takes min ISR from the replica count of partition 0, so its guarantees fail if partitions differ in
+    // that count. This plan therefore needs a topic with one partition.
     let Some(leader) = picked.leader().filter(|_| is_healthy && run.partition_states().len() == 1) else {
         return produce_and_wait(run);
     };
@@ -75,7 +76,8 @@ pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
         run.execute(format!("stop {leader}"));
     }
     run.wait(run.session_timeout);
-    // Kafka refuses only if it would elect such a broker at once. A fenced one it adds, elects later, and loses the records.
+    // Kafka refuses to add an emptied ELR member only if it would elect it at once. It would accept a fenced one, elect it
+    // later and lose the records, so try this only while an ELR member is active.
     let is_active = |broker: &BrokerId| {
         run.is_up(*broker) && run.world().cluster.metadata().is_some_and(|image| image.is_active(*broker))
     };

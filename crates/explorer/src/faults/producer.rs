@@ -1,7 +1,7 @@
 //! Fault plans that leave a producer unsure whether a batch was stored: responses are lost or late, it retries at
 //! another broker, or it is idle until its producer id expires.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `careful` is the run's acks=all producer. `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
 use crate::actions::{depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;
@@ -16,9 +16,9 @@ pub(crate) fn lost_response(run: &mut FuzzRun) {
         run.execute(format!("hold {follower}>{leader}:fetch"));
     }
     let command = run.random.pick(&["lose", "lose", "hold", "cut"]);
-    let answers_only = run.random.chance(70);
+    let responses_only = run.random.chance(70);
     // In a story, `a>b` is one direction of a link and `a-b` is both.
-    let separator = if answers_only { ">" } else { "-" };
+    let separator = if responses_only { ">" } else { "-" };
     if run.random.chance(50) {
         produce(run, picked.partition);
         run.wait(3_000);
@@ -74,8 +74,8 @@ pub(crate) fn idle_producer(run: &mut FuzzRun) {
     let Some(producer_id_expiration) = run.producer_id_expiration else {
         return run.wait_random();
     };
-    let silence = producer_id_expiration + run.random.between(0, producer_id_expiration);
-    run.wait(silence);
+    let idle_micros = producer_id_expiration + run.random.between(0, producer_id_expiration);
+    run.wait(idle_micros);
     for _ in 0..run.random.between(1, 2) {
         produce(run, picked.partition);
         run.wait_random();

@@ -1,4 +1,4 @@
-//! Fault plans for a controller quorum. They alternate with those for brokers, which run with whatever these leave broken.
+//! Fault plans for a controller quorum. They alternate with the plans for brokers, and may leave controllers broken for those.
 //!
 //! Static voters never lose a disk here, and dynamic ones only one at a time: KRaft promises nothing beyond that.
 //!
@@ -15,6 +15,7 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     let plans: [FaultPlan; 7] =
         [leaders_in_a_row, uncommitted_tail, split_vote, lagging_voter, all_down, bad_link, change_voters];
     run.random.pick(&plans)(run);
+    // `restart` brings back every controller that is down or paused.
     if run.random.chance(70) {
         restart(run);
     }
@@ -92,13 +93,13 @@ fn split_vote(run: &mut FuzzRun) {
 
 /// A voter misses records, and returns just as the leader fails.
 fn lagging_voter(run: &mut FuzzRun) {
-    let late = random_controller(run);
-    take_out(run, late);
+    let lagging_controller = random_controller(run);
+    take_out(run, lagging_controller);
     write_metadata(run);
     run.wait_random();
     restart(run);
     take_out(run, leader(run));
-    run.execute(format!("heal {late}"));
+    run.execute(format!("heal {lagging_controller}"));
     await_election(run);
 }
 
@@ -126,12 +127,13 @@ fn bad_link(run: &mut FuzzRun) {
 fn change_voters(run: &mut FuzzRun) {
     let cluster = &run.world().cluster;
     let voters = cluster.voter_keys();
-    let missing = cluster.controllers().find(|id| !cluster.voters().contains(id));
+    let non_voter = cluster.controllers().find(|id| !cluster.voters().contains(id));
     let diskless = voters.iter().find(|voter| !cluster.has_its_disk(voter));
+    // Whether every controller has the current voter set on its disk.
     let all_agree = cluster
         .controllers()
         .all(|id| cluster.raft_disk(NodeId::Controller(id)).is_some_and(|stored| **stored.voters() == *voters));
-    let line = match (run.quorum, missing, diskless) {
+    let line = match (run.quorum, non_voter, diskless) {
         (_, Some(id), _) => format!("add-voter {id}"),
         (_, _, Some(voter)) => format!("remove-voter {}", voter.id),
         (Some(QuorumKind::Reconfigured), ..) => "remove-voter c1".into(),

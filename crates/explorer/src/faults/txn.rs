@@ -1,4 +1,5 @@
-//! Fault plans aimed at transactions.
+//! Fault plans aimed at transactions. `pay` and `rival` are producers that share the `transactional.id` `pay`.
+//! `recover` handles a producer's errors, and `write` sends records in a transaction and returns whether it could.
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 
@@ -59,8 +60,11 @@ fn zombie(run: &mut FuzzRun) {
 
 /// A leader's verification request, or its response, arrives when the transaction may be over.
 fn late_verification(run: &mut FuzzRun) {
-    let ends = txn::coordinator(&run.world().cluster, "pay").zip(run.pick_partition().leader());
-    let Some((coordinator, leader)) = ends.filter(|(coordinator, leader)| coordinator != leader) else { return };
+    let coordinator_and_leader = txn::coordinator(&run.world().cluster, "pay").zip(run.pick_partition().leader());
+    let Some((coordinator, leader)) = coordinator_and_leader.filter(|(coordinator, leader)| coordinator != leader)
+    else {
+        return;
+    };
     let (from, to) = run.random.pick(&[(coordinator, leader), (leader, coordinator)]);
     run.execute(format!("hold {from}>{to}:txn-verification"));
     for _ in 0..2 {

@@ -24,8 +24,8 @@ pub(super) fn set_up(run: &mut FuzzRun) {
     }
 }
 
-/// Begins the producer's next transaction as a copy, if its consumer has anything to offer. Now and then the consumer
-/// is replaced in the middle of it.
+/// Begins the producer's next transaction as a copy, if its consumer has records to copy. Now and then the consumer
+/// is restarted in the middle of the transaction. Returns whether a transaction was begun.
 pub(super) fn begin(run: &mut FuzzRun, producer: &str) -> bool {
     run.execute(format!("produce source s{} from=careful", run.world().cluster.steps));
     let Some((_, consumer)) = APPLICATIONS.into_iter().find(|(name, _)| *name == producer) else { return false };
@@ -53,8 +53,8 @@ pub(super) fn liveness_failure(cluster: &Cluster) -> Option<String> {
     };
     let (source, sink) = (keys("source")?, keys("sink")?);
     let committed = cluster.group(GROUP)?.offsets.values().next().map_or(0, |committed| committed.offset.0);
-    // Before version 2 a late marker can end a part of the next transaction.
-    let is_promised = cluster.metadata()?.transaction_version() >= 2;
-    (is_promised && source.get(..committed as usize) != Some(&sink))
+    // With `transaction.version` below 2, a late marker can end a part of the next transaction.
+    let is_exactly_once_guaranteed = cluster.metadata()?.transaction_version() >= 2;
+    (is_exactly_once_guaranteed && source.get(..committed as usize) != Some(&sink))
         .then(|| format!("the {} records of sink are not the {committed} that the group has committed", sink.len()))
 }

@@ -16,9 +16,10 @@ use simulation::world::World;
 pub(crate) use self::copy::APPLICATIONS;
 use crate::run::{FuzzRun, TxnKind};
 
-/// Name and `transactional.id`.
+/// Each producer's name and `transactional.id`.
 const PRODUCERS: [(&str, &str); 3] = [("pay", "pay"), ("ship", "ship"), ("rival", "pay")];
 const LONGEST_TIMEOUT_MS: u64 = 20_000;
+/// How often the coordinator looks for transactions that have timed out.
 const CHECK_INTERVAL_MS: u64 = 3_000;
 
 /// Draws what the applications do, and adds what that needs to the settings of the `cluster` line.
@@ -84,7 +85,7 @@ pub(crate) fn recover(run: &mut FuzzRun, name: &str) -> Option<SessionState> {
     recover(run, name)
 }
 
-/// Sends records in a transaction, if the application can.
+/// Sends records in a transaction, if the application can. Returns whether it could.
 pub(crate) fn write(run: &mut FuzzRun, name: &str) -> bool {
     let Some(state) = recover(run, name) else { return false };
     if state == SessionState::Ready && !(run.transactions == Some(TxnKind::Copying) && copy::begin(run, name)) {
@@ -128,8 +129,10 @@ pub(crate) fn await_timeouts(run: &mut FuzzRun) {
 }
 
 /// A transaction that hangs in `__consumer_offsets` keeps its offsets pending, and a new member gets
-/// UNSTABLE_OFFSET_COMMIT until an operator aborts it (OffsetMetadataManager.fetchOffsets). Only a loss excuses that.
+/// UNSTABLE_OFFSET_COMMIT until an operator aborts it (OffsetMetadataManager.fetchOffsets). This aborts such
+/// transactions, but only after a loss of records: otherwise a hanging one is a failure.
 pub(crate) fn abort_hanging_offsets(run: &mut FuzzRun) {
+    // The "holder" is the open transaction that holds back the last stable offset.
     let holder_after_loss = |world: &World| {
         let cluster = &world.cluster;
         let offsets = cluster.partition_named("__consumer_offsets", 0)?;
@@ -167,7 +170,7 @@ pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     if let Some(known) = unfinished {
         return Some(format!("the transaction of {} stays {}", known.transactional_id, known.metadata.state.name()));
     }
-    // A marker that waits for one partition may be owed to the others too.
+    // Check the copy only if every transaction has ended: an unfinished one may not have written its markers yet.
     let have_all_ended = txn::list(cluster).iter().all(|known| known.metadata.partitions.is_empty());
     let copy_partitions = ["source", "sink", "__consumer_offsets"].map(|topic| cluster.partition_named(topic, 0));
     copy::liveness_failure(cluster).filter(|_| have_all_ended && copy_partitions.into_iter().flatten().all(is_intact))

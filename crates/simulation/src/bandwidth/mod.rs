@@ -1,5 +1,6 @@
 //! Bandwidth: a broker's network and disk can have a rate, so that messages with records take time.
 //!
+//! A *lane* is one direction of a connection, with its queue of packets.
 //! The first message of a lane becomes a *transfer* if it carries records and needs a resource that has a rate. It is
 //! delivered one latency after its last byte. Transfers progress at constant rates (`share.rs`), which are computed again
 //! whenever one starts, ends or stalls, and when a limit changes. Only the earliest end is on the schedule.
@@ -38,7 +39,7 @@ use crate::schedule::Due;
 
 /// Progress is counted in millionths of a byte, so that a rate per second times a duration in µs is exact.
 const PER_BYTE: u64 = 1_000_000;
-/// Amounts above a terabyte count as one, so that their times cannot overflow.
+/// Amounts above a terabyte count as one terabyte, so that their times cannot overflow.
 const MAX_REMAINING: u64 = 1_000_000_000_000 * PER_BYTE;
 
 /// The part of a broker that an operation limits.
@@ -97,6 +98,7 @@ struct Transfer {
     is_stalled: bool,
     /// Bytes per second; 0 while it is stalled.
     rate: u64,
+    /// The resource that limits its rate.
     bottleneck: Option<(BrokerId, Resource)>,
 }
 

@@ -22,7 +22,7 @@ pub struct TransferStatus {
     pub from: NodeId,
     pub to: NodeId,
     pub kind: TransferKind,
-    /// The reader is behind, so the sender reads the records from its disk.
+    /// The follower or consumer is behind, so the sender reads the records from its disk.
     pub is_catch_up: bool,
     pub bytes: u64,
     pub bytes_left: u64,
@@ -52,6 +52,7 @@ impl TransferStatus {
 }
 
 impl Cluster {
+    /// The rates of a broker's network and disk; unlimited by default.
     pub fn limits(&self, broker: BrokerId) -> Limits {
         self.bandwidth.as_ref().and_then(|bandwidth| bandwidth.limits.get(&broker)).copied().unwrap_or_default()
     }
@@ -65,7 +66,7 @@ impl Cluster {
         let mut all = Vec::new();
         let Some(bandwidth) = &self.bandwidth else { return all };
         let elapsed = self.now.since(bandwidth.updated_at);
-        // One whose limits have just been removed has nothing to wait for.
+        // Left out: a transfer whose limits have just been removed. It has no bottleneck and ends at once.
         for transfer in
             bandwidth.transfers.iter().filter(|transfer| transfer.is_stalled || transfer.bottleneck.is_some())
         {

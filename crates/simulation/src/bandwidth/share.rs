@@ -1,6 +1,6 @@
 //! Divides the brokers' rates among the transfers, by max-min fairness.
 //!
-//! The resource that offers its users the least is their bottleneck, and they get equal parts of it. What they leave of
+//! The resource with the least rate per transfer is the bottleneck of its transfers, which share it equally. What they leave of
 //! their other resources goes to the remaining transfers in the same way. TCP connections converge to about this.
 
 use replication::base::id::BrokerId;
@@ -12,7 +12,7 @@ struct Supply {
     resource: (BrokerId, Resource),
     /// Bytes per second that are not assigned yet.
     unassigned: u64,
-    /// Its transfers that have no rate yet.
+    /// How many of the transfers that use it have no rate yet.
     users: u64,
 }
 
@@ -39,7 +39,7 @@ impl Bandwidth {
             }
         }
         for transfer in &mut self.transfers {
-            // One whose limits were all removed keeps this rate, and ends at once.
+            // A transfer whose limits were all removed keeps the rate `u64::MAX`, and ends at once.
             (transfer.rate, transfer.bottleneck) = (if transfer.is_stalled { 0 } else { u64::MAX }, None);
         }
         while let Some((rate, bottleneck)) = scarcest(&supplies) {
@@ -133,7 +133,7 @@ mod tests {
                     None if transfer.is_stalled => assert_eq!(transfer.rate, 0),
                     None => assert_eq!(limited, []),
                     Some(resource) => {
-                        // Each rate is rounded down by less than a byte per second.
+                        // Each of at most 10 rates is rounded down by less than a byte per second.
                         assert!(Some(rates(resource).sum::<u64>() + 10) > bandwidth.limit(resource), "seed {seed}");
                         assert_eq!(rates(resource).max(), Some(transfer.rate), "seed {seed}");
                     }

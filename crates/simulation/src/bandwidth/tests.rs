@@ -40,8 +40,8 @@ impl Upload {
     /// Asserts that a condition first holds this many ms after the upload began.
     #[track_caller]
     fn expect_after(&mut self, millis: u64, is_done: impl Fn(&World) -> bool) {
-        let limit = self.began + Micros(20_000_000);
-        self.run.history.run_until(|world| is_done(world) || world.cluster.now > limit);
+        let deadline = self.began + Micros(20_000_000);
+        self.run.history.run_until(|world| is_done(world) || world.cluster.now > deadline);
         let elapsed = self.run.now().since(self.began).0 / 1_000;
         assert!((millis..=millis + 3).contains(&elapsed), "{elapsed} ms");
     }
@@ -58,7 +58,7 @@ fn a_transfer_continues_where_a_fault_stopped_it() {
     let leader = Upload::start(1).leader;
     let (node, links) = (NodeId::Broker(leader), Links::one_way(PRODUCER, NodeId::Broker(leader)));
     let rate = |device, rate| Operation::Bandwidth { broker: leader, device, rate };
-    // The first operation comes after 250 ms, the second 500 ms later.
+    // Each case: an operation after 250 ms, another 500 ms later, and the time in ms at which the leader appends.
     let cases = [
         (Operation::Cut(links), Operation::Heal(links), 1_500),
         (Operation::Pause(node), Operation::Resume(node), 1_500),

@@ -1,4 +1,6 @@
 //! What changed on one broker: logs, roles, high watermarks, parked requests.
+//!
+//! A *parked* request is a Produce or Fetch that waits in the broker's purgatory for its answer.
 
 use std::sync::Arc;
 
@@ -17,7 +19,7 @@ use crate::queries::{Role, replica_of};
 /// The parts of a broker's state that are compared, as they were before a step.
 pub(super) struct BrokerBefore {
     metadata_end: i64,
-    /// Keys of the newest parked requests. Keys only rise.
+    /// Keys of the newest parked requests. Keys only rise, so a higher one was parked in the step.
     newest_produce: Option<u64>,
     newest_fetch: Option<u64>,
     replicas: Vec<ReplicaBefore>,
@@ -25,22 +27,22 @@ pub(super) struct BrokerBefore {
 
 struct ReplicaBefore {
     id: TopicPartition,
-    log: Option<LogMarks>,
+    log: Option<LogOutline>,
     partition: Option<Arc<Partition>>,
 }
 
 /// Stands in for a log: holding on to the log itself would make the broker copy it at the next append.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct LogMarks {
+struct LogOutline {
     start: Offset,
     end: Offset,
     recovery_point: Offset,
     latest_epoch: Option<LeaderEpoch>,
 }
 
-impl LogMarks {
+impl LogOutline {
     fn of(log: &Log) -> Self {
-        LogMarks {
+        LogOutline {
             start: log.log_start_offset(),
             end: log.log_end_offset(),
             recovery_point: log.recovery_point(),
@@ -61,7 +63,7 @@ impl BrokerBefore {
         let broker = broker_in(slot);
         let replica = |&id| ReplicaBefore {
             id,
-            log: slot.disk.log(id).map(LogMarks::of),
+            log: slot.disk.log(id).map(LogOutline::of),
             partition: broker.and_then(|broker| broker.partitions.get(&id).cloned()),
         };
         BrokerBefore {
@@ -101,12 +103,12 @@ impl BrokerBefore {
 fn log_changes(
     broker: BrokerId,
     partition: TopicPartition,
-    before: Option<LogMarks>,
+    before: Option<LogOutline>,
     new: &Slot,
     changes: &mut Vec<Change>,
 ) {
     let after = new.disk.log(partition);
-    if before == after.map(LogMarks::of) {
+    if before == after.map(LogOutline::of) {
         return;
     }
     if before.is_some() && after.is_none() && new.process.is_some() {
@@ -147,8 +149,8 @@ fn log_changes(
             high_watermark: replica.map_or(Offset::ZERO, |replica| replica.high_watermark),
         });
     }
-    let flushed = before.map_or(Offset::ZERO, |log| log.recovery_point);
-    if log.recovery_point() > flushed {
+    let old_recovery_point = before.map_or(Offset::ZERO, |log| log.recovery_point);
+    if log.recovery_point() > old_recovery_point {
         changes.push(Change::Flushed { broker, partition, to: log.recovery_point() });
     }
     let epoch = before.and_then(|log| log.latest_epoch);

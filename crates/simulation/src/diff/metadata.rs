@@ -15,6 +15,7 @@ pub(super) fn metadata_changes(
     known: impl Fn(TopicPartition) -> Option<Arc<PartitionRegistration>>,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
+    // The partitions' states after the records so far. They take precedence over `known`.
     let mut written: Map<TopicPartition, Arc<PartitionRegistration>> = Map::new();
     for record in records {
         match &**record {
@@ -43,7 +44,7 @@ pub(super) fn metadata_changes(
                 });
             }
             MetadataRecord::RemoveTopic { topic } => changes.push(Change::TopicDeleted { topic: *topic }),
-            // A single broker has no dynamic settings other than the two rates.
+            // The only dynamic settings of an individual broker are its leader and follower throttle rates.
             MetadataRecord::Config { resource: ConfigResource::Broker(broker), name, value } => {
                 changes.push(Change::ThrottleChanged {
                     broker: *broker,
@@ -88,6 +89,7 @@ fn is_created(records: &[Arc<MetadataRecord>], topic: TopicId) -> bool {
     records.iter().any(creates)
 }
 
+/// How many partitions of the topic the records create.
 fn new_partitions(records: &[Arc<MetadataRecord>], topic: TopicId) -> u32 {
     let is_new = |record: &MetadataRecord| matches!(record, MetadataRecord::Partition { partition, .. } if partition.topic == topic);
     records.iter().filter(|record| is_new(record)).count() as u32

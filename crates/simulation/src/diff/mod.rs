@@ -39,7 +39,9 @@ pub(crate) struct StateBefore {
 }
 
 enum Scope {
+    /// The step can change anything, so this is a copy of the world.
     World(Box<World>),
+    /// The step hands one input to this process.
     Process(NodeId, ProcessBefore),
     /// The step only sends messages or lets time pass.
     NoProcess,
@@ -167,7 +169,7 @@ impl ProcessBefore {
                     quorum.map(|quorum| crate::raft::changes::committed(quorum, id, *log_length as i64, changes));
                 let records = committed.as_deref().or(slot.disk.metadata_log.get(*log_length..)).unwrap_or_default();
                 changes.extend(metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone())));
-                // A ClearElr record names no partitions, so those it emptied are found by comparing.
+                // A ClearElr record names no partitions, so the ELRs that it emptied are found by comparing.
                 if records.iter().any(|record| matches!(**record, MetadataRecord::ClearElr { .. })) {
                     for (&partition, before) in
                         partitions.iter().filter(|(_, before)| !before.registration.elr.is_empty())

@@ -57,7 +57,7 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
     };
     changes.extend(step.explained.iter().filter_map(|why| match why {
         Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
-        // A call can end within the act that makes it, and an act has no actor.
+        // A transactional call can end in the step of the operation that makes it, and such a step has no actor.
         Why::Txn(event) => crate::txn::events::change(event, step.actor()),
         _ => change(why),
     }));

@@ -3,6 +3,10 @@
 //!
 //! It is updated after every input, for the partitions that the input can change, and never influences the run. It
 //! grows by a few bytes per record and some more per batch, and is shared between clones.
+//!
+//! A *raw* request is one that the admin client sends exactly as given, without a producer. An *exemption* is a period
+//! in which Kafka's guarantees do not hold for a partition (`exemption.rs`); it ends when the partition is *healthy*
+//! again.
 
 mod rows;
 pub(crate) mod throttle;
@@ -191,10 +195,11 @@ pub struct PartitionTruth {
     pub proposed_without_epoch: Set<BrokerId>,
     /// The gaps in Kafka's guarantees that have opened since the partition was last healthy.
     pub gaps: Gaps,
+    /// The leader's state when the latest exemption ended.
     pub recovery: Option<Recovery>,
     /// Brokers whose checkpoint was above the high watermark at that recovery, and has not been written since.
     pub stale_checkpoints: Set<BrokerId>,
-    /// Below this offset, logs keep the traces of `Gaps::reused_offsets` after they have recovered.
+    /// Below this offset, batches may have been written over lost ones (`Gaps::reused_offsets`).
     pub reused_below: Offset,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
@@ -248,6 +253,7 @@ pub struct Read {
     pub epoch: LeaderEpoch,
 }
 
+/// A consumer's read began at `to`, although its previous read had ended at `from`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Jump {
     pub client: ClientId,

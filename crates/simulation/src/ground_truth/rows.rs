@@ -10,6 +10,7 @@ use replication::base::time::SimTime;
 use crate::ground_truth::{Append, BatchTruth, FinalResult, Outcome, RecordTruth};
 use crate::packed::Row;
 
+/// An `acks` value is stored as its index in this list.
 const ACKS: [Acks; 3] = [Acks::None, Acks::Leader, Acks::All];
 
 impl Row for RecordTruth {
@@ -92,6 +93,7 @@ mod tests {
             let mut run = Workload::start(WorkloadConfig { acks, ..WorkloadConfig::default() });
             run.produce_for(Micros(9_000_000));
             let (_, batch) = run.history.world().truth.record(RecordId { producer: run.producer, n: 400 }).unwrap();
+            // A compressed batch is decoded into an owned value; an uncompressed one would be borrowed.
             assert!(matches!(batch, Some(Cow::Owned(_))), "{batch:?}");
         }
     }

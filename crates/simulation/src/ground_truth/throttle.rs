@@ -12,11 +12,12 @@ use replication::outbox::Effect;
 use super::GroundTruth;
 
 /// Older entries are dropped once there are this many.
-const KEPT: usize = 256;
+const MAX_RESPONSES: usize = 256;
 
 /// The records of one throttled partition in a Fetch response to a follower outside the ISR.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct ThrottledResponse {
+    /// The broker, and which of its starts: a restart resets its quota.
     pub leader: (BrokerId, IncarnationId),
     pub partition: TopicPartition,
     pub at: SimTime,
@@ -42,7 +43,7 @@ impl GroundTruth {
                 {
                     let bytes = fetched.records.iter().map(|batch| batch.size_in_bytes() as u64).sum();
                     let responses = Arc::make_mut(self.throttled.get_or_insert_default());
-                    if responses.len() == KEPT {
+                    if responses.len() == MAX_RESPONSES {
                         responses.remove(0);
                     }
                     let leader = (broker.id, broker.lifecycle.incarnation);

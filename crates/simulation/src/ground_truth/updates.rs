@@ -1,4 +1,7 @@
 //! Updates of the ground truth, one for each kind of event that `recorder.rs` detects.
+//!
+//! `tracked` is always an entry of the ground truth. A *raw* request is one that the admin client sends exactly as
+//! given. A *gap* is a situation in which Kafka itself can lose committed records (`gaps.rs`).
 
 use std::sync::Arc;
 
@@ -76,6 +79,7 @@ impl GroundTruth {
         Arc::make_mut(&mut self.partitions).get_mut(&partition).map(Arc::make_mut)
     }
 
+    /// Records the followers that a leader proposes to add to the ISR without a broker epoch.
     pub(crate) fn on_proposed(&mut self, request: &AlterPartitionRequest) {
         for proposal in &request.partitions {
             for (member, _) in proposal.new_isr.iter().filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN) {
@@ -197,17 +201,20 @@ impl GroundTruth {
         &mut self,
         partition: TopicPartition,
         broker: BrokerId,
-        since: LeaderEpoch,
+        previous_epoch: LeaderEpoch,
         leading: &LeaderState,
     ) {
         let Some(tracked) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
             return;
         };
-        let others = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > since);
+        let others = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > previous_epoch);
         let others = others.filter(|leadership| leadership.leader != Some(broker));
-        let least = others.filter_map(|leadership| leadership.start_offset).min();
-        let most = leading.followers.iter().map(|follower| follower.log_end_offset).max();
-        if least.zip(most).is_some_and(|(least, most)| most > least) {
+        let shortest_start = others.filter_map(|leadership| leadership.start_offset).min();
+        let longest_follower_end = leading.followers.iter().map(|follower| follower.log_end_offset).max();
+        if shortest_start
+            .zip(longest_follower_end)
+            .is_some_and(|(shortest_start, longest_follower_end)| longest_follower_end > shortest_start)
+        {
             Arc::make_mut(tracked).gaps.stale_follower_state = true;
         }
     }
@@ -270,7 +277,7 @@ impl GroundTruth {
                 let was_moving = !old.adding_replicas.is_empty() || !old.removing_replicas.is_empty();
                 let has_new_member = registration.isr.iter().any(|member| !old.isr.contains(member));
                 tracked.gaps.reverted_to_fenced |= was_moving && registration.leader.is_none() && has_new_member;
-                // The dropped proposal arrives only now.
+                // The controller accepts the dropped proposal after the leader has committed without the new member.
                 tracked.gaps.committed_without_candidate |= has_new_member
                     && tracked.committed_after_drop
                     && tracked.dropped_proposal == Some((old.leader_epoch, old.partition_epoch));

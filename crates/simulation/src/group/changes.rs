@@ -35,6 +35,7 @@ pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Opti
     })
 }
 
+/// The trace phrase for a changed assignment, such as `gives up a-0 and gets a-1`.
 #[inline(never)]
 pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
     let parts = [(if lost { "has lost" } else { "gives up" }, revoked), ("gets", gained)];

@@ -19,6 +19,7 @@ pub struct GroupTruth {
 /// The location of a commit's record in `__consumer_offsets`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AcknowledgedCommit {
+    /// The partition of `__consumer_offsets`.
     pub log: TopicPartition,
     pub offset: Offset,
     pub leader_epoch: LeaderEpoch,
@@ -30,6 +31,7 @@ impl GroundTruth {
         let truth = Arc::make_mut(self.groups.get_or_insert_default());
         match event {
             GroupEvent::CommitAcknowledged(commit) => {
+                // A commit writes one record per partition, at consecutive offsets.
                 for (partition, n) in commit.partitions.iter().zip(0..) {
                     let record = AcknowledgedCommit {
                         log: commit.log,

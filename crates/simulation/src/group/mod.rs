@@ -1,4 +1,6 @@
 //! Read-only access to consumer groups, for facts, tools, invariants and the view.
+//!
+//! A *shard* is a coordinator's state for one partition of `__consumer_offsets`.
 
 pub(crate) mod changes;
 pub mod ground_truth;
@@ -38,7 +40,7 @@ pub struct GroupSummary {
     pub members: Vec<MemberSummary>,
     /// Every consumer with this `group.id`, member or not.
     pub consumers: Vec<ClientId>,
-    /// Below the high watermark. While there is no coordinator, these and the members are read from a replica's log.
+    /// The offsets whose commits are replicated. Without a coordinator, these and the members are read from a replica's log.
     pub offsets: Map<NamedPartition, CommittedOffset>,
     /// Committed in transactions that have not ended.
     pub pending: Map<NamedPartition, CommittedOffset>,
@@ -51,6 +53,7 @@ pub struct MemberSummary {
     pub protocol: GroupProtocol,
     pub epoch: i32,
     pub assigned: Vec<NamedPartition>,
+    /// The partitions that it will have once the rebalance is complete.
     pub target: Vec<NamedPartition>,
 }
 
@@ -63,7 +66,7 @@ impl GroupSummary {
 pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
     match membership {
         Membership::Classic(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
-            // During a rebalance that is the last assignment. Source: ClassicGroupMember.describeNoMetadata.
+            // During a rebalance this is still the previous assignment. Source: ClassicGroupMember.describeNoMetadata.
             let assigned = Vec::from_iter(member.assignment.iter().cloned());
             MemberSummary {
                 id: *id,

@@ -1,5 +1,7 @@
 //! Whether the consumer groups have settled. Heartbeats and the next auto-commit do not count as pending work; the
 //! session of a dead member does.
+//!
+//! *Settled* means that only periodic work is left.
 
 use replication::base::config::{ConsumerConfig, Isolation};
 use replication::base::id::{ClientId, NamedPartition, NodeId};
@@ -13,6 +15,7 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 use crate::txn;
 
+/// Adds to `pending` every reason why a group has not settled.
 #[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (client, name, config) in cluster.group_consumers() {
@@ -46,20 +49,22 @@ fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option
     let membership = cluster.coordinated_group(name).map(|group| &group.membership);
     let mut listed = membership.map(members_of).unwrap_or_default();
     listed.retain(|member| member.id.client == client);
-    let Some((consumer, own)) = consumer.zip(consumer.and_then(Consumer::group)) else { return listed.is_empty() };
+    let Some((consumer, consumers_view)) = consumer.zip(consumer.and_then(Consumer::group)) else {
+        return listed.is_empty();
+    };
     let lacks_position =
         consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused)
             && !waits_for_open_transaction(cluster, name, consumer);
     match listed.as_slice() {
-        _ if own.is_busy() || lacks_position => false,
-        [] => own.phase != Phase::Stable,
+        _ if consumers_view.is_busy() || lacks_position => false,
+        [] => consumers_view.phase != Phase::Stable,
         [member] => {
-            (own.member, own.generation, own.coordinator)
+            (consumers_view.member, consumers_view.generation, consumers_view.coordinator)
                 == (Some(member.id), member.epoch, cluster.group_coordinator(name))
                 && membership.is_some_and(|group| {
-                    !group.state().is_rebalancing() && group.topics_of(member.id) == Some(&own.topics)
+                    !group.state().is_rebalancing() && group.topics_of(member.id) == Some(&consumers_view.topics)
                 })
-                && (!own.polling || consumer.assigned().keys().eq(&member.assigned))
+                && (!consumers_view.polling || consumer.assigned().keys().eq(&member.assigned))
         }
         _ => false,
     }

@@ -1,6 +1,6 @@
 //! I-20: a record that was acknowledged with acks=all is in the current leader's log, at the acknowledged offset.
 //!
-//! Not checked while the partition is exempt (`exemption.rs`).
+//! Not checked while the partition is exempt: outside Kafka's guarantees, as after an unclean election (`exemption.rs`).
 
 use replication::base::config::Acks;
 use replication::base::epoch::LeaderEpoch;
@@ -33,12 +33,14 @@ impl AcknowledgedBatch {
         log.batch_at(self.offset).is_some_and(|batch| batch.records[0].id == self.first)
     }
 
+    /// Whether the batch was deleted from the log start, or lost during an exemption that has ended.
     pub fn may_be_missing(&self, world: &World, partition: TopicPartition) -> bool {
         self.offset < deleted_below(world, partition)
             || was_lost_while_exempt(world, partition, self.offset, self.epoch)
     }
 }
 
+/// The batches acknowledged with acks=all, except those that a leader mistook for duplicates and never wrote.
 pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Report) -> Vec<AcknowledgedBatch> {
     let mut acknowledged = Vec::new();
     for batch in report.sent_to(world, partition) {

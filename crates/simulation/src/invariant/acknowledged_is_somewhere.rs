@@ -25,7 +25,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(tracked) = world.truth.partitions.get(&partition) else {
         return;
     };
-    // During an exemption, a leader that lacks the record makes the other replicas truncate it.
+    // While Kafka's guarantees are suspended, a leader that lacks the record makes the other replicas truncate it.
     if is_exempt(world, partition) || tracked.worst_failures.lossy_disks as i32 >= tracked.least_min_isr {
         return;
     }

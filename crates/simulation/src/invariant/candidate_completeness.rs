@@ -1,4 +1,7 @@
 //! I-13: the log of every running ISR and ELR member reaches the highest high watermark so far.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::{NodeId, TopicPartition};
 

@@ -1,5 +1,8 @@
 //! I-11: the log of every member of the controller's ISR and ELR reaches the high watermark of every broker that acts
 //! as leader. So no replica that lacks committed records can be elected cleanly.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::{BrokerId, TopicPartition};
 

@@ -2,6 +2,8 @@
 //!
 //! One process acts in a step. If it is a broker, only the replicas that its input can reach are examined, and of a
 //! replica that has only grown, only the new records.
+//!
+//! A partition is *exempt* while Kafka's guarantees do not hold for it, as after an unclean election (`exemption.rs`).
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
@@ -15,7 +17,7 @@ use crate::exemption::has_lost_metadata;
 use crate::recorder::StepNotes;
 use crate::world::World;
 
-/// Model time in µs, summed over all partitions.
+/// How much of a run was checked: model time in µs, summed over all partitions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Coverage {
     pub total: u64,
@@ -50,7 +52,7 @@ impl Checker {
         }
         match (step.actor(), &step.kind) {
             (Some(NodeId::Client(_)), _) => {}
-            // A checkpoint changes no replica, but can end an exemption.
+            // A high watermark checkpoint changes no replica, but can end an exemption.
             (_, StepKind::TimerFired { timer: Timer::HighWatermarkCheckpoint, .. }) if self.exempt_partitions > 0 => {
                 self.check_cluster(world, &mut report)
             }

@@ -32,7 +32,7 @@ mod group {
 
     #[inline(never)]
     pub(super) fn check(world: &World, truth: &GroupTruth, id: TopicPartition, report: &mut Report) {
-        // There are as many commits as partitions, so going through them for each partition would take quadratic time.
+        // Other topics are skipped at once: going through all commits for every partition would take quadratic time.
         if world.cluster.metadata().and_then(|image| image.topic_ids.get(CoordinatorType::Group.topic()))
             != Some(&id.topic)
         {
@@ -42,7 +42,7 @@ mod group {
         let Some(log) = world.cluster.log(leader, id) else { return };
         for ((group, partition), commit) in truth.acknowledged.iter().filter(|(_, commit)| commit.log == id) {
             let is_in_log = log.batch_at(commit.offset).is_some_and(|batch| batch.leader_epoch == commit.leader_epoch);
-            // There is no shard while the coordinator loads.
+            // While the coordinator loads the partition, it has no state (shard) for it that could be checked.
             let is_served = world.cluster.group_shard(id).is_none_or(|shard| {
                 let stored = shard.latest.groups.get(group).and_then(|group| group.offsets.get(partition));
                 stored.is_some_and(|stored| stored.record >= commit.offset)

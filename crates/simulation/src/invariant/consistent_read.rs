@@ -1,4 +1,7 @@
 //! I-25: a record that a consumer has read is at the same offset in every later leader's log.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::TopicPartition;
 
@@ -31,8 +34,10 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
     let deleted = deleted_below(world, partition);
     for read in world.truth.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
-        let mut held = log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
-        let replaced = held.find(|batch| batch.leader_epoch != read.epoch).map(|batch| batch.base_offset);
+        let mut batches_at_read_offsets =
+            log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
+        let replaced =
+            batches_at_read_offsets.find(|batch| batch.leader_epoch != read.epoch).map(|batch| batch.base_offset);
         let missing = replaced.or(Some(log.log_end_offset()).filter(|end| *end < read.next));
         report.expect(
             missing.is_none_or(|offset| was_lost_while_exempt(world, partition, offset.max(read.from), read.epoch)),

@@ -14,8 +14,8 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::State(check),
     situation: "an epoch begins above offset 0",
     is_reached: |world, partition| {
-        let later = |entry: &replication::log::leader_epoch_cache::EpochEntry| entry.start_offset.0 > 0;
-        world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().iter().any(later))
+        let begins_above_zero = |entry: &replication::log::leader_epoch_cache::EpochEntry| entry.start_offset.0 > 0;
+        world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().iter().any(begins_above_zero))
     },
 };
 
@@ -37,7 +37,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("start_offset", last.start_offset.0), ("log_end_offset", end.0)],
             );
         }
-        // Records that a crash brought back have no entries any more, and a follower that copies them may lose some of its own.
+        // Records that a crash brought back have no entries any more, and a follower that copies them may lose entries too.
         let from = deleted_below(world, partition).max(reused_below(world, partition));
         let unchecked = report.appended_from(&[broker]).max(from);
         let mut previous = log.batch_at(unchecked).filter(|_| unchecked > from).map(|batch| batch.leader_epoch);
@@ -46,14 +46,16 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 let first = batch.base_offset.max(from);
                 let entry = entries.iter().find(|entry| entry.epoch == batch.leader_epoch);
                 // When the log start moves, the entry of the epoch at that offset moves with it.
-                let fits = entry.is_some_and(|entry| entry.start_offset == first || entry.start_offset < from);
+                let has_matching_entry =
+                    entry.is_some_and(|entry| entry.start_offset == first || entry.start_offset < from);
                 // A leader that lost its tail notes its epoch at the new log end. When it then copies the rest of an older
                 // epoch, that epoch's entry is replaced by a later one (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries).
                 // A further truncation removes that one too.
                 let is_late = entry.is_none_or(|entry| entry.start_offset > first);
-                let fits = fits || is_late && world.truth.disk_lost_records(broker, partition);
+                let has_matching_entry =
+                    has_matching_entry || is_late && world.truth.disk_lost_records(broker, partition);
                 report.expect(
-                    fits,
+                    has_matching_entry,
                     &[broker],
                     &[("epoch", i64::from(batch.leader_epoch.0)), ("first_offset", first.0)],
                 );

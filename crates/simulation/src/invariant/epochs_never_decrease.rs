@@ -25,11 +25,11 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
             ("partition_epoch_before", i64::from(old.partition_epoch.0)),
             ("partition_epoch", i64::from(new.partition_epoch.0)),
         ];
-        let risen = old.partition_epoch < new.partition_epoch && old.leader_epoch <= new.leader_epoch;
+        let have_epochs_risen = old.partition_epoch < new.partition_epoch && old.leader_epoch <= new.leader_epoch;
         // A lost directory follows from the broker's registration; it is no change of the partition's record.
-        let unchanged =
+        let only_lost_directories_differ =
             || *old == PartitionRegistration { in_lost_directory: old.in_lost_directory.clone(), ..new.clone() };
-        report.expect(old == new || risen || unchanged(), &[], &epochs);
+        report.expect(old == new || have_epochs_risen || only_lost_directories_differ(), &[], &epochs);
     }
     let leaderships = after.truth.partitions.get(&partition).map_or(&[][..], |tracked| &tracked.leaderships);
     for (broker, replica) in after.cluster.replicas(partition) {

@@ -20,6 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
     },
 };
 
+/// Whether the batch's only attempt got an error that means "nothing was written".
 fn refused_before_append(batch: &BatchTruth) -> bool {
     let Some(result) = batch.result else { return false };
     let Outcome::Refused(error) = result.outcome else {

@@ -30,8 +30,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         report.expect(image.is_active(leader), &[leader], &[epoch]);
     }
     let was_reverted = || world.truth.gaps(partition).reverted_to_fenced;
-    let last_one_kept = record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
-    for member in record.isr.iter().filter(|_| !last_one_kept) {
+    let is_last_isr_member_kept =
+        record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
+    for member in record.isr.iter().filter(|_| !is_last_isr_member_kept) {
         report.expect(image.is_active(*member), &[*member], &[epoch]);
     }
 }

@@ -1,6 +1,6 @@
 //! I-15: a leader's high watermark does not change while its committed ISR is below min ISR.
 //!
-//! A broker applies the partition changes of one metadata update before its config changes. If the same update completes the
+//! A broker applies the partition changes of one metadata update before its config changes. If the same update refills the
 //! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.
 //! Source: BrokerMetadataPublisher.onMetadataUpdate.
 

@@ -25,8 +25,8 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     if let Some((leader, replica)) = after.cluster.acting_leader(partition)
         && let Some(leading) = after.cluster.leading(leader, partition)
     {
-        let known_before = before.leading(leader).map(|leading| leading.maximal_isr);
-        let is_new = |joining: &&BrokerId| !known_before.as_ref().is_some_and(|members| members.contains(joining));
+        let old_maximal_isr = before.leading(leader).map(|leading| leading.maximal_isr);
+        let is_new = |joining: &&BrokerId| !old_maximal_isr.as_ref().is_some_and(|members| members.contains(joining));
         for joining in leading.maximal_isr.difference(&leading.isr).filter(is_new) {
             let known = leading.followers.iter().find(|follower| follower.broker == *joining);
             let end = known.map_or(-1, |follower| follower.log_end_offset.0);

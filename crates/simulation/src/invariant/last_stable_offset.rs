@@ -23,7 +23,7 @@ pub const INVARIANT: Invariant = Invariant {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().any(|(broker, replica)| {
             let log = world.cluster.log(*broker, partition);
-            log.and_then(first_open).is_some_and(|first| first < replica.high_watermark)
+            log.and_then(first_open_offset).is_some_and(|first| first < replica.high_watermark)
         })
     },
 };
@@ -39,7 +39,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         };
         let last_stable_offset = hosted.last_stable_offset(log);
         // A transaction that began before the log start holds the last stable offset at the log start.
-        let open = first_open(log).map(|first| first.max(log.log_start_offset()));
+        let open = first_open_offset(log).map(|first| first.max(log.log_start_offset()));
         let bound = open.map_or(replica.high_watermark, |first| first.min(replica.high_watermark));
         report.expect(
             last_stable_offset <= bound,
@@ -54,7 +54,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
 }
 
 /// The first offset of the oldest transaction that has no marker in the log.
-fn first_open(log: &Log) -> Option<Offset> {
+fn first_open_offset(log: &Log) -> Option<Offset> {
     let mut open: Map<i64, Offset> = Map::new();
     for batch in log.batches() {
         let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else {

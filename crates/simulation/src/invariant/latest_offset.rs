@@ -1,5 +1,8 @@
 //! I-16: the latest offset that clients see never decreases. A new leader reports it only once its high watermark has
-//! reached the start of its epoch, and by then that must be at least the highest high watermark of any earlier leader.
+//! reached the start of its epoch, and by then its high watermark must be at least that of any earlier leader.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::TopicPartition;
 

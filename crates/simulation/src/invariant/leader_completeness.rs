@@ -1,5 +1,8 @@
 //! I-12: when a broker becomes leader, its log reaches the highest high watermark so far and holds every record that
 //! was acknowledged with acks=all.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::TopicPartition;
 

@@ -1,6 +1,6 @@
 //! I-08: two replicas have the same records below the lower of their high watermarks.
 //!
-//! Not checked while the partition is exempt: after an unclean election, a returning replica keeps its old high
+//! Not checked while the partition is exempt (`exemption.rs`): after an unclean election, a returning replica keeps its old high
 //! watermark until its first fetch.
 
 use replication::base::id::TopicPartition;
@@ -25,13 +25,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         return;
     }
     let replicas = world.cluster.replicas(partition);
-    for (n, (one, a)) in replicas.iter().enumerate() {
-        for (other, b) in &replicas[n + 1..] {
+    for (n, (one, one_replica)) in replicas.iter().enumerate() {
+        for (other, other_replica) in &replicas[n + 1..] {
             let logs = (world.cluster.log(*one, partition), world.cluster.log(*other, partition));
-            let (Some(x), Some(y)) = logs else { continue };
-            let bound = a.high_watermark.min(b.high_watermark);
+            let (Some(one_log), Some(other_log)) = logs else { continue };
+            let bound = one_replica.high_watermark.min(other_replica.high_watermark);
             if let Some(offset) =
-                first_difference(world, partition, x, y, report.committed_from(&[*one, *other])..bound)
+                first_difference(world, partition, one_log, other_log, report.committed_from(&[*one, *other])..bound)
             {
                 report.violation(&[*one, *other], &[("offset", offset.0), ("below", bound.0)]);
             }

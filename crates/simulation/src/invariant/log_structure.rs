@@ -22,6 +22,7 @@ pub const INVARIANT: Invariant = Invariant {
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
     let irregular_below = deleted_below(world, partition).max(reused_below(world, partition));
+    // Whether `offset` is the expected one, or lies beyond it across an allowed gap.
     let follows = |next: Option<Offset>, offset: Offset| {
         next.is_none_or(|next| next == offset || next < offset && offset <= irregular_below)
     };

@@ -67,6 +67,7 @@ pub use txn::coordinator_has_forgotten;
 
 const BEYOND_ANY_LOG: Offset = Offset(i64::MAX);
 
+/// One invariant: its text, its check, and the situation that exercises it.
 #[derive(Clone, Copy, Debug)]
 pub struct Invariant {
     /// The number by which stories name it, e.g. `I-07`.
@@ -77,6 +78,7 @@ pub struct Invariant {
     pub check: Check,
     /// A situation that some test run must reach, so that the invariant does not hold vacuously.
     pub situation: &'static str,
+    /// Whether `situation` holds for a partition.
     pub is_reached: fn(&World, TopicPartition) -> bool,
 }
 
@@ -192,6 +194,7 @@ impl Report {
         self.unchecked_from(brokers, |growth| growth.high_watermark)
     }
 
+    /// Everything is unchecked unless one replica merely grew. Then its new part is, and nothing of the other replicas.
     fn unchecked_from(&self, brokers: &[BrokerId], offset: fn(&Growth) -> Offset) -> Offset {
         match &self.growth {
             None => Offset::ZERO,
@@ -302,7 +305,7 @@ fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId>
     record.isr.iter().chain(record.elr.iter().filter(stays))
 }
 
-/// Whether a broker has lost records of the partition, and the metadata `image` is from before it registered again. A
+/// Whether a broker has lost records of the partition, and the metadata `image` predates its next registration. A
 /// process with that metadata rightly still counts the broker in the ISR or ELR. After a loss that the guarantee does
 /// not cover, any process may.
 fn is_loss_unknown_to(world: &World, image: &MetadataImage, broker: BrokerId, partition: TopicPartition) -> bool {

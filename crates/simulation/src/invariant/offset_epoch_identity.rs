@@ -33,8 +33,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     for (n, (one, a)) in logs.iter().enumerate() {
         for (other, b) in &logs[n + 1..] {
             let from = report.appended_from(&[*one, *other]);
-            let agreed = last_common(a, b, from);
-            if let Some(offset) = agreed.and_then(|end| first_difference(world, partition, a, b, from..end)) {
+            let common_end = end_of_common_epochs(a, b, from);
+            if let Some(offset) = common_end.and_then(|end| first_difference(world, partition, a, b, from..end)) {
                 report.violation(&[*one, *other], &[("offset", offset.0)]);
             }
         }
@@ -42,7 +42,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
 }
 
 /// The end of the last stretch in which both logs have the same epoch at the same offset.
-fn last_common(a: &Log, b: &Log, from: Offset) -> Option<Offset> {
+fn end_of_common_epochs(a: &Log, b: &Log, from: Offset) -> Option<Offset> {
     let (mut left, mut right) = (a.batches_from(from).peekable(), b.batches_from(from).peekable());
     let mut end = None;
     while let (Some(x), Some(y)) = (left.peek(), right.peek()) {

@@ -1,7 +1,7 @@
 //! I-41: a coordinator never has one partition assigned to two members.
 //!
 //! A consumer that the group has removed may keep reading until it finds out. The fuzzer checks that every partition
-//! has exactly one reader once the faults are healed.
+//! has exactly one consumer once the faults are healed.
 //!
 //! Not checked while replicas hold different records at reused offsets (`Gaps::reused_offsets`): one of them can lack
 //! the removal of a member and have the assignment of its successor. Source: ConsumerGroup.addPartitionEpochs.

@@ -1,4 +1,7 @@
 //! I-26: each read of a consumer continues where the previous one ended, unless its position was set or reset.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::TopicPartition;
 

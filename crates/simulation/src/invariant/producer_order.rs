@@ -1,7 +1,7 @@
 //! I-24: an idempotent producer's records are in the log in the order in which they were sent.
 //!
 //! Checked within one producer epoch, because after a bump the producer may resend batches whose result it did not
-//! learn. Duplicates accepted after the producer's state expired are exempt. Without idempotence, order holds only with
+//! learn. Duplicates accepted after the producer's state expired are allowed. Without idempotence, order holds only with
 //! one request in flight.
 
 use replication::base::id::{NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
@@ -31,13 +31,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let expiration = shortest_expiration(world);
     for (broker, log) in world.cluster.logs(partition) {
         // The newest record of each producer epoch, and its timestamp.
-        let mut last: Map<ProducerIdAndEpoch, (RecordId, i64)> = Map::new();
+        let mut newest_by_epoch: Map<ProducerIdAndEpoch, (RecordId, i64)> = Map::new();
         for batch in log.batches() {
             let Some(producer) = batch.producer.filter(|_| batch.base_sequence != NO_SEQUENCE) else {
                 continue;
             };
             let (first, newest) = (batch.records[0].id, batch.records[batch.records.len() - 1].id);
-            let before = last.insert(producer, (newest, batch.max_timestamp()));
+            let before = newest_by_epoch.insert(producer, (newest, batch.max_timestamp()));
             let out_of_order = before.filter(|(before, sent)| {
                 before.producer == first.producer
                     && before.n > first.n

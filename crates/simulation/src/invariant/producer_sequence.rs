@@ -1,6 +1,6 @@
 //! I-23: no sequence number of a producer is in a log twice, and within an epoch there is no gap.
 //!
-//! Exempt where acks=all no longer protects the partition, and where the producer's state had expired: Kafka then
+//! Not checked where acks=all no longer protects the partition, and where the producer's state had expired: Kafka then
 //! accepts any sequence. A batch resent in a later epoch has a new sequence. Deleted records that a crash brought
 //! back are skipped.
 
@@ -79,16 +79,22 @@ fn first_break<'a>(world: &World, log: &'a Log, from: Offset, expiration: Millis
 }
 
 /// Whether the producer's state may have expired on the leader by the time it appended this batch.
-pub(super) fn may_be_forgotten(world: &World, batch: &RecordBatch, newest: i64, expiration: Millis) -> bool {
+pub(super) fn may_be_forgotten(
+    world: &World,
+    batch: &RecordBatch,
+    previous_timestamp: i64,
+    expiration: Millis,
+) -> bool {
     let Some(tracked) = truth_of(world, batch) else {
         return false;
     };
     let appends = tracked.append.iter().chain(&tracked.copies);
     let at_this_offset = appends.filter(|append| append.base_offset == batch.base_offset);
     let latest: Option<SimTime> = at_this_offset.map(|append| append.at).max();
-    latest.is_some_and(|at| newest.saturating_add(expiration.0) <= at.as_millis())
+    latest.is_some_and(|at| previous_timestamp.saturating_add(expiration.0) <= at.as_millis())
 }
 
+/// The lowest `producer.id.expiration.ms` among the brokers.
 pub(super) fn shortest_expiration(world: &World) -> Millis {
     let brokers = world.cluster.brokers();
     let configured = brokers.map(|(_, slot)| slot.config.broker().producer_id_expiration);

@@ -1,5 +1,7 @@
 //! I-14: while the current leader's ISR has at least `min.insync.replicas` members, its maximal ISR includes the
 //! controller's ISR and ELR. Without a pending proposal, the maximal ISR equals the confirmed one.
+//!
+//! The *maximal ISR* is the union of the confirmed ISR and the one that the leader has proposed.
 
 use replication::base::id::TopicPartition;
 

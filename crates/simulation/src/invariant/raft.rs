@@ -1,4 +1,6 @@
 //! The invariants of the controller quorum. They are not checked once a static voter has lost its disk.
+//!
+//! A *static* voter is listed in `controller.quorum.voters`. On an empty disk it may vote twice in one epoch.
 
 use replication::base::id::NodeId;
 use replication::base::raft::{METADATA_PARTITION, majority};
@@ -90,14 +92,14 @@ fn committed_is_kept(cluster: &Cluster, quorum: &Quorum, report: &mut Report) {
 
 fn committed_is_on_a_majority(cluster: &Cluster, quorum: &Quorum, report: &mut Report) {
     let committed = quorum.committed.end_offset();
-    // A disk that was replaced may have had them.
+    // A replaced disk (directory id above 0) counts too, because its predecessor may have had the records.
     let may_have = |id: &_| {
         cluster.slot(NodeId::Controller(*id)).is_some_and(|slot| {
             slot.disk.directory.0 > 0
                 || slot.disk.raft.iter().any(|stored| stored.log.common_end(&quorum.committed) == committed)
         })
     };
-    // A removal counts before it is committed, so the set that committed them may have been one voter smaller.
+    // Removing a voter takes effect before it is committed, so the committing set may have been one voter smaller.
     let voters =
         quorum.committed.last_voters.as_ref().map_or(quorum.setup.voters.len(), |(_, voters)| voters.len() - 1);
     let copies = cluster.controllers().filter(may_have).count();

@@ -35,9 +35,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         report.expect(record.isr.contains(&leader), &[leader], &[epoch]);
     }
     let min_isr = image.effective_min_insync_replicas(partition);
-    let real_elr = record.elr.iter().filter(|member| record.replicas.contains(member)).count();
+    let assigned_elr_members = record.elr.iter().filter(|member| record.replicas.contains(member)).count();
     let has_min_isr = record.isr.len() as i32 >= min_isr;
-    report.expect(!has_min_isr || real_elr == 0, &record.elr, &[epoch, ("min_isr", i64::from(min_isr))]);
+    report.expect(!has_min_isr || assigned_elr_members == 0, &record.elr, &[epoch, ("min_isr", i64::from(min_isr))]);
     let is_isr_empty = record.isr.is_empty();
     report.expect(!is_isr_empty || (image.elr_enabled() && record.leader.is_none()), &[], &[epoch]);
 }

@@ -34,16 +34,16 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             continue;
         };
         let applied = image_of(node).and_then(|image| image.partitions.get(&partition));
-        let sources = fetches_from(node, partition).len();
+        let fetch_sources = fetches_from(node, partition).len();
         let epoch = ("leader_epoch", i64::from(replica.leader_epoch.0));
-        let facts = [epoch, ("fetches_from", sources as i64)];
+        let facts = [epoch, ("fetches_from", fetch_sources as i64)];
         match replica.role {
             Role::Leader => {
                 let is_leader_in_metadata =
                     applied.is_some_and(|r| r.leader == Some(broker) && r.leader_epoch == replica.leader_epoch);
-                report.expect(is_leader_in_metadata && sources == 0, &[broker], &facts);
+                report.expect(is_leader_in_metadata && fetch_sources == 0, &[broker], &facts);
             }
-            Role::Follower => report.expect(sources <= 1, &[broker], &facts),
+            Role::Follower => report.expect(fetch_sources <= 1, &[broker], &facts),
             Role::Offline => {}
         }
         let registered = image_of(node).is_some_and(|image| image.brokers.contains_key(&broker));

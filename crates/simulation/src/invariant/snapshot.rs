@@ -230,6 +230,7 @@ pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, Par
     after.cluster.partitions().into_iter().filter_map(of).collect()
 }
 
+/// The broker registrations in the controller's metadata.
 fn registered(cluster: &Cluster) -> Option<&Map<BrokerId, BrokerRegistration>> {
     cluster.metadata().map(|image| &image.brokers)
 }

@@ -1,5 +1,8 @@
 //! I-10: for every broker that acts as leader, each member of the controller's ISR has the same records below that
 //! leader's high watermark.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::TopicPartition;
 

@@ -16,6 +16,7 @@ use crate::network::Content;
 use crate::workload::{TOPIC, Workload, WorkloadConfig};
 use crate::world::World;
 
+/// A run with one partition and a second's worth of replicated records; also that partition and its leader.
 fn start() -> (Workload, TopicPartition, BrokerId) {
     let mut run = Workload::start(WorkloadConfig { partitions: 1, ..WorkloadConfig::default() });
     run.produce_for(Micros(1_000_000));
@@ -89,6 +90,7 @@ fn a_leader_that_ignores_its_throttle_violates_i_62() {
     let mut world = run.history.world().clone();
     assert_eq!(check_all(&world), []);
     let packets = world.cluster.network.links().flat_map(|link| &link.responses.packets);
+    // The fault: the leader sends the responses in flight a second time, although its quota is used up.
     let sent_again = Vec::from_iter(packets.filter_map(|packet| match &packet.content {
         Content::Message(envelope) => Some(Effect::Send(envelope.clone())),
         Content::Closed => None,

@@ -1,7 +1,7 @@
 //! I-62: a leader that is over its throttle sends no records of a throttled partition to a follower outside the ISR.
 //!
 //! With n samples of length w, Kafka's quota always remembers the last (n - 1) × w, and divides by at most (n + 1) × w. So
-//! whenever the leader sends such records, what it has sent of them in the former time is at most the rate times the latter.
+//! whenever the leader sends such records, it has sent at most rate × (n + 1) × w bytes of them in the last (n - 1) × w.
 //! Traffic to in-sync replicas only makes the quota stricter, and is left out. The follower's throttle is not checked.
 
 use replication::base::id::{NodeId, TopicPartition};
@@ -25,12 +25,12 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(latest) = earlier.find(|response| response.partition == partition) else { return };
     let broker = latest.leader.0;
     let Some(config) = world.cluster.slot(NodeId::Broker(broker)).map(|slot| slot.config.broker()) else { return };
-    let (samples, seconds) = (config.quota_window_num as u64, config.quota_window_seconds as u64);
-    let remembered = ((samples - 1) * seconds).saturating_mul(1_000_000);
-    let recent = earlier.take_while(|response| latest.at.since(response.at).0 < remembered);
+    let (samples, window_seconds) = (config.quota_window_num as u64, config.quota_window_seconds as u64);
+    let remembered_micros = ((samples - 1) * window_seconds).saturating_mul(1_000_000);
+    let recent = earlier.take_while(|response| latest.at.since(response.at).0 < remembered_micros);
     // The partitions of one response are all read before any of them is counted.
     let counted = recent.filter(|response| response.leader == latest.leader && response.at < latest.at);
     let sent: u64 = counted.map(|response| response.bytes).sum();
-    let allowed = latest.rate.saturating_mul((samples + 1) * seconds);
+    let allowed = latest.rate.saturating_mul((samples + 1) * window_seconds);
     report.expect(sent <= allowed, &[broker], &[("sent", sent as i64), ("allowed", allowed as i64)]);
 }

@@ -1,6 +1,9 @@
 //! The checks of I-50, I-51 and I-52. They read each transaction's outcome by scanning the leader's log, not from the
 //! indexes that brokers use. A transaction is not checked if one of its partitions was exempt while it was open, or if
 //! its coordinator has lost a record about it.
+//!
+//! A partition is *exempt* while Kafka's guarantees do not hold for it (`exemption.rs`); a *recovery* is the end of
+//! that period.
 
 use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;
@@ -175,17 +178,21 @@ pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition)
 /// `transaction.version=1` a batch fails during a commit, which frees its sequence without raising the epoch.
 /// Source: TransactionManager.maybeTransitionToErrorState.
 #[inline(never)]
-pub(super) fn may_pass_for_a_duplicate(world: &World, own: &BatchTruth) -> bool {
-    let Some(id) = txn::transactional_id(&world.cluster, own.first.producer) else { return false };
-    let written_one_failed = world.truth.senders[&own.first.producer].batches.iter().any(|batch| {
+pub(super) fn may_pass_for_a_duplicate(world: &World, unappended: &BatchTruth) -> bool {
+    let Some(id) = txn::transactional_id(&world.cluster, unappended.first.producer) else { return false };
+    let written_one_failed = world.truth.senders[&unappended.first.producer].batches.iter().any(|batch| {
         let has_failed =
             batch.result.is_some_and(|reported| matches!(reported.outcome, ground_truth::Outcome::Failed(_)));
-        has_failed && batch.append.is_some() && batch.partition == own.partition && batch.first.n < own.first.n
+        has_failed
+            && batch.append.is_some()
+            && batch.partition == unappended.partition
+            && batch.first.n < unappended.first.n
     });
     written_one_failed && !bumps_epochs(world)
         || txn::state_partition(&world.cluster, id).is_some_and(|state| coordinator_has_forgotten(world, state))
 }
 
+/// Whether every transaction raises its producer's epoch, as it does from `transaction.version` 2 on.
 fn bumps_epochs(world: &World) -> bool {
     world.cluster.metadata().is_some_and(|image| image.transaction_version() >= 2)
 }

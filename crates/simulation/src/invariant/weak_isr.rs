@@ -3,6 +3,9 @@
 //!
 //! Members that a reassignment has removed, or removed and added again, are skipped: they have deleted their logs, and
 //! the leader learns of that later.
+//!
+//! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
+//! (`exemption.rs`).
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -52,14 +55,14 @@ pub fn holds_committed(
     members: impl Iterator<Item = BrokerId>,
     report: &mut Report,
 ) {
-    let Some(of_leader) = world.cluster.log(leader, partition) else {
+    let Some(leaders_log) = world.cluster.log(leader, partition) else {
         return;
     };
     for member in members.filter(|member| *member != leader && !is_loss_unknown_to(world, known, *member, partition)) {
         let missing = match world.cluster.log(member, partition) {
             None => (high_watermark > Offset::ZERO).then_some(Offset::ZERO),
             Some(log) => {
-                first_difference(world, partition, of_leader, log, report.committed_from(&[leader])..high_watermark)
+                first_difference(world, partition, leaders_log, log, report.committed_from(&[leader])..high_watermark)
             }
         };
         if let Some(offset) = missing {

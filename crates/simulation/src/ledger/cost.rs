@@ -35,7 +35,7 @@ pub struct LogSize {
 impl Ledger<'_> {
     /// The latencies of the records that were passed to `send()` at or after a time.
     pub fn latencies(&self, since: SimTime) -> Vec<Latency> {
-        let mut waits: Map<Acks, Vec<u64>> = Map::new();
+        let mut latencies_micros: Map<Acks, Vec<u64>> = Map::new();
         for sender in self.world.truth.senders.values() {
             for record in sender.records.iter().filter(|record| record.sent_at >= since) {
                 let batch = record.batch.and_then(|index| sender.batches.get(index as usize));
@@ -43,21 +43,21 @@ impl Ledger<'_> {
                     && let (Some(result), Some(acks)) = (batch.result, batch.acks)
                     && matches!(result.outcome, Outcome::Acknowledged { .. })
                 {
-                    waits.entry(acks).or_default().push(result.at.since(record.sent_at).0);
+                    latencies_micros.entry(acks).or_default().push(result.at.since(record.sent_at).0);
                 }
             }
         }
-        let summarize = |(acks, waits): (Acks, Vec<u64>)| {
-            let (least, most) = (waits.iter().min().copied()?, waits.iter().max().copied()?);
+        let summarize = |(acks, latencies_micros): (Acks, Vec<u64>)| {
+            let (least, most) = (latencies_micros.iter().min().copied()?, latencies_micros.iter().max().copied()?);
             Some(Latency {
                 acks,
-                records: waits.len() as u32,
+                records: latencies_micros.len() as u32,
                 least: Micros(least),
-                median: Micros(median(&waits, least, most)),
+                median: Micros(median(&latencies_micros, least, most)),
                 most: Micros(most),
             })
         };
-        waits.into_iter().filter_map(summarize).collect()
+        latencies_micros.into_iter().filter_map(summarize).collect()
     }
 
     /// The size of every log that is not empty.
@@ -84,11 +84,11 @@ impl Ledger<'_> {
 }
 
 /// The lower median, found by bisecting `low..=high`, because a sort would add more code to the WebAssembly module.
-fn median(waits: &[u64], mut low: u64, mut high: u64) -> u64 {
-    let half_count = waits.len().div_ceil(2);
+fn median(latencies_micros: &[u64], mut low: u64, mut high: u64) -> u64 {
+    let half_count = latencies_micros.len().div_ceil(2);
     while low < high {
         let middle = low + (high - low) / 2;
-        if waits.iter().filter(|wait| **wait <= middle).count() >= half_count {
+        if latencies_micros.iter().filter(|wait| **wait <= middle).count() >= half_count {
             high = middle;
         } else {
             low = middle + 1;
@@ -105,9 +105,9 @@ mod tests {
     fn the_median_of_an_even_count_is_the_lower_middle_value() {
         let cases: [(&[u64], u64); 5] =
             [(&[7], 7), (&[9, 2], 2), (&[5, 5_000_000, 6], 6), (&[4, 1, 3, 2], 2), (&[8, 8, 8, 1], 8)];
-        for (waits, expected) in cases {
-            let (least, most) = (*waits.iter().min().unwrap(), *waits.iter().max().unwrap());
-            assert_eq!(median(waits, least, most), expected, "{waits:?}");
+        for (latencies_micros, expected) in cases {
+            let (least, most) = (*latencies_micros.iter().min().unwrap(), *latencies_micros.iter().max().unwrap());
+            assert_eq!(median(latencies_micros, least, most), expected, "{latencies_micros:?}");
         }
     }
 }

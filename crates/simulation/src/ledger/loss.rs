@@ -5,6 +5,8 @@
 //! this very case: either the record would have been kept, or its send would have failed.
 //!
 //! Source: the guarantees of acks, min.insync.replicas, unclean.leader.election.enable and KIP-966.
+//!
+//! A *leadership* is one leader epoch of a partition. A *removal* takes a batch out of one replica's log.
 
 use replication::base::config::{Acks, ProcessConfig, TopicConfig};
 use replication::base::epoch::LeaderEpoch;
@@ -273,10 +275,10 @@ impl Ledger<'_> {
             return vec![facts.with_acks_all(Setting::ReplicationFactor(3))];
         }
         let after = |removal: &Removal| facts.leadership.is_some_and(|leadership| removal.step > leadership.step);
-        let survived = self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after);
+        let has_a_copy_survived = self.holders(facts.batch).next().is_some() || facts.removals.iter().any(after);
         // If every copy was lost, only more copies would have helped. If one survived, the wrong replica was elected,
         // which the ELR prevents when min ISR is at least 2.
-        if !survived {
+        if !has_a_copy_survived {
             return Vec::from_iter(facts.higher_min_isr());
         }
         let image = self.world.cluster.metadata();
@@ -313,8 +315,8 @@ impl LossFacts<'_> {
 
 /// The brokers whose disks lost the record before a leader without it took over.
 fn disk_cause(facts: &LossFacts<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
-    let in_time = |removal: &&Removal| facts.leadership.is_none_or(|leadership| removal.step < leadership.step);
-    let same = facts.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);
+    let before_election = |removal: &&Removal| facts.leadership.is_none_or(|leadership| removal.step < leadership.step);
+    let same = facts.removals.iter().filter(before_election).filter(|removal| removal.cause == cause);
     let brokers: Set<BrokerId> = same.map(|removal| removal.broker).collect();
     let brokers = brokers.iter().copied().collect();
     match cause {

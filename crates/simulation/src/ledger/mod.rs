@@ -6,6 +6,9 @@
 //!
 //! A record is *lost* if it was appended or reported as sent, and a leader has since taken over without it. While there
 //! is no leader and some disk still holds it, its fate is undecided.
+//!
+//! The *ground truth* is what the simulation records beyond what any process knows. A *leadership* is one leader epoch
+//! of a partition. A *raw* request is one that the admin client sends exactly as given, without a producer.
 
 pub mod cost;
 pub mod loss;
@@ -258,6 +261,7 @@ fn is_stored_in(log: &Log, first: RecordId, append: &Append) -> bool {
     there.is_some_and(|batch| batch.records[0].id == first && batch.leader_epoch == append.epoch)
 }
 
+/// The first record of each batch in a Produce request that has not arrived yet.
 fn in_flight(world: &World) -> Set<RecordId> {
     let mut first = Set::new();
     for link in world.cluster.network.links() {

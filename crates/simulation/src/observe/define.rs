@@ -1,9 +1,13 @@
 //! The macro that turns the table of events into `Change`, `MomentKind` and their methods.
+//!
+//! The syntax of the table is described in `observe.rs`. The `@first` rule picks an optional clause, or else its
+//! default.
 
 /// When an event has a line in a story's output.
 #[derive(PartialEq)]
 pub(super) enum Trace {
     Always,
+    /// Only in a full trace.
     Detail,
 }
 

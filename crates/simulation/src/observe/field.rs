@@ -22,6 +22,7 @@ pub struct Fields<T> {
     pub fields: Vec<(&'static str, T)>,
 }
 
+/// A field's value as the page gets it. `Text(None)` is `null`, also for a missing number.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
     Bool(bool),

@@ -16,6 +16,7 @@ use crate::cluster::Cluster;
 pub struct EventRule {
     /// An id that is the same in every language.
     pub name: &'static str,
+    /// The explanation that the page shows, in English.
     pub says: &'static str,
     /// For example `Partition.maybeIncrementLeaderHW; KIP-497`. Empty if it is not a rule of Kafka.
     pub source: &'static str,

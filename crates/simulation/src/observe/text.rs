@@ -16,11 +16,13 @@ pub fn ids(brokers: &[BrokerId]) -> String {
     ids.join(",")
 }
 
+/// `sender>receiver`, followed by `:purpose` if the path has one.
 pub fn path_text(cluster: &Cluster, path: &Path) -> String {
     let purpose = path.purpose.map(|purpose| format!(":{}", purpose_name(purpose))).unwrap_or_default();
     format!("{}>{}{purpose}", node_name(cluster, path.from), node_name(cluster, path.to))
 }
 
+/// The faults on a path, or `whole` if it has none.
 pub fn condition_text(condition: &Condition) -> String {
     let mut words = Vec::new();
     words.extend(condition.cut.then(|| "cut".to_string()));
@@ -32,6 +34,7 @@ pub fn condition_text(condition: &Condition) -> String {
     if words.is_empty() { "whole".into() } else { words.join(", ") }
 }
 
+/// `1 record`, `2 records`, …
 pub fn plural(records: u64) -> String {
     match records {
         1 => "1 record".into(),

@@ -10,7 +10,8 @@ use replication::log::metadata_record::MetadataRecord;
 use super::Quorum;
 use crate::observe::Change;
 
-/// The records that this controller has just committed, from an offset on. NoOp records alone make no event.
+/// Returns the records that this controller has just committed from offset `from` on, and adds their event to
+/// `changes`. If all are NoOp records, it does neither.
 #[inline(never)]
 pub(crate) fn committed(
     quorum: &Quorum,
@@ -26,6 +27,7 @@ pub(crate) fn committed(
     quorum.committed.records(from, to)
 }
 
+/// The change that stands for an event that a process reported.
 #[inline(never)]
 pub(crate) fn reported(event: RaftEvent) -> Change {
     let node = NodeId::Controller;

@@ -1,5 +1,7 @@
 //! Operations on a cluster with a controller quorum: formatting disks, faults that hit both roles of a combined node,
 //! and choosing the broker to which a tool connects.
+//!
+//! A *combined node* runs a broker and a controller, its two *roles*, in one process.
 
 use std::sync::Arc;
 
@@ -83,6 +85,7 @@ impl Cluster {
     /// broker.
     fn expand(&self, operation: &Operation) -> Vec<Operation> {
         // A combined node's controller comes first. It is the last to stop, so it tells whether the process is up.
+        // `NodeId` sorts controllers before brokers.
         let roles = |node: NodeId| match self.other_half(node) {
             Some(other) => vec![node.min(other), node.max(other)],
             None => vec![node],
@@ -102,6 +105,7 @@ impl Cluster {
             Operation::Crash(node) => running(node).map(Operation::Crash).collect(),
             Operation::Pause(node) => running(node).map(Operation::Pause).collect(),
             Operation::Resume(node) => running(node).map(Operation::Resume).collect(),
+            // Only the last running role is stopped. When a broker exits, its controller is stopped in turn.
             Operation::Stop(node) => running(node).rev().take(1).map(Operation::Stop).collect(),
             Operation::PowerLoss(id) => on_disks(NodeId::Broker(id), DiskFault::PowerLoss),
             Operation::LoseDisk(id) => on_disks(NodeId::Broker(id), DiskFault::Lost),
@@ -133,6 +137,7 @@ impl Cluster {
     /// the first one that is running and can reach the quorum's leader.
     pub fn forwarding_broker(&self) -> Option<NodeId> {
         let leader = self.latest_leader().map(NodeId::Controller);
+        // `false` sorts first, so the key is negated: a serving broker wins, then one that reaches the leader.
         let best = self.brokers().min_by_key(|(id, slot)| {
             let serves = !slot.paused && slot.node().is_some_and(crate::queries::is_running);
             (!serves, !leader.is_some_and(|leader| self.can_talk(NodeId::Broker(*id), leader, Purpose::Forwarding)))

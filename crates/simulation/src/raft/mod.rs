@@ -1,7 +1,7 @@
 //! A cluster whose controllers form a quorum.
 //!
 //! With one controller, its log is the truth about the cluster. With a quorum no single process has that truth at all times, so the
-//! simulation keeps the committed log itself, and `Cluster::metadata` is its image. No process reads either.
+//! simulation keeps the committed log itself, and `Cluster::metadata` is its image. Neither is visible to a process.
 
 pub(crate) mod changes;
 mod fault;
@@ -34,10 +34,12 @@ pub struct Setup {
     pub combined: bool,
 }
 
+/// What the simulation knows about the quorum as a whole.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Quorum {
     pub setup: Setup,
     pub committed: RaftLog,
+    /// The controller that committed the latest records.
     pub committed_by: ControllerId,
     /// The winner of each election, by epoch.
     pub leaders: Vec<(LeaderEpoch, ControllerId)>,
@@ -63,13 +65,13 @@ impl Cluster {
         self.note_leader(epoch, id);
         let (Some(quorum), Some(stored)) = (&self.quorum, self.raft_disk(node)) else { return };
         let common = stored.log.common_end(&quorum.committed);
-        let extends = common == quorum.committed.end_offset();
+        let extends_committed_log = common == quorum.committed.end_offset();
         // A deposed leader that has not learnt of its successor cannot replace what that one has committed.
-        if high_watermark <= common || !(extends || self.latest_leader() == Some(id)) {
+        if high_watermark <= common || !(extends_committed_log || self.latest_leader() == Some(id)) {
             return;
         }
         let log = stored.log.clone();
-        if !extends {
+        if !extends_committed_log {
             self.forget_committed_from(common, context);
         }
         let when = self.step_time();

@@ -18,6 +18,7 @@ use crate::network::Path;
 pub const ROLES: [&str; 6] = ["active", "standby1", "standby2", "standby3", "standby4", "longest-log"];
 
 impl Cluster {
+    /// A running controller's state as a member of the quorum.
     pub fn member(&self, id: ControllerId) -> Option<&Member> {
         let Node::Controller(controller) = self.node(NodeId::Controller(id))? else { return None };
         controller.quorum.as_deref()
@@ -104,6 +105,7 @@ impl Cluster {
         self.voters_reached_by(id).len() >= majority(self.voter_keys().len())
     }
 
+    /// Whether some voter can talk to a majority of the voters.
     #[inline(never)]
     pub fn has_majority(&self) -> bool {
         self.voter_keys().iter().any(|voter| self.has_its_disk(voter) && self.reaches_majority(voter.id))
@@ -128,6 +130,7 @@ impl Cluster {
         let voters = self.voters().into_iter();
         match name {
             "active" => self.active_controller(),
+            // Reversed, so that the lowest id wins a tie: `max_by_key` returns the last maximum.
             "longest-log" => voters
                 .rev()
                 .max_by_key(|id| self.raft_disk(NodeId::Controller(*id)).map(|stored| stored.log.end_offset())),

@@ -1,4 +1,6 @@
 //! Whether the quorum has settled. NoOp records, and pre-votes that cannot succeed, do not count.
+//!
+//! *Settled* means that only periodic work is left.
 
 use replication::base::id::{ControllerId, NodeId};
 use replication::message::Purpose;
@@ -23,6 +25,8 @@ impl Cluster {
     /// Whether a controller leads, or follows the active one and has caught up. A rolling restart waits for this.
     #[inline(never)]
     pub fn has_rejoined_quorum(&self, node: NodeId) -> bool {
+        // Of a combined broker and controller, take the controller: it sorts first. A plain broker has nothing to
+        // rejoin.
         let controller = self.other_half(node).map_or(node, |other| other.min(node));
         controller.broker().is_some()
             || self.working_controller().is_some_and(|active| pending_work(self, controller, Some(active)).is_none())

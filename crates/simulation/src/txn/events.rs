@@ -5,6 +5,7 @@ use replication::base::txn::{TxnCause, TxnError, TxnEvent};
 
 use crate::observe::Change;
 
+/// `actor` is the process that acted in the step. `None` for events that only the ground truth needs.
 #[inline(never)]
 pub(crate) fn change(event: &TxnEvent, actor: Option<NodeId>) -> Option<Change> {
     Some(match event.clone() {

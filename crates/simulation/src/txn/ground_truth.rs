@@ -1,5 +1,8 @@
 //! The ground truth of transactions: which records belong together, which outcome their producer saw, and which batches
 //! consumers skipped.
+//!
+//! An *exemption* is a period in which Kafka's guarantees do not hold for a partition; a *recovery* is its end
+//! (`exemption.rs`).
 
 use std::sync::Arc;
 
@@ -67,6 +70,7 @@ impl TxnTruth {
     }
 }
 
+/// Records the marker's offset, if it ends a transaction that was open at the partition's latest recovery.
 #[inline(never)]
 pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicPartition, marker: &RecordBatch) {
     let key = (partition, marker.producer.map_or(-1, |producer| producer.id));
@@ -75,6 +79,7 @@ pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicP
     }
 }
 
+/// Records the log end of a broker that leads before it accepts requests.
 #[inline(never)]
 pub(crate) fn note_starting_leader(
     truth: &mut Arc<TxnTruth>,

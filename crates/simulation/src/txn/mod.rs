@@ -181,7 +181,7 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
             .get(&producer_id)
             .is_some_and(|entry| entry.current_txn_first_offset == Some(first_offset))
     };
-    // A follower may only lack the marker that its leader has.
+    // On a follower, the transaction may look open only because the leader's marker has not been copied yet.
     let leaders_log = cluster.acting_leader(partition).and_then(|(leader, _)| cluster.log(leader, partition));
     // If a coordinator still owes a marker: the result that it has decided, and the transaction's deadline.
     let owed = known
@@ -198,7 +198,7 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
 }
 
 /// Whether the id has no coordinator. Offsets committed in a transaction do not name their `transactional.id`; without
-/// an id, the question is asked of every producer.
+/// an id, it is enough that any transactional producer has no coordinator.
 fn lacks_coordinator(cluster: &Cluster, id: Option<&str>) -> bool {
     let mut ids = cluster.slots.keys().filter_map(|node| transactional_id(cluster, node.client()?));
     ids.any(|other| id.is_none_or(|id| id == other) && coordinator(cluster, other).is_none())

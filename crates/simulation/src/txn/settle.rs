@@ -1,5 +1,7 @@
 //! Whether transactions have settled. An open transaction does not count as pending work; a blocked call does, and so
 //! does a marker that could be written.
+//!
+//! *Settled* means that only periodic work is left.
 
 use replication::base::config::{Isolation, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
@@ -19,6 +21,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     };
     for known in super::list(cluster) {
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
+            // Once all markers are written, the record that completes the transaction remains.
             let completion = known.metadata.partitions.is_empty().then_some(known.state_partition);
             let to_write = known.metadata.partitions.iter().copied().chain(completion);
             pending.extend(to_write.filter(takes_writes).map(NotSettled::TransactionEnds));
