@@ -5,7 +5,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::to_js;
 
-/// The settings of a run that can be changed and, unless `change` is empty, the comparison.
+/// Lists the settings of the story `text` that can be changed. Unless `change` (such as `acks=all`) is empty, also
+/// compares the runs with and without it.
 #[wasm_bindgen(js_name = whatIf)]
 #[must_use]
 pub fn what_if(text: &str, change: &str) -> JsValue {

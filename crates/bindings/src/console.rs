@@ -22,24 +22,24 @@ fn cursor(position: f64, wait_until: Option<f64>) -> Cursor {
 
 #[wasm_bindgen]
 impl Shell {
-    /// Runs what the user typed. `position` and `wait`, here and below, are the fields of a `Cursor`.
+    /// Runs what the user typed. `position` and `wait_until`, here and below, are the fields of a `Cursor`.
     pub fn enter(
         &mut self,
         session: &mut Session,
         position: f64,
-        wait: Option<f64>,
+        wait_until: Option<f64>,
         text: &str,
         playing: bool,
     ) -> JsValue {
-        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.enter(host, text, playing)))
+        to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.enter(host, text, playing)))
     }
 
-    pub fn resume(&mut self, session: &mut Session, position: f64, wait: Option<f64>, rest: &str) -> JsValue {
-        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.resume(host, rest)))
+    pub fn resume(&mut self, session: &mut Session, position: f64, wait_until: Option<f64>, rest: &str) -> JsValue {
+        to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.resume(host, rest)))
     }
 
-    pub fn stop(&mut self, session: &mut Session, position: f64, wait: Option<f64>, job: Option<u32>) -> JsValue {
-        to_js(&session.view.console(cursor(position, wait), &mut |host| self.0.stop(host, job)))
+    pub fn stop(&mut self, session: &mut Session, position: f64, wait_until: Option<f64>, job: Option<u32>) -> JsValue {
+        to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.stop(host, job)))
     }
 
     pub fn jobs(&self, session: &mut Session, position: f64) -> JsValue {
@@ -47,8 +47,8 @@ impl Shell {
     }
 
     /// Completions for the text before the caret.
-    pub fn complete(&self, session: &mut Session, position: f64, before_cursor: Option<String>) -> JsValue {
-        to_js(&session.view.complete(&self.0, to_u64(position), before_cursor.as_deref()))
+    pub fn complete(&self, session: &mut Session, position: f64, before_caret: Option<String>) -> JsValue {
+        to_js(&session.view.complete(&self.0, to_u64(position), before_caret.as_deref()))
     }
 
     /// Whether the input is unfinished and continues on another line.
@@ -58,12 +58,13 @@ impl Shell {
         console::needs_more(text)
     }
 
+    /// Splits a tool's output into pieces, each with its meaning if it has one.
     #[must_use]
     pub fn annotate(&self, output: &str) -> JsValue {
         to_js(&explain::console::spans(output))
     }
 
-    /// Pairs of name and content.
+    /// The shell's files, as pairs of name and content.
     #[must_use]
     pub fn files(&self) -> JsValue {
         to_js(&Vec::from_iter(self.0.files()))

@@ -13,7 +13,7 @@ pub fn complete(text: &str) -> JsValue {
     to_js(&editing::complete(text))
 }
 
-/// The styled pieces of each line. `errors` has a line and a column for each error to mark.
+/// The styled pieces of each line. `errors` are the places to mark, flattened: line, column, line, column, …
 #[wasm_bindgen]
 #[must_use]
 pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
@@ -32,7 +32,7 @@ pub fn story_summary(text: &str) -> String {
     editing::summary(text)
 }
 
-/// Throws a `StoryError`.
+/// The story, changed to have `count` controllers, which share the brokers' processes if `combined`. Throws a `StoryError`.
 #[wasm_bindgen(js_name = withControllers)]
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, JsValue> {
     editing::with_controllers(text, count, combined).map_err(|mistake| to_js(&mistake))
@@ -44,7 +44,7 @@ pub fn has_pasted_names(text: &str) -> bool {
     editing::has_pasted_names(text)
 }
 
-/// The story and the user's lines, as a pair.
+/// The story and the user's acts, as a pair, with the names from a pasted cluster replaced.
 #[wasm_bindgen(js_name = withReplacedNames)]
 #[must_use]
 pub fn with_replaced_names(text: &str, user_actions: &str) -> JsValue {

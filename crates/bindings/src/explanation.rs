@@ -14,13 +14,13 @@ impl Session {
         to_js(&explain::event::log(&self.view.latest_events(to_u64(position), count as usize)))
     }
 
-    /// The lines of the text export. Empty if nothing happened.
+    /// The event log and captions between two positions, as lines of text. Empty if nothing happened.
     #[wasm_bindgen(js_name = exportText)]
     pub fn export_text(&mut self, from: f64, to: f64) -> JsValue {
         to_js(&explain::export::text(&mut self.view, to_u64(from), to_u64(to)))
     }
 
-    /// The statements of a Mermaid sequence diagram. Empty if nothing happened.
+    /// The statements of a Mermaid sequence diagram. Empty if nothing happened. `routine` adds heartbeats and the like.
     #[wasm_bindgen(js_name = exportDiagram)]
     pub fn export_diagram(&mut self, from: f64, to: f64, routine: bool) -> JsValue {
         to_js(&explain::export::diagram(&mut self.view, to_u64(from), to_u64(to), routine))
@@ -57,7 +57,7 @@ impl Session {
     }
 }
 
-/// The fields of all kinds of selection. A tagged enum would bring serde's buffering code into the module.
+/// The fields of all kinds of selection. A tagged enum would bring serde's buffering code into the wasm file.
 #[derive(Deserialize)]
 struct SelectionFields {
     kind: String,

@@ -13,7 +13,7 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 const STORY: &str = "cluster brokers=3\ntopic orders assignment=1,2,3\nbegin\nproduce orders k\nrun 1s";
 
-fn get(object: &JsValue, name: &str) -> JsValue {
+fn property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).expect("an object")
 }
 
@@ -23,7 +23,7 @@ fn object(json: &str) -> JsValue {
 
 fn session_at_its_end() -> (crate::Session, f64) {
     let mut session = crate::open(STORY, None, None, None, None).expect("a valid story");
-    let end = get(&get(&session.timeline(0.0), "end"), "position").as_f64().expect("a number");
+    let end = property(&property(&session.timeline(0.0), "end"), "position").as_f64().expect("a number");
     (session, end)
 }
 
@@ -58,19 +58,21 @@ fn fuzz_runs_have_the_same_digests_as_natively() {
 #[wasm_bindgen_test]
 fn a_mistake_in_a_story_is_thrown_with_its_place() {
     let mistake = crate::open("cluster brokers=3\ncrash b9", None, None, None, None).expect_err("there is no b9");
-    assert_eq!(get(&mistake, "line"), 2);
-    assert_eq!(get(&mistake, "code"), "unknown-broker");
+    assert_eq!(property(&mistake, "line"), 2);
+    assert_eq!(property(&mistake, "code"), "unknown-broker");
 }
 
 #[wasm_bindgen_test]
 fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     let (mut session, end) = session_at_its_end();
     let mut partitions = |viewport: &str| {
-        session.board(end, object(viewport)).map(|board| Array::from(&get(&board, "partitions")).length())
+        session.board(end, object(viewport)).map(|board| Array::from(&property(&board, "partitions")).length())
     };
+    // `1e999` parses as Infinity, so the board is never split into pages.
     assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));
+    // `open` must be a list of names.
     assert!(partitions(r#"{"open": 3}"#).is_err());
 }
 
@@ -86,7 +88,7 @@ fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
 }
 
 #[wasm_bindgen_test]
-fn a_slice_ends_at_its_deadline_and_changes_nothing_in_the_run() {
+fn opening_in_slices_stops_at_the_deadline_and_gives_the_same_run() {
     let story = format!("{STORY}\nrun 60s");
     let mut opening = crate::start_opening(&story, None, None, None, None).expect("a valid story");
     assert_eq!(opening.advance_until(0.0), Ok(false));

@@ -1,4 +1,4 @@
-//! A story's questions and challenge.
+//! Exports the questions that a story asks the user, and the state of its challenge (a goal that the engine judges).
 
 use view::lesson;
 use wasm_bindgen::JsValue;
@@ -13,13 +13,13 @@ impl Session {
         to_js(&lesson::asks(&self.view))
     }
 
-    /// `null` if the story is no challenge.
+    /// The story's challenge, or `null` if it has none.
     #[must_use]
     pub fn challenge(&self) -> JsValue {
         to_js(&lesson::challenge(&self.view))
     }
 
-    /// Seeks to a position and says how the challenge stands there; `null` if there is none.
+    /// Seeks to a position and says how the challenge stands there; `null` if the story has no challenge.
     pub fn judge(&mut self, position: f64) -> JsValue {
         self.view.seek(to_u64(position));
         to_js(&lesson::verdict(&self.view))

@@ -1,4 +1,4 @@
-//! WebAssembly exports of the engine. The planner and the search for a loss have modules of their own, in
+//! WebAssembly exports of the engine. The planner and the search for a loss are separate wasm files, built from
 //! `planner_bindings` and `loss_bindings`.
 //!
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
@@ -142,7 +142,9 @@ impl Session {
         to_js(&self.view.timeline(to_u64(from)))
     }
 
-    /// `edges` are pairs of time and position.
+    /// The time line's lanes (one row per partition), divided into columns. `edges` are the columns' boundaries,
+    /// flattened: time, position, time, position, … `full` and `others` are partitions' indexes: the former get offsets
+    /// and client results, the latter only leader and ISR.
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
         let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, to_u64(edge[1])));
@@ -161,7 +163,7 @@ impl Session {
         Session { view: self.view.clone() }
     }
 
-    /// Seeks to a position and returns the part of its state that is in the viewport. Throws if that is malformed.
+    /// Seeks to a position and returns the part of its state that is in the viewport. Throws if the viewport is malformed.
     pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
         Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
     }
@@ -228,6 +230,7 @@ impl Session {
         to_js(&self.view.reach(to_u64(position)))
     }
 
+    /// The run as the text of a story.
     pub fn text(&mut self) -> String {
         self.view.text()
     }
@@ -238,7 +241,7 @@ impl Session {
         self.view.by_hand()
     }
 
-    /// Up to `limit` messages that are in flight at `from` or sent by `to`. Routine ones are included only with `idle`.
+    /// Up to `limit` messages that are in flight at `from` or sent by `to`. `idle` adds routine ones, such as heartbeats.
     pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }

@@ -8,11 +8,11 @@ use web_sys::Performance;
 
 use crate::{Session, to_js, to_u64};
 
-/// A unit is about one step of a small cluster, so this much work takes well under a millisecond.
+/// A unit of work is about one step of a small cluster, so this much work takes well under a millisecond.
 const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
 
-/// Runs a story, then optionally the user's lines and on to a time, within an optional work limit. Throws a
-/// `StoryError`.
+/// Runs the story `text`, then the story lines `user_actions`, then on to the time `until`, within `work_limit` units
+/// of work. `is_shipped` says that the story comes with Highwater. Throws a `StoryError`.
 #[wasm_bindgen]
 pub fn open(
     text: &str,
@@ -50,7 +50,7 @@ impl Session {
         self.view.start_act(to_u64(position), line).map(Opening).map_err(|mistake| to_js(&mistake))
     }
 
-    /// Adopts and frees what `startAct` returned for this position.
+    /// Continues this session with the copy that `startAct` returned for this position, and frees `act`.
     #[wasm_bindgen(js_name = finishAct)]
     pub fn finish_act(&mut self, position: f64, act: Opening) -> Result<JsValue, JsValue> {
         self.view.finish_act(to_u64(position), act.0).map(|end| to_js(&end)).map_err(|mistake| to_js(&mistake))
@@ -83,7 +83,7 @@ impl Opening {
         }
     }
 
-    /// In percent.
+    /// How much has been played, in percent.
     #[must_use]
     pub fn progress(&self) -> u32 {
         self.0.progress()

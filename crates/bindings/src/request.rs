@@ -7,6 +7,7 @@ use view::viewport::Viewport;
 use view::why::Question;
 use wasm_bindgen::JsValue;
 
+/// A `Viewport` under the page's field names. The function `viewport` maps each to its documented field.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct ViewportFields {
@@ -41,7 +42,7 @@ pub fn viewport(value: JsValue) -> Result<Viewport, JsValue> {
     })
 }
 
-/// The fields of all kinds of question. A tagged enum would bring serde's buffering code into the module.
+/// The fields of all kinds of question. A tagged enum would bring serde's buffering code into the wasm file.
 #[derive(Deserialize)]
 struct QuestionFields {
     kind: String,

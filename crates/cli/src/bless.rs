@@ -15,11 +15,12 @@ pub fn bless() -> Result<(), String> {
     update("docs/stories.md", &grammar::page())?;
     update("docs/invariants.md", &invariants_page())?;
     update("crates/explorer/digests.txt", &explorer::digests())?;
-    for listed in STORIES {
-        let path = format!("crates/scenario/stories/{}.story", listed.name);
+    for shipped in STORIES {
+        let path = format!("crates/scenario/stories/{}.story", shipped.name);
         let text = read_text(&path)?;
+        // A story file is the script, a `---` line, and the output of its run. Only the output is regenerated.
         let (script, _) = split_recorded(&text);
-        let (story, mut runner) = run_story(listed.name, script)?;
+        let (story, mut runner) = run_story(shipped.name, script)?;
         update(&path, &format!("{}\n---\n{}", script.trim_end(), recording(&mut runner, story.traces_all())))?;
     }
     Ok(())

@@ -13,7 +13,7 @@ use scenario::story::Story;
 use simulation::history::Position;
 use simulation::workload::{StepCounts, Workload, WorkloadConfig, fast_forward};
 
-const SECOND: u64 = 1_000_000;
+const MICROS_PER_SECOND: u64 = 1_000_000;
 /// Each rate is the best of this many samples, since other load can only slow a sample down.
 const SAMPLES: u32 = 5;
 /// Approximate steps per sample, the same for every cluster size.
@@ -27,24 +27,24 @@ pub fn run() -> Result<(), String> {
     let small = measure_rate(3, 3);
     print_line(format!(
         "engine, steady produce, 3 brokers × 3 partitions\t{:.2} M steps/s\t≥ 1.5 M steps/s",
-        small.per_second / 1e6
+        small.steps_per_second / 1e6
     ));
     print_line(format!("  of these idle\t{:.0} %\t", small.idle_share * 100.0));
     print_line(format!("  records acknowledged\t{:.0}/s\t", small.acknowledged_per_second));
     let middle = measure_rate(12, 48);
     print_line(format!(
         "engine, steady produce, 12 brokers × 48 partitions\t{:.2} M steps/s\t≥ 1.0 M steps/s",
-        middle.per_second / 1e6
+        middle.steps_per_second / 1e6
     ));
     let large = measure_rate(32, 1024);
     print_line(format!(
         "cost of a step, 32 brokers × 1,024 partitions to 3 × 3\t{:.1} ×\t≤ 2 ×",
-        small.per_second / large.per_second
+        small.steps_per_second / large.steps_per_second
     ));
     measure_checks(&mut print_line)
 }
 
-/// Compares the time to check a story with the time to run it, at 1, 10 and 100 times the records and the partitions.
+/// Compares the time to run and check a story with the time only to run it, for growing numbers of records and partitions.
 fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
     let records = |count: u32| {
         let burst = "produce t k{n} count=200 rate=100\nrun 2s\n";
@@ -65,21 +65,25 @@ fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
     });
     for (name, text) in stories.into_iter().chain(group_stories) {
         let story = Story::parse(&text).map_err(|error| error.to_string())?;
-        let (mut run, mut checking) = (f64::MAX, f64::MAX);
+        let (mut run, mut run_and_check_seconds) = (f64::MAX, f64::MAX);
         for _ in 0..SAMPLES {
             let begin = Instant::now();
             let mut runner = scenario::runner::run(&story).map_err(|error| error.to_string())?;
             run = run.min(begin.elapsed().as_secs_f64());
             black_box(runner.history.check());
-            checking = checking.min(begin.elapsed().as_secs_f64());
+            run_and_check_seconds = run_and_check_seconds.min(begin.elapsed().as_secs_f64());
         }
-        print_line(format!("check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run", checking * 1e3, checking / run));
+        print_line(format!(
+            "check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run",
+            run_and_check_seconds * 1e3,
+            run_and_check_seconds / run
+        ));
     }
     Ok(())
 }
 
 struct Rate {
-    per_second: f64,
+    steps_per_second: f64,
     idle_share: f64,
     acknowledged_per_second: f64,
 }
@@ -87,19 +91,20 @@ struct Rate {
 fn measure_rate(brokers: i32, partitions: i32) -> Rate {
     let shape = WorkloadConfig { brokers, partitions, ..WorkloadConfig::default() };
     let mut workload = Workload::start(shape);
-    workload.produce_for(Micros(2 * SECOND));
+    workload.produce_for(Micros(2 * MICROS_PER_SECOND));
     let mut world = workload.history.world().clone();
     let mut load = workload.load.clone();
-    let probe = fast_forward(&mut world, &mut load, Micros(SECOND));
-    let length = Micros(SECOND * (STEPS_PER_SAMPLE / probe.steps.max(1)).max(1));
-    let mut best = Rate { per_second: 0.0, idle_share: 0.0, acknowledged_per_second: 0.0 };
+    // One model second shows how much model time makes `STEPS_PER_SAMPLE` steps.
+    let probe = fast_forward(&mut world, &mut load, Micros(MICROS_PER_SECOND));
+    let length = Micros(MICROS_PER_SECOND * (STEPS_PER_SAMPLE / probe.steps.max(1)).max(1));
+    let mut best = Rate { steps_per_second: 0.0, idle_share: 0.0, acknowledged_per_second: 0.0 };
     for _ in 0..SAMPLES {
         let begin = Instant::now();
         let StepCounts { steps, idle_steps, acknowledged } = fast_forward(&mut world, &mut load, length);
         let seconds = begin.elapsed().as_secs_f64();
-        if steps as f64 / seconds > best.per_second {
+        if steps as f64 / seconds > best.steps_per_second {
             best = Rate {
-                per_second: steps as f64 / seconds,
+                steps_per_second: steps as f64 / seconds,
                 idle_share: idle_steps as f64 / steps as f64,
                 acknowledged_per_second: acknowledged as f64 / seconds,
             };
@@ -110,16 +115,16 @@ fn measure_rate(brokers: i32, partitions: i32) -> Rate {
 
 /// Plays ten model minutes of steady produce, then times seeks to positions all over that run.
 fn measure_seeks(print_line: &mut impl FnMut(String)) {
-    const LENGTH: u64 = 600;
+    const MODEL_SECONDS: u64 = 600;
     let mut workload = Workload::start(WorkloadConfig::default());
     let begin = Instant::now();
-    workload.produce_for(Micros(LENGTH * SECOND));
+    workload.produce_for(Micros(MODEL_SECONDS * MICROS_PER_SECOND));
     let played = begin.elapsed().as_secs_f64();
     let history = &mut workload.history;
     print_line(format!("playing 10 model minutes for the first time\t{played:.1} s\t"));
     let mut times: Vec<f64> = (0..400u64)
         .map(|n| {
-            // Scattered positions, so that caching the last one does not help.
+            // The prime 7,919 shuffles 400 evenly spaced positions, so that caching the last one does not help.
             let position: Position = history.end() * (n * 7_919 % 400) / 400;
             let begin = Instant::now();
             history.seek(position);

@@ -48,7 +48,7 @@ enum Command {
 pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
     let command = match parse(arguments) {
         Ok(command) => command,
-        // For a question to `plan` and for `find-loss`, status 1 is an answer, so their usage errors exit with 2.
+        // For a question to `plan` and for `find-loss`, status 1 means "no" or "loss found", so their usage errors exit with 2.
         Err(error) if error.use_stderr() && plan::is_question(arguments) => {
             eprint!("{error}");
             return Ok(ExitCode::from(planner::report::UNUSABLE_INPUT));
@@ -66,8 +66,8 @@ pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
     };
     let result = match command {
         Command::List => play::list(),
-        Command::Run(args) => play::play(&args.story, false),
-        Command::Trace(args) => play::play(&args.story, true),
+        Command::Run(args) => play::play(&args.story, /* every_step */ false),
+        Command::Trace(args) => play::play(&args.story, /* every_step */ true),
         Command::Check(args) => play::check(&args.stories),
         Command::Explain(args) => narrate::run(&args),
         Command::Why(args) => why::run(&args),

@@ -11,7 +11,7 @@ use crate::{play, progress};
 pub const ERROR: u8 = 2;
 
 /// Steps of the engine between two updates of the progress bar.
-const SLICE: u64 = 20_000;
+const STEPS_PER_UPDATE: u64 = 20_000;
 
 const EXIT_STATUS: &str = "The exit status is 1 if a loss was found, 0 if none was, and 2 on an error.";
 
@@ -55,14 +55,16 @@ pub fn run(args: &Args) -> ExitCode {
 fn search(args: &Args) -> Result<LossReport, String> {
     let name = &args.story;
     let text = read_story(name, &[])?;
+    // Parsed only to report all of the story's errors at once.
     play::parse(name, &text)?;
     let (faults, allow) = (args.faults.into(), args.allow.clone());
     let request = LossRequest { source: LossSource::SetUp, faults, allow, disk_faults: None, acks: None };
-    let failed = |error| format!("{name}: {error}");
-    let mut search = LossSearch::new(&text, request).map_err(failed)?;
+    let with_story_name = |error| format!("{name}: {error}");
+    let mut search = LossSearch::new(&text, request).map_err(with_story_name)?;
+    // The bar counts the ways to add the next fault. Its length comes with each report.
     let bar = progress::bar(0, "ways");
     loop {
-        let report = search.advance(SLICE).map_err(failed)?;
+        let report = search.advance(STEPS_PER_UPDATE).map_err(with_story_name)?;
         let LossOutcome::Searching { faults, done, total } = report.outcome else { return Ok(report) };
         bar.set_length(total as u64);
         bar.set_position(done as u64);

@@ -1,4 +1,5 @@
-//! `fuzz` runs many seeds; `mutations` does so with one of Kafka's rules switched off at a time.
+//! `highwater fuzz` runs one random story per seed. `fuzz mutations` does so with one of Kafka's safety rules switched
+//! off at a time, to show that the invariants notice.
 //!
 //! Seeds are independent and run on one thread per core. Wall time is used only for the printed rate.
 
@@ -168,11 +169,13 @@ fn mutations(options: &Options) -> Result<(), String> {
 struct Results {
     seeds: u64,
     steps: u64,
-    /// Partition time in µs, and the part of it that was exempt from the invariants.
+    /// Model time in µs, summed over all partitions.
     partition_time: u128,
+    /// The part of `partition_time` in which a partition was exempt from the invariants.
     exempt_time: u128,
-    /// The highest exempt share of any run, with its seed.
+    /// The highest exempt share of any run in percent, with its seed.
     most_exempt: (f64, u64),
+    /// Each violation, with its seed.
     found: Vec<(u64, Failure)>,
     panicked: Vec<u64>,
 }
@@ -192,17 +195,23 @@ fn percent(part: u128, whole: u128) -> f64 {
     100.0 * part as f64 / whole.max(1) as f64
 }
 
-/// Runs seeds until all are done or `enough` of them have failed.
-fn run_seeds(from: u64, seeds: u64, fuzz_options: &FuzzOptions, enough: usize, progress: &ProgressBar) -> Results {
-    let next = AtomicU64::new(from);
+/// Runs seeds until all are done or `max_failures` of them have found a violation.
+fn run_seeds(
+    from: u64,
+    seeds: u64,
+    fuzz_options: &FuzzOptions,
+    max_failures: usize,
+    progress: &ProgressBar,
+) -> Results {
+    let next_seed = AtomicU64::new(from);
     let results = Mutex::new(Results::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
                 loop {
-                    let seed = next.fetch_add(1, Ordering::Relaxed);
-                    let done = results.lock().map_or(true, |results| results.found.len() >= enough);
+                    let seed = next_seed.fetch_add(1, Ordering::Relaxed);
+                    let done = results.lock().map_or(true, |results| results.found.len() >= max_failures);
                     if seed >= from.saturating_add(seeds) || done {
                         return;
                     }

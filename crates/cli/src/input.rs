@@ -18,6 +18,7 @@ pub fn read_text(path: &str) -> Result<String, String> {
     let source: Box<dyn Read> =
         if path == "-" { Box::new(stdin()) } else { Box::new(File::open(path).map_err(failed)?) };
     let mut bytes = Vec::new();
+    // One byte more than the limit, to tell whether it is exceeded.
     source.take((MAX_MEBIBYTES << 20) + 1).read_to_end(&mut bytes).map_err(failed)?;
     if bytes.len() as u64 > MAX_MEBIBYTES << 20 {
         return Err(format!("{path}: too large; expected at most {MAX_MEBIBYTES} MiB of text"));
@@ -33,7 +34,7 @@ pub fn read_text(path: &str) -> Result<String, String> {
     Ok(text.into_owned())
 }
 
-/// Several files as one paste. No file means standard input.
+/// The texts of several files, joined as if pasted together. No file means standard input.
 pub fn read_paste(files: &[String]) -> Result<String, String> {
     if files.is_empty() {
         return read_text("-");
@@ -42,7 +43,7 @@ pub fn read_paste(files: &[String]) -> Result<String, String> {
     Ok(texts?.join("\n"))
 }
 
-/// Every input begins with an ASCII character, which has a zero byte in UTF-16.
+/// Recognises UTF-16 by a zero among the first two bytes, since every valid input begins with an ASCII character.
 fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
     match bytes {
         [_, 0, ..] => UTF_16LE,

@@ -28,12 +28,15 @@ fn similar_names<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
     let name = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".story");
     let name = name.to_lowercase().replace(['-', ' '], "_");
     let words: Vec<&str> = name.split('_').filter(|word| word.len() > 2).collect();
+    // For each similar name: the number of typed words that it lacks, its edit distance, and the name.
     let mut found: Vec<(usize, usize, &str)> = Vec::new();
-    for other in known {
-        let shared = words.iter().filter(|word| other.split('_').any(|own| own == **word)).count();
-        let distance = strsim::levenshtein(&name, other);
-        if distance <= name.len() / 3 || 2 * shared > words.len() {
-            found.push((words.len() - shared, distance, other));
+    for candidate in known {
+        let shared_words =
+            words.iter().filter(|word| candidate.split('_').any(|candidate_word| candidate_word == **word)).count();
+        let distance = strsim::levenshtein(&name, candidate);
+        // Similar: at most a third of the letters differ, or more than half of the typed words occur.
+        if distance <= name.len() / 3 || 2 * shared_words > words.len() {
+            found.push((words.len() - shared_words, distance, candidate));
         }
     }
     // A missing word weighs as much as four wrong letters.

@@ -28,6 +28,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);
         let (mut last_caption, mut changes) = (Default::default(), Vec::new());
         for position in positions_to_narrate(&view, act.position, last) {
+            // `board` also seeks to the position, which `narrate` relies on. Only the time is needed of it.
             let time = view
                 .board(
                     position,
@@ -49,7 +50,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     Ok(())
 }
 
-/// The positions from `first` to `last` at which something happens, and these two.
+/// The positions from `first` to `last` that have a moment, and `first` and `last` themselves.
 fn positions_to_narrate(view: &SessionView, first: u64, last: u64) -> Set<u64> {
     let moments = view.session().history().track().moments_from(first).map(|moment| moment.position);
     let moments = Vec::from_iter(moments.take_while(|position| *position <= last));

@@ -14,7 +14,7 @@ macro_rules! outln {
     ($($argument:tt)*) => { out!("{}\n", format_args!($($argument)*)) };
 }
 
-/// When the reader has gone the command still finishes, so that its exit status says whether the story holds.
+/// Ignores a closed pipe, so that the command finishes and its exit status still says whether the story passed.
 pub fn write(text: Arguments<'_>) {
     if let Err(error) = crate::progress::suspend(|| stdout().write_fmt(text))
         && error.kind() != ErrorKind::BrokenPipe

@@ -63,7 +63,8 @@ pub struct Args {
     lag: Vec<String>,
 }
 
-/// Whether a command line that could not be parsed may have been a question, whose failure must not read as "no".
+/// Whether the arguments are `plan` with an option within two typos of one under "Questions". A usage error must then
+/// not exit with 1, which means "no".
 pub fn is_question(arguments: &[String]) -> bool {
     let options = <Args as clap::Args>::augment_args(clap::Command::new("plan"));
     let questions = options.get_arguments().filter(|option| option.get_help_heading() == Some("Questions"));

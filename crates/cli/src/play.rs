@@ -48,11 +48,13 @@ fn describe_failure(name: &str, error: &StoryError, runner: &Runner) -> String {
         return format!("{name}: {error}");
     };
     let mut facts = all_facts(condition, &runner.history, &runner.context);
+    // Facts without a value are noise, except that a partition has no leader.
     facts.retain(|fact| !fact.ends_with("=none") || fact.starts_with("leader="));
     let state = if facts.is_empty() { "does not exist".into() } else { format!("has {}", facts.join(" ")) };
     format!("{name}: {error}\n  at that moment {} {state}", condition.subject_text)
 }
 
+/// Parses a story and runs it to its end. `name` is used in error messages.
 pub fn run_story(name: &str, text: &str) -> Result<(Story, Runner), String> {
     let story = parse(name, text)?;
     let (runner, outcome) = run_to_first_error(&story, WorkBudget::new(None));
@@ -60,7 +62,8 @@ pub fn run_story(name: &str, text: &str) -> Result<(Story, Runner), String> {
     Ok((story, runner))
 }
 
-/// Prints the run, also of a story that fails: what led up to the failure is what its writer needs to see.
+/// Prints what changes in a run or, with `every_step`, every message and timer. A story that fails is printed up to the
+/// failure.
 pub fn play(name: &str, every_step: bool) -> Outcome {
     let story = parse(name, &read_story(name, &[])?)?;
     let (mut runner, outcome) = run_to_first_error(&story, WorkBudget::new(None));
@@ -82,13 +85,15 @@ pub fn check(files: &[String]) -> Outcome {
 /// printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
-    let found = unexpected(&story, &mut runner.history);
+    let unexpected_violations = unexpected(&story, &mut runner.history);
     let world = runner.history.world();
     for (at, violation) in runner.history.track().violations() {
         outln!("{file}: {}", violation_at_step(world, *at, violation));
     }
-    let texts: Vec<String> =
-        found.iter().map(|(at, violation)| format!("{file}: {}", violation_at_step(world, *at, violation))).collect();
+    let texts: Vec<String> = unexpected_violations
+        .iter()
+        .map(|(at, violation)| format!("{file}: {}", violation_at_step(world, *at, violation)))
+        .collect();
     if !texts.is_empty() {
         return Err(texts.join("\n"));
     }

@@ -30,9 +30,9 @@ pub struct Args {
 
 pub fn run(args: &Args) -> Result<(), String> {
     let text = read_story(&args.story, &[])?;
-    let mut session = SessionView::open(&text).map_err(|first| {
+    let mut session = SessionView::open(&text).map_err(|first_error| {
         let all = Vec::from_iter(Story::mistakes(&text).iter().map(|error| format!("{}: {error}", args.story)));
-        if all.is_empty() { format!("{}: {}", args.story, first.message) } else { all.join("\n") }
+        if all.is_empty() { format!("{}: {}", args.story, first_error.message) } else { all.join("\n") }
     })?;
     let timeline = session.timeline(0);
     let Mark { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
@@ -55,8 +55,8 @@ pub fn run(args: &Args) -> Result<(), String> {
                 .iter()
                 .map(|found| Question::HighWatermark { partition: found.name.clone(), broker: None }),
         ),
-        [name, more @ ..] => Vec::from_iter(
-            questions_about(&board, &parse_selection(&board, name, more)?).into_iter().map(|one| one.question),
+        [name, more_words @ ..] => Vec::from_iter(
+            questions_about(&board, &parse_selection(&board, name, more_words)?).into_iter().map(|one| one.question),
         ),
     };
     let catalog = Catalog::english();
@@ -110,15 +110,15 @@ fn resolve_moment(session: &mut SessionView, timeline: &TimelinePart, at: Option
 }
 
 /// What the subject's words select: one item, a replica or record of a partition, or the connection between two processes.
-fn parse_selection(board: &Board, name: &str, more: &[String]) -> Result<Selection, String> {
-    match (find(board, name)?, more) {
+fn parse_selection(board: &Board, name: &str, more_words: &[String]) -> Result<Selection, String> {
+    match (find(board, name)?, more_words) {
         (found, []) => Ok(found),
-        (Selection::Partition { name }, _) => within_partition(board, name, more),
+        (Selection::Partition { name }, _) => within_partition(board, name, more_words),
         (first, [second]) => match (process_name(&first), process_name(&find(board, second)?)) {
             (Some(from), Some(to)) => Ok(Selection::Connection { from, to: Some(to) }),
             _ => Err(format!("{name} {second}: expected two processes, or a partition first")),
         },
-        _ => Err(format!("{name} {}: only a partition takes two more words", more.join(" "))),
+        _ => Err(format!("{name} {}: only a partition takes two more words", more_words.join(" "))),
     }
 }
 
@@ -145,6 +145,7 @@ fn within_partition(board: &Board, partition: String, words: &[String]) -> Resul
     })
 }
 
+/// The name of the selected process, such as `b2`; `None` if the selection is no process.
 fn process_name(selection: &Selection) -> Option<String> {
     match selection {
         Selection::Broker { id } => Some(format!("b{id}")),

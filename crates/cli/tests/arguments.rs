@@ -1,4 +1,4 @@
-//! Argument parsing. The exit statuses in `RELEASED` are those of release 0c618b0, which had a parser of its own.
+//! Argument parsing. The exit statuses in `RELEASED` are those of release 0c618b0, and must not change.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -63,6 +63,7 @@ const RELEASED: &[(&str, i32, &str)] = &[
     ("lab --help", LAB_HELP.0, LAB_HELP.1),
 ];
 
+/// The exit status and output of asking for the lab's help, which fails in a build without the lab.
 const LAB_HELP: (i32, &str) = if cfg!(feature = "lab") { (0, "Java 17") } else { (1, "") };
 
 struct Output {
@@ -77,6 +78,7 @@ fn folder() -> PathBuf {
     folder
 }
 
+/// Runs the program with these arguments, in which `RULE0` and `RULE1` stand for the names of two safety rules.
 fn highwater(line: &str) -> Output {
     let rules = replication::base::rule::Rule::ALL;
     let line = line.replace("RULE0", rules[0].name()).replace("RULE1", rules[1].name());

@@ -36,9 +36,10 @@ fn five_stories_run_the_same_in_every_encoding() {
         let clean = highwater(&["run", story.name], b"");
         assert_eq!(clean.0, Some(0));
         let windows = format!("\u{feff}{}\n--- \nold output\n", story.text).replace('\n', "\r\n");
-        let little: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let big: Vec<u8> = windows.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        for saved in [windows.as_bytes(), &little, &big, &little[2..], &big[2..]] {
+        let utf16_le: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let utf16_be: Vec<u8> = windows.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        // `[2..]` drops the byte order mark.
+        for saved in [windows.as_bytes(), &utf16_le, &utf16_be, &utf16_le[2..], &utf16_be[2..]] {
             assert_eq!(highwater(&["run", "-"], saved), clean, "{}", story.name);
         }
     }
@@ -124,6 +125,7 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
 fn a_question_is_answered_in_the_exit_status() {
     let row = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3";
     let with = |setting: &str| format!("{row}\n{setting}");
+    // 0 is yes or harmless, 1 no or harmful, 3 unknown, 2 unusable input. Without a question, an error exits with 1.
     for (options, input, status) in [
         ("--restart 1", with("min.insync.replicas=2"), 0),
         ("--crash 1 --json", with("min.insync.replicas=3"), 1),

@@ -1,5 +1,6 @@
 //! A challenge, and the judging of a player's attempt at it.
 //!
+//! A challenge asks a player to reach a goal with a given set of moves (story lines). Each `Goal` is one part of that goal.
 //! The runner calls `Attempt::observe` after every step, which records the positions at which a part of the goal changes.
 //! The verdict for any position is then a lookup, and going back in time only truncates that record.
 
@@ -27,7 +28,9 @@ pub struct Challenge {
     pub goals: Vec<Goal>,
     pub hints: Vec<String>,
     pub solution: Lines,
+    /// Tempting attempts that must not solve the challenge.
     pub traps: Vec<Lines>,
+    /// Lines that `finish` plays after the last move; the goal is judged after them. May be empty.
     pub ending: Lines,
     pub closing: String,
 }
@@ -49,6 +52,7 @@ pub enum GoalState {
 /// The state of an attempt at one position.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
+    /// The state of each of `Challenge::goals`.
     pub parts: Vec<GoalState>,
     /// The number of moves made so far, or until the challenge was solved.
     pub moves: usize,
@@ -111,7 +115,7 @@ impl Attempt {
     }
 
     fn is_used_up(&self, index: usize, position: Position) -> bool {
-        let made = self.made.iter().filter(|made| made.0 < position && made.1 == index);
+        let made = self.made.iter().filter(|(made_at, move_index)| *made_at < position && *move_index == index);
         self.challenge.moves[index].limit.is_some_and(|limit| made.count() >= limit as usize)
     }
 
@@ -154,6 +158,7 @@ impl Attempt {
         matches!(self.ending, Some((_, None)))
     }
 
+    /// Notes that the ending has been played, and judges the attempt.
     pub(crate) fn close_ending(&mut self, now: Mark) {
         self.ending = self.ending.map(|(from, _)| (from, Some(now.position)));
         self.note_if_solved(now);

@@ -99,6 +99,7 @@ pub fn unmet(condition: &Condition, history: &History, context: &StoryContext) -
     wrong.collect()
 }
 
+/// Whether all terms of at least one alternative of the formula are true now.
 pub fn holds(formula: &Formula, history: &History, context: &StoryContext) -> bool {
     let is_met = |condition: &Condition| {
         let mut compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
@@ -355,7 +356,7 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> FactValue {
         let found = world.cluster.uses_transactions().then(|| txn::producer_fact(&world.cluster, id, name));
         return found.flatten().unwrap_or(FactValue::Nothing);
     }
-    if let Some(fact) = numbering_fact(&world.cluster, id, name) {
+    if let Some(fact) = producer_id_fact(&world.cluster, id, name) {
         return fact;
     }
     let Some(sender) = world.truth.senders.get(&id) else {
@@ -371,6 +372,7 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> FactValue {
             FactValue::Number(failed.map(|(batch, _)| i64::from(batch.records)).sum())
         }
         _ => {
+            // `error`: the most recent failure.
             let last = results().filter_map(|(batch, outcome)| match outcome {
                 Outcome::Failed(error) => Some((batch.result.map(|result| result.step), error)),
                 _ => None,
@@ -382,7 +384,7 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> FactValue {
 }
 
 /// `producer-id` and `producer-epoch`; `None` for any other fact.
-fn numbering_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<FactValue> {
+fn producer_id_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<FactValue> {
     let read_field: fn(ProducerIdAndEpoch) -> i64 = match name {
         "producer-id" => |producer| producer.id,
         "producer-epoch" => |producer| producer.epoch.into(),

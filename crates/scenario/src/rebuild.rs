@@ -38,6 +38,7 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
 /// The story with another number of controllers on its `cluster` line. One is the default single controller.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
     let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
+    // An empty owner selects the `cluster` line.
     let Edit::Change(at) = find_edit(&parse_lines(&written)?, "", "")? else { unreachable!("the cluster has a line") };
     let voters = count.to_string();
     let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
@@ -127,7 +128,7 @@ fn find_server_edit(lines: &[Option<Line>], cluster: usize, owner: &str) -> Edit
         Some(Command::Configure { process: name, .. }) => Some((at, name.to_string() == owner)),
         Some(_) => None,
     });
-    match head.find(|(_, is_it)| *is_it) {
+    match head.find(|(_, is_for_owner)| *is_for_owner) {
         Some((at, _)) => Edit::Change(at),
         None => Edit::Insert(cluster + 1, format!("config process {owner}")),
     }
@@ -164,8 +165,8 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
     };
     let arguments = split(&words, &Declarations::default()).map(|(_, arguments)| arguments).unwrap_or_default();
     let known = arguments.iter().find(|word| word.key.as_deref() == Some(key));
-    // The characters from `end` to `from` are replaced: the old `key=value` with the blanks before it, or nothing.
-    let (end, from) = match known {
+    // The characters from `cut_start` to `cut_end` are replaced: the old `key=value` with the blanks before it, or nothing.
+    let (cut_start, cut_end) = match known {
         Some(word) => {
             let blanks = letters[..index_of(word.column)].iter().rev();
             let blanks = blanks.take_while(|letter| letter.is_whitespace()).count();
@@ -176,7 +177,7 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
             (end, end)
         }
     };
-    Ok(format!("{}{written}{}", substring(0, end), substring(from, letters.len())))
+    Ok(format!("{}{written}{}", substring(0, cut_start), substring(cut_end, letters.len())))
 }
 
 /// A value as a line writes it.
@@ -204,7 +205,7 @@ expect t-0 isr=1,2,3
 0.000 something
 ";
 
-    /// The lines that are different, or new.
+    /// The lines of `STORY` that `with_setting` changes or adds.
     fn changed(owner: &str, name: &str, value: &str) -> Vec<String> {
         let text = with_setting(STORY, owner, name, value).unwrap_or_else(|error| panic!("{error}"));
         let (before, _) = split_recorded(STORY);

@@ -1,7 +1,7 @@
 //! A run's text output, which follows `---` in a story file.
 //!
 //! One line per act and per event, with the time since `begin`; with `trace all`, every step. Reviewers read its diff
-//! when the engine changes. The page has its own sentences.
+//! when the engine changes. The page does not show this text; it words events itself.
 
 use std::fmt::Write;
 
@@ -16,7 +16,7 @@ use crate::facts::node_name;
 use crate::language::command::Command;
 use crate::runner::{ExecutedLine, Mark, Runner};
 
-/// The whole recording, from `begin` to the end.
+/// The whole text output of a run, from `begin` to the end.
 pub fn recording(run: &mut Runner, trace_all: bool) -> String {
     let begin = run.begin.unwrap_or(Mark { position: 0, time: 0 });
     let mut out = OutputWriter { begin_time: begin.time, out: String::new() };
@@ -53,6 +53,7 @@ impl OutputWriter {
         let text = &executed.line.text;
         match &executed.line.command {
             Command::Say { headline, .. } => self.add(executed.from.time, &format!("  -- {headline}")),
+            // Like a line that calls one of Kafka's tools, it is written below, with its output.
             Command::VerifyReassignment { .. } => {}
             _ if executed.line.group.acts() && executed.line.tool.is_none() => {
                 self.add(executed.from.time, &format!("> {text}"))

@@ -62,7 +62,7 @@ pub struct Caption {
     pub text: String,
     /// What the stage highlights.
     pub focus: Focus,
-    /// Where its step stops, if a `show` line says so; otherwise it stops at `at`.
+    /// Where playback stops for this caption, if a `show` line says so; otherwise it stops at `at`.
     pub stop: Option<Mark>,
 }
 
@@ -82,12 +82,14 @@ pub struct ExecutedLine {
 #[derive(Clone, Debug)]
 pub struct Runner {
     pub history: History,
+    /// What conditions refer to besides the cluster: labels, named requests and the time of `begin`.
     pub context: StoryContext,
     pub executed: Vec<ExecutedLine>,
     pub captions: Vec<Caption>,
+    /// The playback speed that each `pace` line sets, and from where it applies.
     pub paces: Vec<(Mark, Pace)>,
     pub questions: Vec<Question>,
-    /// Set if the story is a challenge.
+    /// The player's progress, if the story is a challenge.
     pub attempt: Option<Attempt>,
     /// The point of the `begin` line, where set-up ends.
     pub begin: Option<Mark>,
@@ -129,6 +131,7 @@ impl Runner {
         Runner::new(seed.unwrap_or(1))
     }
 
+    /// The current position and time.
     pub fn mark(&self) -> Mark {
         Mark { position: self.history.position(), time: self.history.world().cluster.now.0 }
     }
@@ -184,6 +187,7 @@ impl Runner {
         Ok(step)
     }
 
+    /// Applies an operation as one step. Fails if the cluster rejects it.
     fn operate(&mut self, operation: Operation, at: At) -> Outcome {
         let step = self.advance(&Act::Operate(operation.clone()), at)?;
         match step.kind {
@@ -234,7 +238,7 @@ pub fn run_to_first_error(story: &Story, budget: WorkBudget) -> (Runner, Result<
     (runner, outcome)
 }
 
-/// "cannot crash b1: it is already down"
+/// The error for a rejected operation, such as "cannot crash b1: it is already down".
 fn not_possible(cluster: &Cluster, operation: &Operation, why: &Rejected, at: At) -> StoryError {
     let (verb, node) = match *operation {
         Operation::Crash(node) => ("crash", Some(node)),

@@ -159,11 +159,12 @@ impl Session {
         self.play_on(u64::MAX, position)
     }
 
-    fn play_on(&mut self, until: u64, last: Position) -> Mark {
+    /// Takes the steps that are due by the time `until` (in µs), up to `last_position` and within the limits of a run.
+    fn play_on(&mut self, until: u64, last_position: Position) -> Mark {
         let history = &mut self.runner.history;
         history.seek(history.end());
         let until = until.min(limits::MODEL_TIME);
-        let last = last.min(history.end() + STEPS_AT_ONCE).min(limits::STEPS);
+        let last = last_position.min(history.end() + STEPS_AT_ONCE).min(limits::STEPS);
         let runner = &mut self.runner;
         let is_due = |history: &History| history.world().cluster.next_due_at().is_some_and(|due| due.0 <= until);
         while runner.history.position() < last && is_due(&runner.history) {
@@ -199,6 +200,7 @@ impl Session {
         }
         let history = &mut self.runner.history;
         let time = history.world_at(position).cluster.now.0;
+        // `steps=` counts the steps at exactly this time since the last line: this one and those just before it.
         let at_that_time = (last.position..position)
             .rev()
             .take_while(|before| *before > last.position && history.world_at(*before).cluster.now.0 == time);

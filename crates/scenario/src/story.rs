@@ -14,7 +14,7 @@ use crate::language::{limits, line};
 pub struct Story {
     /// Shared with the runs of the story and their clones.
     pub lines: Vec<Arc<Line>>,
-    /// The first comment line.
+    /// The opening comment; see `summary`.
     pub summary: String,
     /// The names that its lines introduce.
     pub declared: Declarations,
@@ -68,6 +68,7 @@ impl Story {
         mistakes
     }
 
+    /// Whether the story has a `trace all` line, which makes its output list every step.
     pub fn traces_all(&self) -> bool {
         self.lines.iter().any(|line| line.command == Command::TraceAll)
     }

@@ -1,4 +1,6 @@
 //! Why a cluster has not settled, as phrases for the error of a `settle` that timed out.
+//!
+//! A cluster has *settled* when nothing is in progress: no client waits, brokers know all metadata, live replicas are equal.
 
 use replication::base::id::NodeId;
 use simulation::settle::{NotSettled, settled};

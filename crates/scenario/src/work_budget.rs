@@ -8,10 +8,10 @@ use replication::node::Node;
 use simulation::cluster::Cluster;
 
 /// The number of connections, replicas or queued records that add one unit to a step.
-const LINKS: u64 = 150;
-const REPLICAS: u64 = 100;
-const PENDING: u64 = 50;
-/// The cost of a step is recomputed at this interval.
+const CONNECTIONS_PER_UNIT: u64 = 150;
+const REPLICAS_PER_UNIT: u64 = 100;
+const QUEUED_RECORDS_PER_UNIT: u64 = 50;
+/// The cost of a step is recomputed once in this many steps.
 const RECOUNT_STEPS: u64 = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -60,7 +60,7 @@ fn step_cost_of(cluster: &Cluster) -> u64 {
             _ => 0,
         })
         .sum();
-    1 + links / LINKS + replicas as u64 / REPLICAS + pending as u64 / PENDING
+    1 + links / CONNECTIONS_PER_UNIT + replicas as u64 / REPLICAS_PER_UNIT + pending as u64 / QUEUED_RECORDS_PER_UNIT
 }
 
 /// Records passed to `send()` that are still queued in the producer.

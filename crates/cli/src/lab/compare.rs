@@ -21,7 +21,7 @@ use real_kafka::error::{LabError, LabResult};
 use super::files::{RECORDINGS, name_of, recorded_names, story_text};
 use crate::progress;
 
-/// Started by the recording's first line, because the lab prints its own messages until the cluster is up.
+/// Started only when the first line of the recording (what was observed on Kafka) arrives, because the lab prints its own messages until the cluster is up.
 static SPINNER: OnceLock<ProgressBar> = OnceLock::new();
 
 pub fn stop_spinner() {
@@ -110,9 +110,9 @@ fn report_expectations(recording: &Recording) -> usize {
     tally.failed
 }
 
-/// Prints what was compared, and fails if anything differs or is not as the story expects. `others` are the comparisons of
+/// Prints what was compared, and fails if anything differs or is not as the story expects. `other_runs` are the comparisons of
 /// further runs on Kafka.
-fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Comparison>) -> LabResult<()> {
+fn report(recording: &Recording, comparison: &Comparison, mut other_runs: Vec<Comparison>) -> LabResult<()> {
     if !comparison.is_exact() {
         let kind = Exclusion::PausedProcess;
         outln!("not compared, because the recording depends on timing: {}", kind.why());
@@ -138,15 +138,15 @@ fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Compar
         outln!("  {count:5} not compared: {kind}, because {}", kind.why());
     }
     if !differences.is_empty() {
-        others.extend(with_other_latencies(recording));
+        other_runs.extend(with_other_latencies(recording));
     }
     for difference in &differences {
-        outln!("  {difference}{}", if is_race(difference, &others) { " (a race)" } else { "" });
+        outln!("  {difference}{}", if is_race(difference, &other_runs) { " (a race)" } else { "" });
     }
     match (differences.len(), failed_expectations) {
         (0, 0) => Ok(()),
         (0, _) => Err(LabError(format!("{}: some expectations of the story fail on Kafka", comparison.story))),
-        _ if differences.iter().all(|difference| is_race(difference, &others)) => Err(LabError(format!(
+        _ if differences.iter().all(|difference| is_race(difference, &other_runs)) => Err(LabError(format!(
             "{}: the story depends on timing; each difference is gone in another run",
             comparison.story
         ))),
@@ -154,6 +154,7 @@ fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Compar
     }
 }
 
+/// Compares the engine with saved recordings, each given by path or by name.
 pub fn compare(files: &[String]) -> LabResult<()> {
     let mut failures = Vec::new();
     let progress = progress::bar(files.len() as u64, "recordings");
@@ -186,7 +187,7 @@ mod tests {
     use super::*;
 
     /// A real recording whose last leader epoch and partition epoch are raised by these amounts.
-    fn run_with(leader_epoch: i32, partition_epoch: i32) -> Recording {
+    fn recording_with_raised_epochs(leader_epoch: i32, partition_epoch: i32) -> Recording {
         let text = include_str!("../../../lab/recordings/the_life_of_a_batch.jsonl");
         let mut recording = Recording::parse(text).expect("a recording");
         let partition = recording.lines.iter_mut().rev().find_map(|line| match line {
@@ -213,26 +214,35 @@ mod tests {
 
     #[tokio::test]
     async fn a_run_that_agrees_is_not_repeated() {
-        assert_eq!(verdict(run_with(0, 0), Ok(run_with(1, 0))).await, (Ok(()), false));
+        assert_eq!(
+            verdict(recording_with_raised_epochs(0, 0), Ok(recording_with_raised_epochs(1, 0))).await,
+            (Ok(()), false)
+        );
     }
 
     #[tokio::test]
     async fn a_difference_that_the_second_run_lacks_is_a_race() {
         let race = Err("the story depends on timing; each difference is gone in another run".into());
-        assert_eq!(verdict(run_with(1, 0), Ok(run_with(0, 0))).await, (race, true));
+        assert_eq!(
+            verdict(recording_with_raised_epochs(1, 0), Ok(recording_with_raised_epochs(0, 0))).await,
+            (race, true)
+        );
     }
 
     #[tokio::test]
     async fn the_engine_is_blamed_if_any_difference_repeats() {
-        for first in [run_with(1, 0), run_with(1, 1)] {
+        for first in [recording_with_raised_epochs(1, 0), recording_with_raised_epochs(1, 1)] {
             let blamed = Err("the engine differs from Kafka".into());
-            assert_eq!(verdict(first, Ok(run_with(1, 0))).await, (blamed, true));
+            assert_eq!(verdict(first, Ok(recording_with_raised_epochs(1, 0))).await, (blamed, true));
         }
     }
 
     #[tokio::test]
     async fn the_engine_is_not_blamed_if_the_second_run_fails() {
         let inconclusive = Err("the differences may be a race, because the second run failed: b1 did not start".into());
-        assert_eq!(verdict(run_with(1, 0), Err(LabError("b1 did not start".into()))).await, (inconclusive, true));
+        assert_eq!(
+            verdict(recording_with_raised_epochs(1, 0), Err(LabError("b1 did not start".into()))).await,
+            (inconclusive, true)
+        );
     }
 }

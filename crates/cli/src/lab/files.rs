@@ -7,26 +7,28 @@ use real_kafka::error::{LabError, LabResult};
 
 use crate::input::read_story;
 
-/// Where recordings are kept.
+/// The folder of recordings: what a real Kafka did in each story.
 pub const RECORDINGS: &str = "crates/lab/recordings";
 /// Stories written only for the comparison with Kafka.
 const LAB_STORIES: &str = "crates/lab/stories";
 /// Stories that the tests run on the engine.
 const CASES: &str = "crates/scenario/cases";
 
+/// A story's name, given its name or its path.
 pub fn name_of(story: &str) -> String {
     let path = PathBuf::from(story);
     path.file_stem().map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
 }
 
-/// Looks among the lab's stories, then the test cases, then files and shipped stories.
+/// The text of a story. Looks among the lab's stories, then the test cases, then files and shipped stories.
 pub fn story_text(story: &str) -> LabResult<String> {
     let paths = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
     match paths.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
         None => {
-            let others = [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
-            read_story(story, &others).map_err(LabError)
+            let names_to_suggest =
+                [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
+            read_story(story, &names_to_suggest).map_err(LabError)
         }
     }
 }

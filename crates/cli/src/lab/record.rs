@@ -59,6 +59,7 @@ pub async fn record(args: &Args) -> LabResult<()> {
     }
     if args.again || args.twice || args.all {
         let stories: Vec<String> = stories.iter().filter(|story| !failed.contains(story)).cloned().collect();
+        // Keeps the cores busy until it is dropped at the end of this block.
         let _load = (!args.no_load).then(Load::on_every_core);
         failed.extend(for_each_story(&kafka, &stories, record_again).await?);
     }
@@ -78,13 +79,13 @@ async fn for_each_story<F>(
 where
     F: Future<Output = LabResult<String>> + Send + 'static,
 {
-    let at_once = std::thread::available_parallelism().map_or(1, usize::from).min(MAX_CLUSTERS);
+    let max_running = std::thread::available_parallelism().map_or(1, usize::from).min(MAX_CLUSTERS);
     let mut waiting = stories.iter();
     let mut running = JoinSet::new();
     let progress = progress::bar(stories.len() as u64, "stories");
     let mut failed = Vec::new();
     loop {
-        while running.len() < at_once
+        while running.len() < max_running
             && let Some(story) = waiting.next()
         {
             let (story, result) = (story.clone(), task(kafka.clone(), story.clone()));
@@ -116,6 +117,7 @@ fn save(path: &Path, recording: &Recording) -> LabResult<()> {
     fs::write(path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))
 }
 
+/// Records a story, saves the recording, and returns a summary of its comparison with the engine.
 async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
@@ -141,7 +143,8 @@ async fn record_again(kafka: Kafka, story: String) -> LabResult<String> {
     let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let mut recording = Recording::parse(&text).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
-    // Two real runs elect different controllers, and only the engine can follow either by role.
+    // With a quorum, two real runs may elect different controllers. So the second run is compared with the engine,
+    // which can follow either election, instead of with the first run.
     let comparison = match again.header.properties.contains_key(lab::quorum::KRAFT_VERSION) {
         true => with_engine(&again, None).map_err(|unsupported| LabError(unsupported.0))?,
         false => compare(&recording, &again),

@@ -1,6 +1,8 @@
 //! Checks what questions and challenges claim, by further runs.
 //!
-//! That a run proves the right answer is checked by `reveal` itself, whenever the story is played.
+//! A wrong answer may name a replacement: a change to the story that would make it right. A challenge has a solution, which
+//! must win, and traps: tempting attempts, which must lose. Its ending is the lines that `finish` plays after the last move.
+//! The right answer is not checked here, but by `reveal` whenever the story is played.
 
 use crate::challenge::{Challenge, GoalState, Verdict};
 use crate::facts::{facts_of, holds};
@@ -184,10 +186,10 @@ struct Search {
 }
 
 impl Search {
-    /// Whether a run can be won with one to `most` further moves, the first of them made at once.
-    fn try_moves(&mut self, from: &Runner, most: usize) -> Result<bool, StoryError> {
+    /// Whether a run can be won with one to `max_moves` further moves, the first of them made at once.
+    fn try_moves(&mut self, from: &Runner, max_moves: usize) -> Result<bool, StoryError> {
         let challenge = challenge_of(from);
-        for allowed in challenge.moves.iter().filter(|_| most > 0) {
+        for allowed in challenge.moves.iter().filter(|_| max_moves > 0) {
             let mut runner = from.clone();
             if runner.line(&allowed.line, true).is_err() {
                 continue;
@@ -196,10 +198,10 @@ impl Search {
             self.path.push(allowed.line.text.clone());
             // A player can start the ending at any time, so it is tried after each wait too.
             let has_ending = !challenge.ending.is_empty();
-            for wait in WAITS.iter().filter(|_| most > 1 || has_ending) {
+            for wait in WAITS.iter().filter(|_| max_moves > 1 || has_ending) {
                 run_generated_line(&mut runner, wait)?;
                 self.path.extend(Some(wait.to_string()).filter(|_| *wait != WAITS[0]));
-                if (has_ending && self.wins(runner.clone(), from)?) || self.try_moves(&runner, most - 1)? {
+                if (has_ending && self.wins(runner.clone(), from)?) || self.try_moves(&runner, max_moves - 1)? {
                     return Ok(true);
                 }
             }
@@ -211,7 +213,7 @@ impl Search {
         Ok(false)
     }
 
-    /// Plays an attempt out, and charges its steps since `from`.
+    /// Plays an attempt out, and subtracts its steps since `from` from `steps_left`.
     fn wins(&mut self, mut runner: Runner, from: &Runner) -> Result<bool, StoryError> {
         let has_won = wins_in_the_end(&mut runner)?;
         let left = self.steps_left.checked_sub(runner.mark().position - from.mark().position);

@@ -84,25 +84,25 @@ fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
         return all;
     }
     let declared = declared_by(above);
-    let is_any = matches!(kind, Entity | Focus);
+    let takes_any_name = matches!(kind, Entity | Focus);
     for (index, id) in declared.brokers().iter().enumerate() {
         if kind == Links {
             all.extend(declared.brokers()[index + 1..].iter().map(|other| format!("b{id}-b{other}")));
-        } else if is_any || matches!(kind, Broker | Server | Process | Side) {
+        } else if takes_any_name || matches!(kind, Broker | Server | Process | Side) {
             all.push(format!("b{id}"));
         }
     }
     if matches!(kind, Broker | Server | Process | Side) {
         all.extend(Set::from_iter(declared.racks.values()).iter().map(|rack| format!("rack={rack}")));
     }
-    if is_any || matches!(kind, Server | Process | Side) {
+    if takes_any_name || matches!(kind, Server | Process | Side) {
         all.extend(declared.controllers().iter().map(|id| format!("c{id}")));
     }
     for (topic, partitions) in &declared.topics {
-        if is_any || kind == Topic {
+        if takes_any_name || kind == Topic {
             all.push(topic.clone());
         }
-        if is_any || kind == Partition {
+        if takes_any_name || kind == Partition {
             all.extend((0..*partitions).map(|index| format!("{topic}-{index}")));
         }
     }

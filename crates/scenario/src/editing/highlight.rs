@@ -5,7 +5,7 @@ use crate::language::value::At;
 use crate::story::text_lines;
 
 /// In a longer text only the lines with an error are styled, so that typing stays quick.
-const STYLED_BYTES: usize = 64 * 1024;
+const MAX_STYLED_BYTES: usize = 64 * 1024;
 
 /// A style and its text. The styles are `command`, `key`, `comment`, `error`, and the empty one.
 pub type Piece = (&'static str, String);
@@ -16,7 +16,7 @@ pub fn highlight(text: &str, errors: &[At]) -> Vec<Vec<Piece>> {
     let terminated = format!("{text}\n");
     let lines = text_lines(&terminated).zip(1..).map(|(line, number)| {
         match errors.iter().find(|(line, _)| *line == number).map(|(_, column)| *column as usize) {
-            None if text.len() > STYLED_BYTES => vec![("", line.into())],
+            None if text.len() > MAX_STYLED_BYTES => vec![("", line.into())],
             error => pieces(line, error),
         }
     });
@@ -28,6 +28,7 @@ fn pieces(line: &str, error_column: Option<usize>) -> Vec<Piece> {
     // One style for each character. Columns count from 1.
     let mut styles = vec![""; line.chars().count()];
     let length = styles.len();
+    // Styles the columns `from..to`.
     let mut paint = |from: usize, to: usize, style| {
         styles.iter_mut().take(to.saturating_sub(1)).skip(from.saturating_sub(1)).for_each(|slot| *slot = style);
     };

@@ -12,7 +12,7 @@ use crate::language::value::Kind;
 use crate::language::{line, racks, split};
 use crate::story::{split_recorded, text_lines};
 
-/// The first line of a story whose names are replaced. Links hold it, so its wording must stay.
+/// The first line of a story whose names are replaced. Shared links contain it, so its wording must stay.
 const NAMES_REPLACED: &str = "# The names of topics and racks are replaced.";
 
 /// Whether a story describes somebody's own cluster under its real names.
@@ -171,22 +171,22 @@ impl Names {
         result + rest
     }
 
-    /// Replaces each run of the characters that names consist of.
+    /// Splits the text into words, and replaces those that are known names.
     fn in_text(&self, text: &str, role: Role) -> String {
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '-' | '_');
         let mut result = String::new();
-        let mut is_after_rack = false;
+        let mut follows_word_rack = false;
         for piece in text.split_inclusive(is_separator) {
             let word = piece.trim_end_matches(is_separator);
-            let role = if is_after_rack && role == Role::Text { Role::Rack } else { role };
+            let role = if follows_word_rack && role == Role::Text { Role::Rack } else { role };
             // A sentence's full stop is no part of its last word.
             let mut readings = [word, word.trim_end_matches('.')].into_iter();
             match readings.find_map(|name| Some((name, self.replacement(name, role)?))) {
                 Some((name, replacement)) => result.extend([&replacement, &piece[name.len()..]]),
                 None => result.push_str(piece),
             }
-            is_after_rack =
-                word.eq_ignore_ascii_case("rack") || word == "racks" || is_after_rack && piece.ends_with(',');
+            follows_word_rack =
+                word.eq_ignore_ascii_case("rack") || word == "racks" || follows_word_rack && piece.ends_with(',');
         }
         result
     }
@@ -204,7 +204,7 @@ impl Names {
         bare.or_else(|| self.partition(name))
     }
 
-    /// `orders-0`, also after a broker, a consumer or a group and a dot.
+    /// The replacement for a partition such as `orders-0`, `b1.orders-0` or `billing.orders-0`.
     fn partition(&self, name: &str) -> Option<String> {
         let (topic, index) = name.rsplit_once('-').filter(|(_, index)| index.parse::<u32>().is_ok())?;
         let topic = self.topics.get("topic", topic).or_else(|| {

@@ -22,8 +22,8 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
     match name {
         "disk" => {
             let has_halted = cluster.node(node).is_none() && world.truth.last_end(node) == Some(End::Halted);
-            let running = if cluster.log_recovery(broker).is_some() { "recovering" } else { "ok" };
-            Some(FactValue::Text(if has_halted { "full" } else { running }.into()))
+            let state_unless_halted = if cluster.log_recovery(broker).is_some() { "recovering" } else { "ok" };
+            Some(FactValue::Text(if has_halted { "full" } else { state_unless_halted }.into()))
         }
         "disk-used" => Some(bytes(cluster.disk_usage(broker))),
         "leader-throttle" => throttle(LEADER_THROTTLED_RATE),

@@ -40,7 +40,7 @@ pub fn of_consumer(history: &History, consumer: ClientId, name: &str) -> Option<
     Some(FactValue::Number(count as i64))
 }
 
-/// How often a consumer was given one record of a batch, from any place at which a leader has appended the batch.
+/// How often a consumer was given one record of a batch, summed over every offset and epoch at which a leader appended it.
 fn times_read(history: &History, consumer: ClientId, batch: &BatchTruth, index: u32) -> usize {
     let truth = &history.world().truth;
     let Some(partition) = batch.partition else { return 0 };

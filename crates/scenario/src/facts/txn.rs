@@ -10,14 +10,14 @@ use crate::language::condition::FactValue;
 #[inline(never)]
 pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> Option<FactValue> {
     let id = txn::transactional_id(cluster, client)?;
-    let known = || Some(txn::describe(cluster, id)?.metadata);
+    let at_coordinator = || Some(txn::describe(cluster, id)?.metadata);
     Some(match name {
         "transaction" => FactValue::Text(txn::session(cluster, client)?.state.name().into()),
         "exception" => FactValue::Text(txn::session(cluster, client)?.last_thrown?.class()),
         "coordinator" => FactValue::Broker(txn::coordinator(cluster, id).map(|broker| broker.0)),
-        "transaction-state" => FactValue::Text(known()?.state.name().into()),
-        "transaction-epoch" => FactValue::Number(known()?.producer.epoch.into()),
-        "transaction-partitions" => FactValue::list(&partition_names(cluster, known()?)),
+        "transaction-state" => FactValue::Text(at_coordinator()?.state.name().into()),
+        "transaction-epoch" => FactValue::Number(at_coordinator()?.producer.epoch.into()),
+        "transaction-partitions" => FactValue::list(&partition_names(cluster, at_coordinator()?)),
         _ => return None,
     })
 }

@@ -26,8 +26,8 @@ pub fn bytes(text: &str) -> Option<u64> {
         return None;
     }
     // The fraction in bytes, computed from its last digit to its first, which avoids floats and overflow.
-    let part = fraction.bytes().rev().fold(0, |part, digit| (part + u64::from(digit - b'0') * unit) / 10);
-    Some(integer.parse().unwrap_or(u64::MAX).saturating_mul(unit).saturating_add(part))
+    let fraction_bytes = fraction.bytes().rev().fold(0, |part, digit| (part + u64::from(digit - b'0') * unit) / 10);
+    Some(integer.parse().unwrap_or(u64::MAX).saturating_mul(unit).saturating_add(fraction_bytes))
 }
 
 /// Like `bytes`, with an optional `/s` at the end.

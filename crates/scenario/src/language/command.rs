@@ -64,12 +64,12 @@ impl Group {
     ];
 }
 
-/// What the lab does with a command on a real cluster.
+/// What the lab, which runs stories on a real Kafka cluster, does with a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lab {
     /// It runs the command, though it may refuse particular arguments.
     Runs,
-    /// It runs the story without the line, and says so in the recording.
+    /// It runs the story without the line, and says so in its recorded output.
     Skips,
     /// It refuses the story, for this reason.
     Refuses(&'static str),
@@ -100,10 +100,12 @@ pub enum Command {
     },
     /// A `given` line. It does nothing itself: the parser collects these lines into the next `Restore`.
     Given,
+    /// Builds the cluster that the `given` lines describe; the brokers in `down` are not running.
     Restore {
         topics: Vec<GivenTopic>,
         down: Vec<BrokerId>,
     },
+    /// Keeps a replica from fetching, or lets it fetch again.
     HoldReplica {
         broker: BrokerId,
         partition: Option<PartitionName>,
@@ -150,7 +152,7 @@ pub enum Command {
     Roll {
         brokers: Vec<NodeName>,
         wait: RollWait,
-        /// The time-out of each wait, per broker.
+        /// The time-out of each wait in µs, per broker.
         max: u64,
     },
     Pause(Vec<NodeName>),
@@ -213,6 +215,7 @@ pub enum Command {
         rule: Rule,
         on: bool,
     },
+    /// Lets this many µs pass.
     Run(u64),
     /// Runs to a time since `begin`, then takes `steps` of the steps due at that time, or all if `None`.
     RunTo {

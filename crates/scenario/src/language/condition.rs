@@ -65,6 +65,7 @@ pub enum FactKind {
     Broker,
     /// Leader epochs with the offset each begins at: `0@0,1@4`; empty for none.
     Epochs,
+    /// The name of a `label` line. It is not compared, but says from when a time counts.
     Label,
     /// Controllers separated by commas, in any order, or `none`.
     Controllers,
@@ -420,7 +421,7 @@ impl Subject {
                 let rest = text.strip_prefix(group.as_str());
                 match rest.and_then(|rest| rest.strip_prefix('.')).map(|rest| partition(rest, at, declared)) {
                     Some(Ok(partition)) => return Ok(Subject::GroupOffset { group: group.clone(), partition }),
-                    Some(Err(closer)) => error = closer,
+                    Some(Err(partition_error)) => error = partition_error,
                     None if rest == Some("") => return Ok(Subject::Group(group.clone())),
                     None => {}
                 }
@@ -682,7 +683,7 @@ pub struct Condition {
 }
 
 impl Condition {
-    /// Reads a condition from its subject and its `key=value`s, each with its place.
+    /// Reads a condition from its subject and its `key=value`s, each as key, value, and the locations of both.
     pub fn read(
         subject: (&str, At),
         facts: &[(String, String, At, At)],

@@ -65,6 +65,7 @@ pub struct Declarations {
     pub requests: Set<String>,
     /// The number of records that the lines so far send.
     pub records: u64,
+    /// The `begin` line, which ends the set-up, has been read.
     pub begun: bool,
     /// Ids of questions.
     pub questions: Set<String>,
@@ -76,6 +77,7 @@ impl Declarations {
         self.cluster.as_ref().map_or(&[], |cluster| &cluster.brokers)
     }
 
+    /// The ids of the controllers. Without a quorum there is only c1.
     pub fn controllers(&self) -> &[i32] {
         self.quorum.as_ref().map_or(&[1], |quorum| &quorum.controllers)
     }
@@ -138,6 +140,7 @@ impl Declarations {
             "label" => {
                 self.labels.insert(name);
             }
+            // Open a question with no answers yet, or a challenge with no moves and no goals yet.
             "ask" => self.lesson.answers = Some(0),
             "challenge" => self.lesson.challenge = self.lesson.challenge.or(Some((0, 0))),
             _ => {}
@@ -167,6 +170,7 @@ impl Declarations {
         })
     }
 
+    /// The settings of a declared producer. Fails if there is none of this name.
     pub fn producer(&self, name: &str, at: At) -> Result<&ProducerConfig, StoryError> {
         match self.clients.get(name) {
             Some(Client::Producer(config)) => Ok(config),
@@ -178,6 +182,7 @@ impl Declarations {
         }
     }
 
+    /// Fails unless a consumer of this name is declared.
     pub fn consumer(&self, name: &str, at: At) -> Result<(), StoryError> {
         match self.clients.get(name) {
             Some(Client::Consumer) => Ok(()),
@@ -189,7 +194,7 @@ impl Declarations {
         }
     }
 
-    /// Clients, requests and keywords share one namespace, so that subjects are unambiguous.
+    /// Whether a name already means a client, topic, broker, controller or keyword, which would make `expect NAME` ambiguous.
     pub fn is_taken(&self, name: &str) -> bool {
         let taken = self.clients.contains_key(name) || self.topics.contains_key(name);
         let of_quorum = self.is_role(name) || (name == "quorum" && self.quorum.is_some());

@@ -16,7 +16,7 @@ macro_rules! codes {
         impl Code {
             pub const ALL: &[Code] = &[$(Code::$variant),*];
 
-            /// `unknown-broker`
+            /// The stable name of the code, such as `unknown-broker`.
             pub fn id(self) -> &'static str {
                 match self { $(Code::$variant => $id),* }
             }
@@ -84,16 +84,18 @@ codes! {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct StoryError {
     pub code: Code,
-    /// From 1.
+    /// Counted from 1.
     pub line: u32,
     /// From 1, in characters.
     pub column: u32,
+    /// The offending text or value. It fills the `{}` in the phrase of `code`.
     pub found: String,
     /// What was expected instead, or how to correct it.
     pub expected: String,
 }
 
 impl StoryError {
+    /// `at` is the line and the column.
     pub fn new(code: Code, at: (u32, u32), found: impl Into<String>, expected: impl Into<String>) -> Self {
         StoryError { code, line: at.0, column: at.1, found: found.into(), expected: expected.into() }
     }

@@ -32,7 +32,7 @@ fn begins_with_not(words: &[Token]) -> bool {
     matches!(words, [first, subject, next, ..] if is_word(first, "not") && subject.key.is_none() && !next.text.starts_with('='))
 }
 
-/// The index of the first `and` or `or` that follows a subject and a fact.
+/// The index of the first `and` or `or` that follows a subject and a fact, which take at least two words.
 fn find_connective(words: &[Token]) -> Option<usize> {
     (2..words.len()).find(|&index| {
         // In `key= or` at the end of the line, the last word is the value.
@@ -53,15 +53,16 @@ impl Formula {
         for _ in 0..limits::TERMS {
             let is_negated = begins_with_not(words);
             words = &words[usize::from(is_negated)..];
-            let (own, rest) = words.split_at(find_connective(words).unwrap_or(words.len()));
-            if own.is_empty() {
+            let (term_words, rest) = words.split_at(find_connective(words).unwrap_or(words.len()));
+            if term_words.is_empty() {
                 let expected = "expected a condition such as orders-0 leader=2";
                 return Err(StoryError::new(Code::BadValue, at, "an empty condition", expected));
             }
-            terms.push(Term { is_negated, condition: condition(own, at.0, declared)? });
+            terms.push(Term { is_negated, condition: condition(term_words, at.0, declared)? });
             if rest.first().is_none_or(|word| is_word(word, "or")) {
                 alternatives.push(std::mem::take(&mut terms));
             }
+            // `joint` is the `and` or `or` before the next term.
             let Some((joint, rest)) = rest.split_first() else { return Ok(Formula { alternatives }) };
             (words, at) = (rest, (at.0, joint.column));
         }

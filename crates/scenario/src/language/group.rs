@@ -3,6 +3,7 @@
 use super::value::PartitionName;
 pub use crate::printed::groups::Reset;
 
+/// A call of a group member's API or of kafka-consumer-groups. `by` is the name of the calling consumer.
 #[derive(Clone, PartialEq, Debug)]
 pub enum GroupCommand {
     Subscribe {
@@ -19,10 +20,12 @@ pub enum GroupCommand {
         offset: Option<i64>,
         sync: bool,
     },
+    /// The application resumes (`on`) or stops calling `poll()`.
     Polling {
         by: String,
         on: bool,
     },
+    /// Commits offsets for a group that has no members yet.
     GivenOffsets {
         group: String,
         offsets: Vec<(PartitionName, i64)>,

@@ -1,7 +1,8 @@
 //! A command of Kafka's as a story line, such as `kafka-topics.sh --bootstrap-server localhost:9092 --describe`.
 //!
 //! The tool checks its arguments here, without a cluster, and says which story command does the same. Parsing that command
-//! declares the names that the line introduces, and gives the lab and the page a `Command` that they know. The runner still
+//! declares the names that the line introduces, and gives the page and the lab (which runs stories on a real Kafka) a
+//! `Command` that they know. The runner still
 //! runs the tool itself.
 
 use std::sync::Arc;
@@ -30,6 +31,7 @@ pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Opti
     (!has_story_syntax).then(|| build(tool, text, at, declared))
 }
 
+/// Checks the call, and gives it the `Command` of its equivalent story line, or `Command::KafkaTool` if there is none.
 fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarations) -> Result<Line, StoryError> {
     if declared.cluster.is_none() {
         let expected = "a story begins with a line such as cluster brokers=3";

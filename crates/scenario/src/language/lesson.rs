@@ -14,16 +14,27 @@ use super::{limits, line};
 /// A line that describes a question or a challenge. None of these advances the simulation.
 #[derive(Clone, PartialEq, Debug)]
 pub enum LessonCommand {
-    Ask { id: String, question: String },
+    Ask {
+        id: String,
+        question: String,
+    },
     Answer(Answer),
+    /// Ends a question, and checks its answers against the run.
     Reveal,
-    Challenge { title: String, text: String, is_shortest: bool },
+    Challenge {
+        title: String,
+        text: String,
+        is_shortest: bool,
+    },
     Move(Move),
     Goal(Goal),
     Hint(String),
     Solution(Lines),
+    /// A tempting attempt that must not solve the challenge.
     Trap(Lines),
+    /// Lines that `finish` plays after the player's moves. The goal is judged after them.
     Ending(Lines),
+    /// The explanation shown when the challenge is solved.
     Closing(String),
 }
 
@@ -41,10 +52,12 @@ pub struct Answer {
     pub replacement: Option<(String, String)>,
 }
 
+/// A line that the player of a challenge may run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Move {
     pub line: Arc<Line>,
     pub label: String,
+    /// How often the move may be made; `None` for any number of times.
     pub limit: Option<u32>,
 }
 

@@ -50,6 +50,7 @@ pub const ANSWERS: usize = 6;
 pub const CHALLENGE_PARTS: usize = 24;
 /// Records of a challenge's set-up, together with those of any one of its lines. A goal may look at each of them after every step.
 pub const CHALLENGE_RECORDS: u64 = 1_000;
-/// Moves in a row, and steps in all, that the search for a shorter solution tries.
+/// Moves in a row that the search for a challenge's shorter solution tries.
 pub const SEARCH_MOVES: usize = 8;
+/// Steps that this search takes in all.
 pub const SEARCH_STEPS: u64 = 3_000_000;

@@ -1,4 +1,6 @@
 //! From text to commands, line by line, checking names as it goes.
+//!
+//! `number` is always the line number, counted from 1.
 
 use replication::base::config::topic_setting_name;
 
@@ -100,12 +102,13 @@ pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec,
     Some((spec, corrected(spec, words.get(spec.name.split(' ').count()..)?, declared)))
 }
 
-/// Commands of two words that begin with this one.
+/// Commands of two words that begin with the word `first`.
 fn commands_starting_with(first: &Token) -> impl Iterator<Item = &'static str> {
     let start = keyword(&first.text) + " ";
     COMMANDS.iter().map(|spec| spec.name).filter(move |name| name.starts_with(&start))
 }
 
+/// A "did you mean" hint if the first two words are close to a command of two words.
 fn suggest_second_word(words: &[Token]) -> Option<String> {
     let [first, second, ..] = words else { return None };
     let is_word = second.text.starts_with(char::is_alphabetic);
@@ -208,14 +211,14 @@ fn read_extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At)
         Extra::Nothing => false,
     };
     if !known {
-        let own = spec.keys.iter().map(|arg| arg.name);
+        let command_keys = spec.keys.iter().map(|arg| arg.name);
         let settings: Vec<&str> = match spec.extra {
             Extra::Settings(registries) => {
                 registries.iter().flat_map(|settings| settings.iter().map(|s| s.name)).collect()
             }
             Extra::Facts | Extra::Plan | Extra::Nothing => Vec::new(),
         };
-        let all: Vec<&str> = own.chain(settings).collect();
+        let all: Vec<&str> = command_keys.chain(settings).collect();
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),
             false => suggest_config_command(spec, key)

@@ -64,6 +64,7 @@ pub(super) fn expand(
             Kind::Side => vec![resolver.processes(&text)?.join(",")],
             _ => resolver.processes(&text)?,
         };
+        // Focusing on a rack also makes the stage show the rack labels.
         if arg.kind == Kind::Focus {
             names.push("racks".into());
         }
@@ -77,6 +78,7 @@ pub(super) fn expand(
     Ok(expansion)
 }
 
+/// Resolves the racks in one word, and adds their names to `racks`.
 struct Resolver<'a> {
     declared: &'a mut Declarations,
     at: At,
@@ -98,7 +100,8 @@ impl Resolver<'_> {
         if !self.racks.contains(rack) {
             self.racks.push(rack.clone());
         }
-        let brokers = racks.iter().filter(|(_, own)| *own == rack).map(|(id, _)| format!("b{id}")).collect();
+        let brokers =
+            racks.iter().filter(|(_, broker_rack)| *broker_rack == rack).map(|(id, _)| format!("b{id}")).collect();
         self.count_towards_limit(brokers)
     }
 
@@ -132,6 +135,7 @@ impl Resolver<'_> {
 
     /// Every connection between two ends of which at least one is a rack, or the brokers of a rack that stands alone.
     fn connections(&mut self, text: &str) -> Result<Vec<String>, StoryError> {
+        // A connection may end in the kind of traffic that is meant, such as `:fetch`.
         let is_purpose = |index: &usize| PURPOSES.iter().any(|(name, _)| *name == &text[index + 1..]);
         let (ends, purpose) = text.split_at(text.rfind(':').filter(is_purpose).unwrap_or(text.len()));
         // Names may contain dashes, so the separator is the one that has a rack or a process on both sides.

@@ -10,6 +10,7 @@ use super::value::NodeName;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum QuorumCommand {
+    /// Gives the controller `of` a second name.
     Alias {
         name: String,
         of: NodeName,
@@ -30,7 +31,9 @@ pub enum QuorumCommand {
 pub struct DeclaredQuorum {
     pub controllers: Vec<i32>,
     pub aliases: Set<String>,
+    /// Voters can be added and removed (`kraft.version=1`).
     pub dynamic: bool,
+    /// A controller runs in the same process as the broker with its id.
     pub combined: bool,
     /// The settings with which a controller is added.
     pub config: ControllerConfig,
@@ -54,6 +57,7 @@ impl DeclaredQuorum {
     }
 }
 
+/// The facts that `expect quorum …` can check.
 pub(super) static QUORUM: &[FactSpec] = &[
     word_fact(
         "state",

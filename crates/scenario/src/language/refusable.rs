@@ -8,6 +8,7 @@ use super::error::StoryError;
 use super::limits;
 use super::value::{At, Kind, NodeName, PartitionName, Value};
 
+/// Reads an argument like `Kind::read`, but also accepts values that are left for the controller to refuse.
 pub fn read(kind: Kind, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
     kind.read(text, at, declared).or_else(|error| read_without_declarations(kind, text, declared).ok_or(error))
 }
@@ -28,7 +29,7 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
         Kind::Assignment if text.split('/').count() as i64 <= limits::PARTITIONS => {
             Value::Assignment(text.split('/').map(ids).collect::<Option<_>>()?)
         }
-        // Any replication factor that Kafka's protocol can carry.
+        // A count bounded by the number of brokers is a replication factor. Accept any that Kafka's protocol can carry.
         Kind::Count { most: limits::BROKERS, .. } => Value::Number(text.parse::<i16>().ok()?.into()),
         Kind::Count { .. } if text == "0" => Value::Number(0),
         _ => return None,

@@ -95,6 +95,7 @@ pub type BuildResult = Result<Command, StoryError>;
 #[derive(Clone, Copy, Debug)]
 pub struct Spec {
     pub name: &'static str,
+    /// The chapter of the manual, which also says whether the command changes the cluster.
     pub group: Group,
     /// Positional arguments.
     pub words: &'static [Arg],
@@ -106,6 +107,7 @@ pub struct Spec {
     pub example: &'static str,
     /// Where menus offer it, and under which label.
     pub menu: &'static [(MenuTarget, &'static str)],
+    /// Whether the lab, which runs stories on a real Kafka, runs, skips or refuses the command.
     pub lab: Lab,
     /// Turns the parsed arguments into a command, and declares the names that the line introduces.
     pub build: fn(&mut Args<'_>) -> BuildResult,
@@ -123,6 +125,7 @@ pub const fn repeated(name: &'static str, kind: Kind, help: &'static str) -> Arg
     Arg { name, kind, presence: Presence::Repeated, help }
 }
 
+/// An integer from `least` to `most`, both included.
 pub const fn count(least: i64, most: i64) -> Kind {
     Kind::Count { least, most }
 }

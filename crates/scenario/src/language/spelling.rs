@@ -33,6 +33,7 @@ enum Expected {
     Argument(Kind),
     /// The value of a setting.
     Setting,
+    /// The value of a fact in a condition, or a name that is looked up later. Its letter case is kept.
     Fact,
     FreeText,
 }
@@ -159,6 +160,7 @@ fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -
         Expected::Setting if typed.chars().all(|c| c.is_ascii_alphabetic() || c == '_') => keyword(&typed),
         Expected::Setting | Expected::Fact => with_hyphens(&typed),
         Expected::Argument(kind) => {
+            // The errors are discarded, so their location, (0, 0), does not matter.
             let can_be_read = |text: &String| match kind {
                 Kind::Subject => Subject::read(text, (0, 0), declared).is_ok(),
                 _ => kind.read(text, (0, 0), declared).is_ok(),

@@ -46,7 +46,9 @@ pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -
     let typed = keyword(typed);
     let distance = |word: &str| {
         let word = keyword(word);
-        if SYNONYMS.iter().any(|(ours, theirs)| *ours == word && theirs.split(' ').any(|their| their == typed)) {
+        if SYNONYMS.iter().any(|(language_word, synonyms)| {
+            *language_word == word && synonyms.split(' ').any(|synonym| synonym == typed)
+        }) {
             return Some(0);
         }
         let edits = strsim::osa_distance(&typed, &word);

@@ -20,6 +20,7 @@ pub struct Token {
     pub text_column: u32,
     /// The column after its last character.
     pub end: u32,
+    /// Some part of the word was in quotes.
     pub quoted: bool,
 }
 
@@ -89,6 +90,7 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
         match (c, closing) {
             _ if closing == Some(index) => closing = None,
             ('"', None) => {
+                // The error shows the quote and up to 20 characters after it.
                 let found: String = characters[index..].iter().take(21).collect();
                 return Err(StoryError::new(Code::UnclosedQuote, at, found, "a closing \" belongs on the same line"));
             }
@@ -147,6 +149,7 @@ fn closing_quote(characters: &[char], opening: usize) -> Option<usize> {
 mod tests {
     use super::*;
 
+    /// `expected` has the key (empty for none), text and column of each word.
     fn check(text: &str, expected: &[(&str, &str, u32)]) {
         let found = tokens(1, text).unwrap();
         let found: Vec<_> = found.iter().map(|t| (t.key.as_deref().unwrap_or(""), t.text.as_str(), t.column)).collect();

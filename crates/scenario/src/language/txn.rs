@@ -7,30 +7,16 @@ use crate::printed::txn::{abort_command, terminate_command};
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum TxnCommand {
-    Call {
-        producer: String,
-        call: TxnCall,
-    },
+    /// A call such as `beginTransaction()` by the named producer.
+    Call { producer: String, call: TxnCall },
     /// `sendOffsetsToTransaction()` with the consumer's positions.
-    Offsets {
-        producer: String,
-        consumer: String,
-    },
-    /// One round of read-process-write, without the commit or abort.
-    Copy {
-        producer: String,
-        consumer: String,
-        to: String,
-    },
-    AbortHanging {
-        partition: PartitionName,
-        start_offset: i64,
-        name: String,
-    },
-    ForceTerminate {
-        transactional_id: String,
-        name: String,
-    },
+    Offsets { producer: String, consumer: String },
+    /// One round of read-process-write, without the commit or abort. `to` is the topic written to.
+    Copy { producer: String, consumer: String, to: String },
+    /// Aborts a transaction in one partition, without its coordinator. Later lines find the answer under `name`.
+    AbortHanging { partition: PartitionName, start_offset: i64, name: String },
+    /// Makes the coordinator abort the ongoing transaction. Later lines find the answer under `name`.
+    ForceTerminate { transactional_id: String, name: String },
 }
 
 impl TxnCommand {

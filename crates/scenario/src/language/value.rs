@@ -33,7 +33,7 @@ pub enum NodeName {
     Client(String),
 }
 
-/// `b3-b1` (both ways), `b2>b1` (one way), `b2>b1:fetch` (one purpose).
+/// Traffic between two processes: `b3-b1` (both ways), `b2>b1` (one way), `b2>b1:fetch` (one kind of request).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct LinkName {
     pub from: NodeName,
@@ -99,7 +99,7 @@ pub enum Kind {
     Amount(Amount),
     /// A process, a topic or a partition.
     Entity,
-    /// An entity or a sign. A name of the story wins over a sign of the same name.
+    /// An `Entity`, a record or a `Sign` (an element of the stage). A name of the story wins over a sign of the same name.
     Focus,
     Duration,
     Count {
@@ -310,7 +310,7 @@ impl Kind {
     }
 }
 
-/// Quotes a word for an error message if it would otherwise be invisible.
+/// Quotes a word for an error message if it is empty or has spaces. Only its first 40 characters are kept.
 pub fn quoted(text: &str) -> String {
     let shown: String = text.chars().take(40).collect();
     if shown.is_empty() || shown.contains(' ') { format!("\"{shown}\"") } else { shown }
@@ -412,6 +412,7 @@ pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
         .or_else(|| declared.clients.contains_key(text).then(|| NodeName::Client(text.into())))
 }
 
+/// Reads a name such as `orders-0`. Fails unless the story has declared this partition.
 pub fn partition(text: &str, at: At, declared: &Declarations) -> Result<PartitionName, StoryError> {
     let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, parse_unsigned(index)?)));
     let Some((topic, index)) = parts else {
@@ -516,6 +517,7 @@ pub fn duration(text: &str) -> Option<u64> {
     let mut micros = u64::try_from(parse_unsigned(units)?).ok()?.checked_mul(unit)?;
     let mut scale = unit;
     for digit in fraction.bytes() {
+        // A digit that is finer than one microsecond is refused.
         if !scale.is_multiple_of(10) {
             return None;
         }

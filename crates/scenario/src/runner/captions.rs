@@ -11,6 +11,7 @@ use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::At;
 
+/// When playback stops: once a condition holds (`show until`), or at a time (`show for`).
 #[derive(Clone, Debug)]
 pub(super) enum StopWhen {
     Holds(Box<Condition>),
@@ -65,6 +66,7 @@ impl Runner {
         let Some(caption) = self.captions.last_mut().filter(|caption| caption.stop.is_none()) else { return };
         caption.stop = match &show.when {
             StopWhen::Holds(condition) => unmet(condition, &self.history, &self.context).is_empty().then_some(now),
+            // The last step went past the time, so the stop lies between it and the step before.
             StopWhen::At(time) if now.time > *time => Some(Mark { position: now.position - 1, time: *time }),
             StopWhen::At(time) => (now.time == *time).then_some(now),
         };

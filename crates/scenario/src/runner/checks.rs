@@ -27,6 +27,7 @@ impl Runner {
         Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {formula}")))
     }
 
+    /// Fails unless each of these invariants has been violated at or before the current position.
     pub(super) fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {
         let position = self.history.position();
         let known = self.history.track().violations().iter();
@@ -45,6 +46,7 @@ impl Runner {
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
     }
 
+    /// Compares the latest output with `lines`. With `among_others`, the output may have further lines.
     pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: At) -> Outcome {
         let last = self.executed.iter().rev().find_map(|executed| executed.printed.as_deref());
         let Some(printed) = last else {

@@ -31,6 +31,7 @@ impl Runner {
         self.operate(Operation::AddClient { name: name.into(), kind }, at)
     }
 
+    /// The client that a line names, started first if this line is the one that introduces it.
     pub(super) fn client_or_new(&mut self, by: &ClientRef, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
         if by.new {
             self.add_client(&by.name, kind, at)?;
@@ -38,6 +39,7 @@ impl Runner {
         self.client(&by.name, at)
     }
 
+    /// Makes an API call on a client, as its application would.
     pub(super) fn call(&mut self, client: ClientId, command: ClientCommand, at: At) -> Outcome {
         self.operate(Operation::Command { client, command }, at)
     }
@@ -81,6 +83,7 @@ impl Runner {
         let payload = records.payload(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
         let payload = Arc::new(payload.numbered_from(first, records.first, records.digits));
         if let Some(every) = produce.every {
+            // A feed makes the application send the records one by one, at this interval.
             let (next, left) = (records.first, records.count as u64);
             let feed = Feed { topic, payload, partition, next, left, every: Some(Micros(every)) };
             return self.operate(Operation::Feed { client: id, feed }, at);

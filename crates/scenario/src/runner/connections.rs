@@ -26,8 +26,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Cuts every connection between two groups. A process that roles or combined nodes put on both sides stays on the
-    /// first.
+    /// Cuts every connection between two groups. A process that is named on both sides, by a role or as a
+    /// combined broker and controller, stays on the first.
     pub(super) fn split(&mut self, sides: &[Vec<NodeName>; 2], at: At) -> Outcome {
         let mut groups = [Set::new(), Set::new()];
         for (group, names) in groups.iter_mut().zip(sides) {
@@ -69,6 +69,7 @@ impl Runner {
         Ok(())
     }
 
+    /// Resolves a name to one link, all links of a process, or the links between all pairs of nodes.
     fn links(&self, name: &LinksName, at: At) -> Result<Vec<Links>, StoryError> {
         let all: Vec<NodeId> = self.history.world().cluster.slots.keys().copied().collect();
         Ok(match name {
@@ -79,9 +80,9 @@ impl Runner {
                 both_ways: link.both_ways,
             }],
             LinksName::Of(name) => {
-                let own = self.nodes_in_process(self.node(name, at)?);
-                let others = all.into_iter().filter(|other| !own.contains(other));
-                others.flat_map(|other| own.iter().map(move |id| Links::both(*id, other))).collect()
+                let in_process = self.nodes_in_process(self.node(name, at)?);
+                let others = all.into_iter().filter(|other| !in_process.contains(other));
+                others.flat_map(|other| in_process.iter().map(move |id| Links::both(*id, other))).collect()
             }
             LinksName::All => {
                 let pairs = all.iter().enumerate();

@@ -25,6 +25,7 @@ impl Runner {
             Command::Cluster(cluster) => self.cluster(cluster, at),
             Command::AddBroker { id, config } => self.add_broker(*id, config, at),
             Command::Quorum(command) => self.quorum_command(command, at),
+            // The parser has collected the `given` lines into the `Restore` that follows them.
             Command::Given => Ok(()),
             Command::Restore { topics, down } => self.restore(topics, down, at),
             Command::HoldReplica { broker, partition, held } => {
@@ -101,6 +102,7 @@ impl Runner {
                 return self.verify_reassignment(plan, *preserve_throttles, at).map(Some);
             }
             Command::Bandwidth { brokers, rate, network, disk } => {
+                // `None` limits both devices.
                 let device = (network != disk).then_some(if *network { Device::Network } else { Device::Disk });
                 brokers
                     .iter()

@@ -10,6 +10,7 @@ use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, PartitionName};
 
 impl Runner {
+    /// Puts a cluster without topics into the state that the `given` lines describe.
     pub(super) fn restore(&mut self, topics: &[GivenTopic], down: &[BrokerId], at: At) -> Outcome {
         let cluster = &self.history.world().cluster;
         let had_topics =
@@ -25,16 +26,25 @@ impl Runner {
         Ok(())
     }
 
-    pub(super) fn hold_replica(&mut self, broker: BrokerId, of: Option<&PartitionName>, held: bool, at: At) -> Outcome {
+    /// Stops (`held`) or resumes a broker's fetching of one partition, or of all that it follows.
+    pub(super) fn hold_replica(
+        &mut self,
+        broker: BrokerId,
+        only: Option<&PartitionName>,
+        held: bool,
+        at: At,
+    ) -> Outcome {
         let cluster = &self.history.world().cluster;
-        let mut partitions = match of {
+        let mut partitions = match only {
             Some(name) => vec![self.partition(name, at)?],
             None => cluster.partitions(),
         };
         partitions.retain(|id| {
-            cluster.registration(*id).is_some_and(|of| of.replicas.contains(&broker) && of.leader != Some(broker))
+            cluster
+                .registration(*id)
+                .is_some_and(|state| state.replicas.contains(&broker) && state.leader != Some(broker))
         });
-        if let Some(name) = of.filter(|_| partitions.is_empty()) {
+        if let Some(name) = only.filter(|_| partitions.is_empty()) {
             let expected = format!("{broker} is not a follower of this partition");
             return Err(StoryError::new(Code::NotPossible, at, format!("hold or release {name}"), expected));
         }

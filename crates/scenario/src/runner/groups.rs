@@ -23,7 +23,7 @@ use crate::printed::groups;
 const RETRY_BACKOFF: u64 = 100_000;
 
 impl Runner {
-    /// Returns what it printed.
+    /// Carries out a group command. Returns the output of kafka-consumer-groups, if the command is a run of that tool.
     #[inline(never)]
     pub(super) fn group_command(&mut self, command: &GroupCommand, at: At) -> Result<Option<String>, StoryError> {
         let (by, call) = match command {
@@ -73,6 +73,7 @@ impl Runner {
         Ok(())
     }
 
+    /// Commits offsets without being a member of the group, as kafka-consumer-groups does.
     fn commit_as_tool(
         &mut self,
         group: &str,

@@ -41,6 +41,7 @@ impl Runner {
         Ok(printed_text(&output))
     }
 
+    /// Runs a tool. Returns its output and the last story line that it issued, if any.
     pub(super) fn host_tool(
         &mut self,
         tool: &CommandLine,
@@ -48,9 +49,9 @@ impl Runner {
         at: At,
     ) -> Result<(Output, Option<Action>), StoryError> {
         let (consoles, declared) = (ConsoleCache::default(), None);
-        let mut host = ToolHost { runner: self, at, declared, consoles, last_action: None, limit: None };
+        let mut host = ToolHost { runner: self, at, declared, consoles, last_action: None, limit_error: None };
         let output = tool.run(&mut host, files);
-        host.limit.map_or(Ok((output, host.last_action)), Err)
+        host.limit_error.map_or(Ok((output, host.last_action)), Err)
     }
 }
 
@@ -72,7 +73,7 @@ struct ToolHost<'a> {
     consoles: ConsoleCache,
     last_action: Option<Action>,
     /// The run has reached a limit, which ends the story and not only the tool.
-    limit: Option<StoryError>,
+    limit_error: Option<StoryError>,
 }
 
 impl ToolHost<'_> {
@@ -87,9 +88,10 @@ impl ToolHost<'_> {
         Ok(printed.unwrap_or_default())
     }
 
+    /// Returns the error's message for the tool, and remembers an error that has to end the story.
     fn report(&mut self, error: StoryError) -> String {
         if matches!(error.code, Code::RunTooLong | Code::TooMuchWork) {
-            self.limit = Some(error.clone());
+            self.limit_error = Some(error.clone());
         }
         error.message()
     }

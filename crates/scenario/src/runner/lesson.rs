@@ -1,4 +1,6 @@
 //! Carries out the lines of questions and challenges.
+//!
+//! A challenge's *ending* is the lines that `finish` plays after the player's moves, before the goal is judged.
 
 use std::sync::Arc;
 
@@ -101,7 +103,7 @@ impl Runner {
             && matches!(error.code, Code::NotPossible | Code::NeverHappened | Code::NotSettled)
     }
 
-    /// Called after every step.
+    /// Evaluates the challenge's goals, if there is a challenge. Called after every step.
     pub(crate) fn judge_step(&mut self) {
         let now = self.mark();
         if let Some(attempt) = &mut self.attempt {

@@ -56,7 +56,8 @@ impl Runner {
         }
     }
 
-    /// Runs the commands for the members of a rack. It fails only if none of them is possible.
+    /// Runs the commands that a line stands for, one for each broker or connection of a rack.
+    /// It fails only if none of them is possible.
     pub(super) fn for_each_member(&mut self, commands: &[Command], line: &Line) -> Outcome {
         let mut errors = Vec::new();
         // `Command::Given` is a placeholder that the loop replaces.
@@ -86,6 +87,7 @@ impl Runner {
     }
 
     /// Stops a broker, starts it when its process has ended, and waits for it.
+    /// Each wait fails after `max` µs.
     pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
         let id = self.node(name, at)?;
         // On a combined node, wait for the broker, which takes longer to come back than the controller.

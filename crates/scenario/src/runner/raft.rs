@@ -24,12 +24,12 @@ impl Runner {
             }
             QuorumCommand::ChangeVoter { controller, add, name } => {
                 let (id, cluster) = (resolve(controller)?, &self.history.world().cluster);
-                let on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory);
+                let directory_on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory);
                 // An operator removes the voter that `describe` lists, whose disk may be gone.
                 let listed = cluster.voter_keys().iter().find(|voter| voter.id == id).and_then(|voter| voter.directory);
                 let request = match add {
-                    true => Request::AddRaftVoter(Voter { id, directory: on_disk }),
-                    false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(on_disk) }),
+                    true => Request::AddRaftVoter(Voter { id, directory: directory_on_disk }),
+                    false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(directory_on_disk) }),
                 };
                 self.administer(
                     &AdminRequest {

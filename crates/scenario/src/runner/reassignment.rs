@@ -53,7 +53,7 @@ impl Runner {
         Ok(())
     }
 
-    /// `--verify`. Returns what it prints. A partition without replicas is checked against its current target.
+    /// `--verify`. Returns what it prints. An empty list of replicas stands for the partition's current target.
     pub(super) fn verify_reassignment(
         &mut self,
         plan: &[(PartitionName, Vec<i32>)],
@@ -97,6 +97,7 @@ fn unreachable_broker(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)], rat
     })
 }
 
+/// Turns a failure of the tool into an error of the story.
 fn check_status(output: &Output, action: &str, at: At) -> Outcome {
     if output.status == 0 {
         return Ok(());

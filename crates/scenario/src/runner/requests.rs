@@ -99,6 +99,7 @@ impl Runner {
     ) -> Result<u32, StoryError> {
         let admin = self.find_or_start_admin(at)?;
         let position = self.history.position();
+        // Sending takes a step, so the position is a unique tag.
         let tag = position as u32;
         self.name_request(name, Some(tag), None);
         let request = Box::new(request);
@@ -106,6 +107,8 @@ impl Runner {
         Ok(tag)
     }
 
+    /// Remembers a request under its `as=` name, if it has one: the tag of its answer, or the output of a tool that did not
+    /// send it.
     pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, printout: Option<Printout>) {
         let at = self.history.position();
         let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, printout });

@@ -63,6 +63,7 @@ impl Runner {
     }
 }
 
+/// A consumer's current positions, as the offsets that it would commit.
 fn positions(cluster: &Cluster, consumer: ClientId) -> Result<Arc<OffsetCommitRequest>, &'static str> {
     let Some(Node::Consumer(consumer)) = cluster.node(NodeId::Client(consumer)) else {
         return Err("the consumer is down");
@@ -89,7 +90,7 @@ pub fn copy_calls(
     let group = cluster.group(&offsets.group).filter(|group| group.coordinator.is_some() && !group.loading);
     let group = group.ok_or("the group has no coordinator that could tell its committed offsets")?;
     let target = cluster.partition_named(to, 0).ok_or("the topic does not exist")?.topic;
-    let partitions = cluster.partitions().iter().filter(|id| id.topic == target).count() as i32;
+    let partition_count = cluster.partitions().iter().filter(|id| id.topic == target).count() as i32;
     let mut records = Vec::new();
     for (source, position) in &offsets.offsets {
         let from = group.offsets.get(source).map_or(Offset::ZERO, |committed| committed.offset);
@@ -105,7 +106,11 @@ pub fn copy_calls(
                 Some(size) => payload.with_value_size(size),
                 None => payload,
             };
-            records.push(RecordToSend { id, payload: payload.into(), partition: Some(source.partition % partitions) });
+            records.push(RecordToSend {
+                id,
+                payload: payload.into(),
+                partition: Some(source.partition % partition_count),
+            });
         }
     }
     if u64::from(cluster.sent_by(producer)) + records.len() as u64 > limits::RECORDS {

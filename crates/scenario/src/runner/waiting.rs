@@ -28,7 +28,7 @@ pub(super) enum Task {
     /// Takes this many steps, whenever they are due.
     Steps(u64),
     Operate(Box<Operation>),
-    /// Starts a line of a challenge's ending.
+    /// Starts a line of a challenge's ending: the lines that `finish` plays after the player's moves.
     Line(Arc<Line>),
     /// Marks a challenge's ending as played, so that the goal is judged.
     CloseEnding,
@@ -42,13 +42,16 @@ pub(super) enum Task {
 
 #[derive(Clone, Debug)]
 pub(super) enum WaitTarget {
+    /// Nothing is in progress in the cluster.
     Settled,
     Holds(Box<Condition>),
     /// A process is in this state.
     State(NodeId, &'static str),
     /// All replicas of a broker are in the ISR, except those that are held back.
     InSync(NodeId),
+    /// A restarted process has rejoined the controller quorum.
     InQuorum(NodeId),
+    /// The request with this tag is answered. `to` is the name of its API, for the error message.
     Answer {
         tag: u32,
         to: &'static str,
@@ -80,6 +83,7 @@ impl Runner {
     pub(super) fn run_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
         let mut tasks = std::mem::take(&mut self.tasks);
         while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
+            // A task whose error a challenge's ending ignores counts as done.
             if self.work_on(task, at).or_else(|error| self.is_skipped_by_ending(&error).then_some(true).ok_or(error))? {
                 tasks.pop_front();
             }

@@ -2,6 +2,8 @@
 //!
 //! The session itself is only read. Changes are made on a copy and listed as `moves`, which the page repeats as the user's own
 //! actions, so that undo, branches and links need to know nothing of the console.
+//!
+//! *Consoles* are the cached outputs of the console producers and consumers.
 
 use replication::base::time::SimTime;
 use simulation::cluster::Cluster;
@@ -50,6 +52,7 @@ impl<'a> SessionHost<'a> {
         self.copy.as_ref().map_or(self.original, |(session, _)| session)
     }
 
+    /// The session and its consoles: the copy if there is one, else the original.
     fn parts(&mut self) -> (&mut Session, &mut ConsoleCache) {
         match &mut self.copy {
             Some((session, consoles)) => (session, consoles),

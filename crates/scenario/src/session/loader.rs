@@ -25,7 +25,7 @@ pub struct SessionLoader {
     session: Session,
     story: IntoIter<Arc<Line>>,
     /// The lines of `story` are a new act of the user.
-    is_act: bool,
+    is_user_action: bool,
     /// The model time at the start, in µs.
     start_time: u64,
     user_actions: Enumerate<IntoIter<String>>,
@@ -33,6 +33,7 @@ pub struct SessionLoader {
     until: Option<u64>,
     /// The bound on work for a shipped story, which applies only once the story itself is played.
     budget_after_story: Option<WorkBudget>,
+    /// The number of story lines and user actions in all, for the estimate of progress.
     lines: u64,
     /// The model time of the `run` and `run to` lines, in µs, for the estimate of progress.
     planned_time: u64,
@@ -62,7 +63,7 @@ impl SessionLoader {
         })
     }
 
-    pub(super) fn of_lines(session: Session, lines: Vec<Arc<Line>>, is_act: bool) -> SessionLoader {
+    pub(super) fn of_lines(session: Session, lines: Vec<Arc<Line>>, is_user_action: bool) -> SessionLoader {
         let start_time = session.runner.mark().time;
         let planned_time = lines.iter().fold(0u64, |planned, line| match line.command {
             Command::Run(time) => planned.saturating_add(time),
@@ -73,7 +74,7 @@ impl SessionLoader {
             session,
             lines: lines.len() as u64,
             story: lines.into_iter(),
-            is_act,
+            is_user_action,
             start_time,
             user_actions: Vec::new().into_iter().enumerate(),
             until: None,
@@ -102,12 +103,13 @@ impl SessionLoader {
     fn start_next(&mut self) -> Result<bool, StoryError> {
         let session = &mut self.session;
         if let Some(line) = self.story.next() {
-            return session.runner.start_line(line, self.is_act).map(|()| true);
+            return session.runner.start_line(line, self.is_user_action).map(|()| true);
         }
         if let Some(budget) = self.budget_after_story.take() {
             session.runner.budget = budget;
         }
         match self.user_actions.next() {
+            // The first line of the actions is their anchor: the `run to` that says when the user first acted.
             Some((0, anchor)) => session.go_to_anchor(1, &anchor)?,
             Some((n, text)) => session.replay_line(n as u32 + 1, &text)?,
             None => {

@@ -48,6 +48,7 @@ impl Session {
         lines.join("\n")
     }
 
+    /// The anchor line that leads to this point.
     fn anchor(&mut self, at: Mark) -> String {
         let steps = at.position - self.last_before(at.time);
         let since_begin = at.time.saturating_sub(self.begin().time);
@@ -84,6 +85,7 @@ impl Session {
             self.go_back(self.between_lines(position.min(last).max(self.begin().position)));
             return Ok(());
         }
+        // The anchor lies beyond the story's end, so run on to it.
         self.go_back(end.position);
         let more = position - end.position;
         let place = format!("run to {} steps={more}", print_duration(time - self.begin().time));

@@ -1,10 +1,11 @@
-//! Where the step of a caption stops, and the records in its focus.
+//! Where playback stops for a caption (`show` lines), and which records it highlights (`focus` lines).
 
 use scenario::language::error::Code;
 use scenario::rebuild::without_expectations;
 use scenario::session::Session;
 
 /// The controller elects broker 2, which hears of it with its next metadata.
+/// `show` becomes line 7, right after the first caption.
 fn story(show: &str) -> String {
     format!(
         "cluster brokers=3

@@ -1,4 +1,7 @@
 //! Playing and checking challenges.
+//!
+//! A *trap* is an attempt that must lose. An *ending* is the lines that `finish` plays before the goal is judged. A verdict's
+//! `parts` are the states of the goals, and `available` says which moves can be made, both in the order of the story.
 
 use scenario::challenge::GoalState::{Broken, Holds, Open};
 use scenario::challenge::Verdict;

@@ -73,7 +73,7 @@ fn every_challenge_passes_check() {
 
 #[test]
 fn every_solution_wins_with_ten_seeds() {
-    // `check` has the first.
+    // Seed 1, the default, is covered by `every_challenge_passes_check`.
     for seed in 2..=10 {
         for_each("challenge", |name, text| {
             assert!(!text.contains("seed=") && text.contains("\ncluster "), "{name}");

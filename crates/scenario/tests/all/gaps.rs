@@ -1,4 +1,7 @@
 //! The stories of docs/kafka-gaps.md reach the gaps that they stand for, and exemptions end.
+//!
+//! A *gap* is a known way in which Kafka itself breaks a guarantee. A partition that has hit one is *exempt*: the invariants
+//! that the gap breaks are not reported for it.
 
 use std::fs;
 use std::path::Path;
@@ -45,7 +48,7 @@ fn each_gap_is_reached_by_its_story_and_is_not_reported() {
         let mut history = run_story_file(name, "").history;
         let mut was_reached = false;
         history.each_step(0, history.end(), &mut |_, world| {
-            was_reached |= world.truth.partitions.values().any(|ghost| is_open(ghost.gaps));
+            was_reached |= world.truth.partitions.values().any(|partition| is_open(partition.gaps));
         });
         assert!(was_reached, "{name}");
         assert_eq!(history.check(), [], "{name}");

@@ -49,6 +49,7 @@ fn describe_has_a_row_for_each_partition_that_is_owned_or_committed() {
     let runner = play(&format!("\ntopic t partitions=2\ntopic s partitions=2\ngiven offsets g t-1@100 s-0@100\n{members}settle\ngroups describe g")).unwrap();
     let rows = runner.executed.last().unwrap().printed.as_ref().unwrap().lines().skip(2).map(|row| {
         let cells = Vec::from_iter(row.split_whitespace());
+        // Leave out the group (column 0) and the generated member id (column 6).
         [&cells[1..6], &cells[7..]].concat().join(" ")
     });
     assert_eq!(Vec::from_iter(rows), ["t 0 - 0 - /127.0.0.1 a", "t 1 100 0 -100 /127.0.0.1 b", "s 0 100 0 -100 - -"]);

@@ -20,8 +20,9 @@ label here
 say start \"Three copies, one leader.\"
 ";
 /// The number of the line after the set-up.
-const FIRST: u32 = 7;
+const LINE_AFTER_SET_UP: u32 = 7;
 
+/// The code, line, column and full message of the error in a story.
 fn error(text: &str) -> (Code, u32, u32, String) {
     let error = Story::parse(text).expect_err(text);
     (error.code, error.line, error.column, error.to_string())
@@ -101,7 +102,7 @@ fn every_mistake_has_its_code_and_place() {
     ];
     for (line, code, column) in table {
         let found = error(&format!("{SET_UP}{line}"));
-        assert_eq!((found.0, found.1, found.2), (*code, FIRST, *column), "{line}: {}", found.3);
+        assert_eq!((found.0, found.1, found.2), (*code, LINE_AFTER_SET_UP, *column), "{line}: {}", found.3);
     }
     // A whole story, its error code, and the error's line and column.
     let whole: &[(&str, Code, u32, u32)] = &[

@@ -66,7 +66,7 @@ fn followers(world: &World) -> Vec<Replica> {
     known
 }
 
-/// Without slots there are no sessions, and every Fetch names and reads all its partitions.
+/// Without cache slots there are no fetch sessions, and every Fetch names and reads all its partitions.
 #[test]
 fn skipping_idle_partitions_changes_nothing_that_a_leader_knows() {
     let [mut skipping, mut reading_all] = [1_000, 0].map(|slots| {

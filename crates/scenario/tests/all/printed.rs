@@ -18,7 +18,7 @@ fn error_code(story: &str) -> Code {
     run(&story).map(drop).expect_err("it is wrong").code
 }
 
-/// Three partitions: t-0 whole, t-1 with one replica of two in sync, t-2 without a leader.
+/// Three partitions: t-0 and t-1 with one replica of two in sync, t-2 without a leader. Topic u is healthy.
 const DEGRADED_CLUSTER: &str = "
 cluster brokers=3
 topic t assignment=1,2/1,3/3,2 min.insync.replicas=1
@@ -315,7 +315,7 @@ reassign generate foo brokers=3";
         r#"{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2],"log_dirs":["/tmp/kafka-logs","/tmp/kafka-logs"]},{"topic":"foo","partition":1,"replicas":[2,1],"log_dirs":["/tmp/kafka-logs","/tmp/kafka-logs"]}]}"#
     );
     assert_eq!(lines[2..4], ["", "Proposed partition reassignment configuration"]);
-    // Two brokers, two partitions: each leads one, wherever chance begins.
+    // Two brokers, two partitions: each leads one, and which one is random.
     let one = |a, b| {
         format!(
             r#"{{"version":1,"partitions":[{{"topic":"foo","partition":0,"replicas":[{a},{b}],"log_dirs":["any","any"]}},{{"topic":"foo","partition":1,"replicas":[{b},{a}],"log_dirs":["any","any"]}}]}}"#

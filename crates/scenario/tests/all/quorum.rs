@@ -37,13 +37,14 @@ fn without_a_quorum_its_words_are_free_for_clients() {
 /// Observed on 4.3.1: of six kills, five raised the epoch by 1 and one by 2.
 #[test]
 fn most_failovers_take_one_election_and_some_take_two() {
-    let is_split = |seed: &u32| {
+    let takes_two_elections = |seed: &u32| {
         let runner = play(&format!(
             "cluster brokers=1 controllers=3 seed={seed}\ncrash active\nsettle\nexpect quorum epoch=2..3"
         ))
         .unwrap();
+        // The epoch of the second leader: 2 after one election, 3 after two.
         runner.history.world().cluster.quorum.as_ref().unwrap().leaders[1].0.0 == 3
     };
-    let splits = (1..=60).filter(is_split).count();
+    let splits = (1..=60).filter(takes_two_elections).count();
     assert!((1..=20).contains(&splits), "{splits} of 60");
 }

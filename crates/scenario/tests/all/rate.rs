@@ -28,7 +28,7 @@ fn error_code(lines: &str) -> Code {
     scenario::runner::run(&story).expect_err("it is not possible").code
 }
 
-/// When each record of the first client was handed to it, in µs since begin.
+/// When each record after the warm-up was handed to the producer `app`, in µs since begin.
 fn sent_at(session: &mut Session) -> Vec<u64> {
     let begin = session.begin().time;
     let end = session.end().position;

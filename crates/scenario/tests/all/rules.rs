@@ -239,7 +239,7 @@ fn with_its_rule_each_story_violates_nothing() {
     }
 }
 
-/// The catalog's last group is this table, in its order.
+/// The catalog's stories that belong to a group are those of `MUTATIONS`, in the same order.
 #[test]
 fn the_stories_of_missing_rules_are_all_here() {
     let listed = STORIES.iter().filter(|story| story.group.is_some()).map(|story| story.name);

@@ -125,7 +125,7 @@ fn a_rolling_restart_goes_on_when_each_broker_is_back() {
     };
     // Broker 2 was stopped when broker 1 was in sync again, so leadership went back to the first of the assignment.
     check("roll b1 b2\nexpect t-0 leader=1 epoch=2 partition-epoch=4 isr=1,2,3");
-    // A broker that runs is not a replica in sync.
+    // With wait=unfenced, the roll ends although the replica of broker 2 is not in sync.
     check("cut b2-b1:fetch\nroll b2 wait=unfenced\nexpect b2 state=running\nexpect t-0 isr=1,3");
 }
 

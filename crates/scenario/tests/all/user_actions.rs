@@ -153,6 +153,7 @@ fn a_session_can_open_at_a_time_after_the_story_ends() {
     let options = OpenOptions { until: 5_000_000, ..OpenOptions::default() };
     let mut session = Session::open_with(STORY, options).unwrap();
     let mut played = open(STORY);
+    // The story itself runs for 600 ms.
     played.run_on(5_000_000 - 600_000);
     assert_eq!(session.end(), played.end());
     assert!(session.end().time - session.begin().time > 4_000_000);

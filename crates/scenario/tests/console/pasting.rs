@@ -147,6 +147,7 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
 fn mangled_commands_never_panic() {
     let mut seed = 1u64;
     let mut pick = |items: &[String]| {
+        // A Lehmer random number generator (MINSTD), so that every run tries the same commands.
         seed = seed * 48271 % 2147483647;
         items[seed as usize % items.len()].clone()
     };
@@ -154,6 +155,7 @@ fn mangled_commands_never_panic() {
         format!("orders nope 0 1 -1 1:2 a=b as=x '' \" \\ | > < && ( “ é $ ${{ <<é [ {{}} 99999999999 '{PLAN}'");
     let pieces = Vec::from_iter(pieces.split(' ').map(String::from));
     let start = Terminal::open(STORY);
+    // The first word of each row that a help text indents by two spaces: a tool or a flag.
     let terms = |command: &str| {
         let help = start.clone().enter(command).output;
         let rows = help.lines().filter_map(|line| line.strip_prefix("  ").filter(|term| !term.starts_with(' ')));

@@ -46,7 +46,7 @@ fn replay(recorded: &str, least: usize) {
         if command.ends_with(" --all") {
             // The model has only some of Kafka's settings.
             assert_contains(&printed.output, "  min.insync.replicas=");
-            let is_printed = |line: &&str| printed.output.lines().any(|own| own == *line);
+            let is_printed = |line: &&str| printed.output.lines().any(|printed_line| printed_line == *line);
             expected = Vec::from_iter(expected.lines().filter(is_printed)).join("\n");
         }
         if (comparable(&printed.output), printed.failed) != (comparable(&expected), failed) {

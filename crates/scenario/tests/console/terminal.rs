@@ -1,4 +1,6 @@
 //! A console on a session. Like the page, it repeats the shell's moves on the session itself.
+//!
+//! A *move* is a change that the shell made on its copy of the session: running story lines, or going forward in time.
 
 use replication::base::time::SimTime;
 use scenario::session::Session;
@@ -9,7 +11,9 @@ use tools::{ConsoleHost, Host, Output};
 
 pub const STORY: &str =
     "cluster brokers=4\ntopic orders assignment=1,2,3 min.insync.replicas=2\ntopic payments assignment=2,3/3,1\nbegin";
+/// Moves orders-0 from brokers 1, 2, 3 to 2, 3, 4.
 pub const PLAN: &str = r#"{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3,4]}]}"#;
+/// Prints every record of `orders` and exits.
 pub const READ: &str = "kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null";
 
 #[derive(Clone)]
@@ -23,6 +27,7 @@ pub struct Terminal {
 #[derive(PartialEq, Eq, Debug, Default)]
 pub struct Printed {
     pub output: String,
+    /// The console's own remarks, which Kafka's tools would not print.
     pub notes: String,
     pub failed: bool,
 }
@@ -83,6 +88,7 @@ impl Terminal {
         result
     }
 
+    /// Computes the run up to `time` (in µs), and seeks there.
     fn go_ahead(&mut self, time: u64) {
         let mut end = self.session.end();
         while end.time < time && self.session.run_on(time - end.time) != end {

@@ -18,6 +18,7 @@ fn additional_changes_the_throttle_and_verify_clears_it_only_at_the_end() {
     let mut terminal = terminal_with_data();
     terminal.enter(&format!("{TOOL} --execute --throttle 1000"));
     assert_contains(&terminal.enter(&format!("sleep 10; {TOOL} --verify")).output, "is still in progress.");
+    // A leader rate and a follower rate on each of the four brokers.
     assert_eq!(terminal.enter(&format!("{BROKER_SETTINGS} | grep -c 'rate=1000 '")).output, "8\n");
     let changed = terminal.enter(&format!("{TOOL} --execute --additional --throttle 9000000"));
     assert_contains(&changed.output, "The inter-broker throttle limit was set to 9000000 B/s\nSuccessfully started");

@@ -83,18 +83,18 @@ fn shifting_without_a_committed_offset_is_a_usage_error() {
 #[test]
 fn a_voter_is_removed_by_the_ids_that_describe_prints_and_added_again() {
     let mut terminal = Terminal::open("cluster brokers=1 controllers=3 kraft.version=1\nsettle\nbegin");
-    let third = |terminal: &mut Terminal| {
+    let row_of_c3 = |terminal: &mut Terminal| {
         let row = terminal.enter("kafka-metadata-quorum describe --replication | grep ^3003").output;
         Vec::from_iter(row.split_whitespace().map(String::from))
     };
     assert!(terminal.enter("kafka-metadata-quorum remove-controller -i 3003 -d wrong").failed);
-    let directory = third(&mut terminal).remove(1);
+    let directory = row_of_c3(&mut terminal).remove(1);
     let removed = terminal.enter(&format!("kafka-metadata-quorum remove-controller -i 3003 -d {directory}; sleep 2"));
     assert_contains(&removed.output, "Removed  KRaft controller 3003");
-    assert_eq!(third(&mut terminal)[6], "Observer");
+    assert_eq!(row_of_c3(&mut terminal)[6], "Observer");
     let added = terminal.enter("kafka-metadata-quorum --command-config c3.properties add-controller");
     assert_contains(&added.output, "Added controller 3003");
-    assert_eq!(third(&mut terminal)[6], "Follower");
+    assert_eq!(row_of_c3(&mut terminal)[6], "Follower");
     let status = terminal.enter("crash c2 c3; sleep 5; kafka-metadata-quorum describe --status");
     assert!(status.failed);
     assert_contains(&status.output, "TimeoutException");
@@ -113,6 +113,7 @@ fn an_open_transaction_is_aborted_or_terminated() {
             run until p acknowledged=1
             begin",
         );
+        // The last column: the start offset of the open transaction.
         let start = |terminal: &mut Terminal| {
             let output = terminal.enter("kafka-transactions describe-producers --topic t --partition 0").output;
             output.split_whitespace().last().unwrap().to_string()

@@ -13,11 +13,13 @@ use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
 
+/// `as=`: the name under which later lines find a request's answer.
 pub const ANSWER_NAME: Arg = optional(
     "as",
     Kind::Name,
     "names the answer for `expect` and `print`; if a named request is refused, the story continues",
 );
+/// One or more brokers or controllers.
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
 pub const PARTITION_ARG: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "the line fails if a wait takes longer; default: 1min");
@@ -77,6 +79,7 @@ pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryEr
 }
 
 /// Derives a producer's implied settings, or reports their conflict at `at`, as the Java client would.
+/// `given` names the settings that were written explicitly.
 pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> Result<Box<ProducerConfig>, StoryError> {
     let conflict = |exception: ConfigException| {
         let found = match exception {

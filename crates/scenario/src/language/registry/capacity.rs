@@ -12,14 +12,14 @@ use crate::language::value::Kind;
 pub static COMMANDS: &[Spec] = &[BANDWIDTH, CAPACITY];
 
 const BROKERS: Arg = repeated("broker", Kind::Broker, "");
-const LIMIT: Amount = Amount { least: 1, most: limits::BYTES, is_rate: false, may_be_off: true };
+const BYTES_OR_OFF: Amount = Amount { least: 1, most: limits::BYTES, is_rate: false, may_be_off: true };
 
 const BANDWIDTH: Spec = Spec {
     name: "bandwidth",
     group: Group::Processes,
     words: &[
         BROKERS,
-        required("rate", Kind::Amount(Amount { least: 1_000, is_rate: true, ..LIMIT }), "bytes per second"),
+        required("rate", Kind::Amount(Amount { least: 1_000, is_rate: true, ..BYTES_OR_OFF }), "bytes per second"),
     ],
     keys: &[optional("only", Kind::Word(&["network", "disk"]), "default: both")],
     extra: Extra::Nothing,
@@ -40,7 +40,7 @@ fn bandwidth(args: &mut Args<'_>) -> BuildResult {
 const CAPACITY: Spec = Spec {
     name: "capacity",
     group: Group::Processes,
-    words: &[BROKERS, required("size", Kind::Amount(LIMIT), "the space for all its logs")],
+    words: &[BROKERS, required("size", Kind::Amount(BYTES_OR_OFF), "the space for all its logs")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Sets the size of a broker's disk. The first append that does not fit halts the broker, with its records intact. \

@@ -12,6 +12,11 @@ use crate::language::value::Kind;
 pub static COMMANDS: &[Spec] =
     &[CHALLENGE, MOVE, GOAL, GOAL_ONCE, GOAL_NEVER, HINT, SOLUTION, TRAP, ENDING, CLOSING, FINISH];
 
+// What a line adds to the `(moves, goals)` of the challenge.
+const ONE_MOVE: (usize, usize) = (1, 0);
+const ONE_GOAL: (usize, usize) = (0, 1);
+const NO_MOVE_OR_GOAL: (usize, usize) = (0, 0);
+
 const TEXT: Arg = required("text", Kind::Text, "");
 
 const CHALLENGE: Spec = Spec {
@@ -73,7 +78,7 @@ const MOVE: Spec = Spec {
 
 fn allowed_move(args: &mut Args<'_>) -> BuildResult {
     const ALLOWED: &str = "a move is one line that changes the cluster, such as crash b1";
-    count_challenge_parts(args, (1, 0))?;
+    count_challenge_parts(args, ONE_MOVE)?;
     let lines = quoted_lines(args, "line", |line| line.group.acts(), ALLOWED)?;
     let [line] = &lines[..] else { return Err(misplaced(args, ALLOWED)) };
     let label = args.text("label").unwrap_or_else(|| line.text.clone());
@@ -112,7 +117,7 @@ const GOAL_NEVER: Spec = Spec {
 };
 
 fn goal(args: &mut Args<'_>, kind: GoalKind) -> BuildResult {
-    count_challenge_parts(args, (0, 1))?;
+    count_challenge_parts(args, ONE_GOAL)?;
     let text = unwrap_required(args.text("text"));
     Ok(LessonCommand::Goal(Goal { text, condition: quoted_formula(args, "condition")?, kind }).into())
 }
@@ -124,7 +129,8 @@ const HINT: Spec = Spec {
     help: "A hint. The player asks for them one by one.",
     example: "hint \"Who is next in the assignment?\"",
     build: |args| {
-        count_challenge_parts(args, (0, 0)).map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into())
+        count_challenge_parts(args, NO_MOVE_OR_GOAL)
+            .map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into())
     },
     ..CHALLENGE
 };
@@ -134,7 +140,8 @@ const CLOSING: Spec = Spec {
     help: "The explanation shown when the challenge is solved.",
     example: "closing \"The next in-sync replica takes over.\"",
     build: |args| {
-        count_challenge_parts(args, (0, 0)).map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
+        count_challenge_parts(args, NO_MOVE_OR_GOAL)
+            .map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
     },
     ..HINT
 };
@@ -161,7 +168,7 @@ fn acts_or_waits(line: &Line) -> bool {
 }
 
 fn moves_and_waits(args: &mut Args<'_>) -> Result<Lines, StoryError> {
-    count_challenge_parts(args, (0, 0))?;
+    count_challenge_parts(args, NO_MOVE_OR_GOAL)?;
     quoted_lines(args, "lines", acts_or_waits, "expected moves, and waits such as run 5s")
 }
 
@@ -170,7 +177,7 @@ const ENDING: Spec = Spec {
     help: "Lines that put the player's moves to the test; the goal is judged after them. A further `ending` line continues them.",
     example: "ending \"crash b1; run 20s\"",
     build: |args| {
-        count_challenge_parts(args, (0, 0))?;
+        count_challenge_parts(args, NO_MOVE_OR_GOAL)?;
         let is_allowed =
             |line: &Line| acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_));
         let allowed = "an ending changes the cluster, waits, and has `say` and `focus` lines";
@@ -186,6 +193,6 @@ const FINISH: Spec = Spec {
     help: "Plays the challenge's ending. No move can follow.",
     example: "finish",
     lab: Lab::Refuses("the lab does not play challenges"),
-    build: |args| count_challenge_parts(args, (0, 0)).map(|()| Command::Finish),
+    build: |args| count_challenge_parts(args, NO_MOVE_OR_GOAL).map(|()| Command::Finish),
     ..HINT
 };

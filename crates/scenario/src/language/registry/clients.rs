@@ -298,6 +298,7 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         }
         return Ok((ClientRef { name: base, new: false }, Box::new(config.clone())));
     }
+    // An undeclared producer keeps its name. A copy with other acks is named after them.
     let name = match (&declared, wanted) {
         (None, _) => base,
         (Some(_), Acks::None) => format!("{base}-acks-0"),
@@ -308,10 +309,10 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         return Ok((ClientRef { name, new: false }, Box::new(config.clone())));
     }
     args.declared.client_name_is_free(&name, args.at)?;
-    let implied_off = |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence;
+    let is_idempotence_off_by_acks = |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence;
     let mut config = declared.unwrap_or_default();
     // Idempotence that was off only because of acks=0 or 1 is on again in a copy with acks=all.
-    config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || implied_off(&config));
+    config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || is_idempotence_off_by_acks(&config));
     config.acks = wanted;
     let written: &[&str] = if idempotence.is_some() { &["acks", "enable.idempotence"] } else { &["acks"] };
     let config = resolve_producer(config, written, args.at)?;

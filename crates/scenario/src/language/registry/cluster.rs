@@ -57,8 +57,8 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
         return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has only one cluster line"));
     }
     let brokers = broker_ids(args)?;
-    let racks_at = args.take("racks");
-    let racks = match racks_at {
+    let racks_argument = args.take("racks");
+    let racks = match racks_argument {
         Some((Value::Racks(racks), at)) if racks.len() != brokers.len() => {
             let expected = format!("expected one rack for each of {} brokers", brokers.len());
             return Err(StoryError::new(Code::BadValue, at, racks.join(","), expected));
@@ -69,7 +69,8 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
     apply_settings(args, |name, text| match name {
         "broker.rack" => Err(ConfigError::UnknownName { known: vec!["racks"] }),
-        // Some settings concern both kinds of process, for example the session's length.
+        // Some settings concern both kinds of process, for example the broker session's time-out. A name is unknown only if
+        // neither kind knows it.
         _ => match (broker.set(name, text), controller.set(name, text)) {
             (Err(ConfigError::UnknownName { .. }), outcome) | (outcome, Err(ConfigError::UnknownName { .. })) => {
                 outcome

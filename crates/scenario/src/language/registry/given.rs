@@ -1,4 +1,4 @@
-//! A cluster that begins in a given state, as `highwater import` writes it, and replicas that stay behind.
+//! A cluster that begins in a given state, as `highwater import` writes it, and followers that are kept from fetching.
 
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
@@ -69,11 +69,11 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     };
     let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
     let isr = take_ids_among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
-    let outside: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
+    let outside_isr: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
     let partition = GivenPartition {
         number,
         leader: take_leader(args, &isr)?,
-        elr: take_ids_among(args, "elr", &outside)?.unwrap_or_default(),
+        elr: take_ids_among(args, "elr", &outside_isr)?.unwrap_or_default(),
         last_known_elr: take_ids_among(args, "last-known-elr", &replicas)?.unwrap_or_default(),
         adding: take_ids_among(args, "adding", &replicas)?.unwrap_or_default(),
         removing: take_ids_among(args, "removing", &replicas)?.unwrap_or_default(),

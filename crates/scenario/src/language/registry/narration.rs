@@ -22,6 +22,7 @@ const BEGIN: Spec = Spec {
     build: begin,
 };
 
+/// Marks the set-up as ended. Fails if an earlier `begin` has done so.
 fn begin(args: &mut Args<'_>) -> BuildResult {
     if std::mem::replace(&mut args.declared.begun, true) {
         return Err(StoryError::new(Code::NotPossible, args.at, "begin again", "a story has only one begin"));
@@ -141,11 +142,12 @@ const PACE: Spec = Spec {
 };
 
 fn pace(args: &mut Args<'_>) -> BuildResult {
+    const DEFAULT_MICROS_PER_SECOND: u64 = 1_000_000;
     let rate = args.take("per-second");
     match (unwrap_required(args.text("pace")).as_str(), rate) {
         ("steady", rate) => Ok(Command::Pace(Pace::Steady(match rate {
             Some((Value::Duration(micros), _)) => micros.max(1),
-            _ => 1_000_000,
+            _ => DEFAULT_MICROS_PER_SECOND,
         }))),
         (_, None) => Ok(Command::Pace(Pace::Event)),
         (_, Some((_, at))) => {

@@ -21,6 +21,7 @@ pub static COMMANDS: &[Spec] = &[
     REQUEST_EPOCH_END,
 ];
 
+const DEFAULT_TIMEOUT_MS: i64 = 30_000;
 const LEADER_EPOCH: Arg = optional(
     "epoch",
     count(0, i32::MAX as i64),
@@ -76,7 +77,7 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
         },
         Some((other, _)) => unreachable!("acks was read as {other:?}"),
     };
-    let timeout = args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64);
+    let timeout = args.duration("timeout").map_or(DEFAULT_TIMEOUT_MS, |micros| (micros / 1_000) as i64);
     let records = records(args)?;
     let (numbered, transactional) = take_producer_fields(args)?;
     let produce = RawRequest::Produce {
@@ -191,8 +192,9 @@ const REQUEST_DELETE_RECORDS: Spec = Spec {
 
 fn request_delete_records(args: &mut Args<'_>) -> BuildResult {
     let delete = RawRequest::DeleteRecords {
+        // In Kafka's protocol, -1 stands for the high watermark.
         before: args.number("before").unwrap_or(-1),
-        timeout: args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64),
+        timeout: args.duration("timeout").map_or(DEFAULT_TIMEOUT_MS, |micros| (micros / 1_000) as i64),
     };
     request_command(args, delete)
 }

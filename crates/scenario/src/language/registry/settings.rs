@@ -218,7 +218,7 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
     Ok(args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect())
 }
 
-/// An empty value deletes the setting.
+/// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
     apply_settings(args, |name, text| match DynamicBrokerConfig::default().set(name, text) {
         _ if text.is_empty() => Ok(()),

@@ -65,8 +65,8 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
             Placement::Automatic { partitions: partitions.map_or(-1, |n| n as i32), replication_factor: factor }
         }
     };
-    let mut scratch = TopicConfig::default();
-    apply_settings(args, |name, text| scratch.set(name, text))?;
+    let mut validation_config = TopicConfig::default();
+    apply_settings(args, |name, text| validation_config.set(name, text))?;
     let configs = args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())).collect();
     let count = match &placement {
         Placement::Assignment(assignment) => assignment.len() as i32,
