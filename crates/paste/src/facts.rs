@@ -1,4 +1,5 @@
-//! What a text states. `None` always means that the text does not say: an empty ISR and an unknown ISR are different facts.
+//! What a pasted text states about a Kafka cluster. `None` always means that the text does not say: an empty ISR and an
+//! unknown ISR are different facts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,11 +46,11 @@ pub struct Facts {
     pub write_rates: BTreeMap<Option<String>, u64>,
     /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
-    /// The file that it gives to `--command-config`.
+    /// The file that a pasted command line gives to `--command-config`.
     pub command_config: Option<String>,
     /// Lines that were not understood, by line number.
     pub unread: BTreeMap<usize, String>,
-    /// How many of those look like the row of a partition.
+    /// How many of the `unread` lines look like the row of a partition.
     pub unreadable_rows: usize,
 }
 
@@ -164,6 +165,7 @@ pub struct Row {
     pub sizes: BTreeMap<i32, i64>,
 }
 
+/// One status of the controller quorum. Nodes are given by their ids.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Quorum {
     pub leader: Option<i32>,
@@ -202,6 +204,7 @@ impl Facts {
         self.topics.entry(name.into()).or_default()
     }
 
+    /// Records a broker setting, unless a source of higher precedence has set it.
     pub(crate) fn set_default(&mut self, source: Source, name: String, value: String) {
         if name.ends_with(".replication.throttled.rate") {
             // Kafka's default, the largest long, is above what `rate::parse` accepts.
@@ -217,7 +220,7 @@ impl Facts {
         }
     }
 
-    /// The text has a wording that Kafka dropped while it still needed ZooKeeper.
+    /// Records that the text has a wording that only old Kafka versions with ZooKeeper print.
     pub(crate) fn note_zookeeper_era_output(&mut self) {
         (self.version, self.uses_zookeeper) = (Version::Before3_7, true);
     }

@@ -18,6 +18,7 @@ pub struct Group {
 /// A group's offsets in one partition, and the member that reads it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Progress {
+    /// From the last output in the pasted text.
     pub now: Offsets,
     /// From the first output, if the text has several.
     pub earlier: Option<Offsets>,
@@ -32,6 +33,7 @@ pub struct Offsets {
     pub end: Option<i64>,
 }
 
+/// The group member to which a partition is assigned.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Owner {
     /// The column is not in the text.

@@ -1,4 +1,5 @@
-//! A complete cluster, and the notes that say which parts of it were read and which were guessed.
+//! A complete cluster built from a pasted text ("the text" below), and the notes that say which parts of it were read
+//! and which were guessed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -36,7 +37,7 @@ pub struct Layout {
     pub invalid_targets: BTreeSet<String>,
     pub rates: Rates,
     pub quorum: Quorum,
-    /// Their partitions need not be among those of `topics`.
+    /// Consumer groups by name. Their partitions need not be among those of `topics`.
     pub groups: BTreeMap<String, Group>,
     /// The first offset of each hanging transaction.
     pub hanging: BTreeMap<PartitionName, i64>,
@@ -53,11 +54,11 @@ pub struct Rates {
     /// The replication throttle that the user gives, and the one that the text shows.
     pub chosen_throttle: Option<u64>,
     pub pasted_throttle: Option<u64>,
-    /// Otherwise every partition's `write_rate` is 0.
+    /// Whether the text or the user gives a rate of writes. If not, every partition's `write_rate` is 0.
     pub knows_writes: bool,
 }
 
-/// What a verdict covers.
+/// How much of the real cluster the text shows, and so what an answer about it covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Scope {
     #[default]
@@ -69,7 +70,7 @@ pub enum Scope {
     SomePartitions,
 }
 
-/// A part of the cluster that exists but that the text does not show. Any of these rules out a "Yes".
+/// A part of the cluster that exists but that the text does not show. With any of these, the planner cannot answer "Yes".
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Gap {
     UnreadableRows,

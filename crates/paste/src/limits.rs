@@ -1,4 +1,4 @@
-//! The size limits of a paste. A story has tighter limits, so the story of a larger cluster is an excerpt.
+//! The size limits of a paste. A story has tighter limits, so a story made from a large paste has only a part of its cluster.
 
 pub const TEXT_BYTES: usize = 64 * 1024 * 1024;
 pub const BROKERS: usize = 256;

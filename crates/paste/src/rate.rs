@@ -9,6 +9,7 @@ pub fn parse(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.rfind(|c: char| c.is_ascii_digit())? + 1);
     let (digits, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
     let (integer_part, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    // Decimals after the ninth are ignored.
     let fraction = fraction.get(..9).unwrap_or(fraction);
     let bits = [integer_part, fraction].concat().parse::<u128>().ok()?.checked_mul(bits_per_unit(unit)?)?;
     // The digits were read without their decimal point, so the exponent drops by the number of decimals.
@@ -23,6 +24,7 @@ pub fn parse(text: &str) -> Option<u64> {
 fn bits_per_unit(unit: &str) -> Option<u128> {
     let unit = ["/sec", "/s", "/S"].iter().find_map(|suffix| unit.strip_suffix(suffix)).unwrap_or(unit);
     let lower = unit.to_ascii_lowercase();
+    // The power of the prefix: 1 for kilo up to 4 for tera, and 0 without one. `rest` is what follows the prefix's letter.
     let power = "kmgt".find(|prefix| lower.starts_with(prefix)).map_or(0, |index| index + 1);
     let rest = &lower[power.min(1)..];
     let (base, rest) = rest.strip_prefix('i').map_or((1_000u128, rest), |rest| (1_024, rest));

@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::advice::Action;
 
-/// The short form of an answer names this many partitions of a finding.
-const NAMED_PARTITIONS: usize = 8;
+/// The short form of an answer (its `Display` without `#`) names at most this many partitions of a finding.
+const MAX_SHORT_FORM_PARTITIONS: usize = 8;
 /// The short form leaves out longer commands.
-const COMMAND_BYTES: usize = 1_000;
+const MAX_SHORT_FORM_COMMAND_BYTES: usize = 1_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -175,16 +175,16 @@ impl fmt::Display for Answer {
         for (number, step) in (1..).zip(&self.steps) {
             writeln!(f, "  {number}. {}", step.text)?;
             match step.command.as_deref().unwrap_or_default() {
-                long if long.len() > COMMAND_BYTES && !is_full => {
+                long if long.len() > MAX_SHORT_FORM_COMMAND_BYTES && !is_full => {
                     writeln!(f, "       # This command has {} characters; --full prints it.", long.len())?
                 }
                 command => command.lines().try_for_each(|line| writeln!(f, "       {line}"))?,
             }
         }
         for Finding { label, partitions, .. } in &self.findings {
-            let named = if is_full { partitions.len() } else { partitions.len().min(NAMED_PARTITIONS) };
-            let rest = if named < partitions.len() { ", …" } else { "" };
-            writeln!(f, "  - {label} ({}): {}{rest}", partitions.len(), partitions[..named].join(", "))?;
+            let shown_count = if is_full { partitions.len() } else { partitions.len().min(MAX_SHORT_FORM_PARTITIONS) };
+            let rest = if shown_count < partitions.len() { ", …" } else { "" };
+            writeln!(f, "  - {label} ({}): {}{rest}", partitions.len(), partitions[..shown_count].join(", "))?;
         }
         Ok(())
     }

@@ -5,6 +5,7 @@
 //! The command line ([`report`]) and the page ([`overview`], [`view`]) both get their sentences from [`Planner`].
 //! [`loss`] searches for the faults that lose a record.
 //!
+//! The *paste* is the tool output that the user pasted, and the *layout* is the cluster as read from it.
 //! Throughout the crate, a partition is a `usize`: its index among all partitions of the layout, topic by topic.
 
 pub mod advice;
@@ -96,6 +97,7 @@ impl Planner {
         for target in brokers.chain(self.racks().into_iter().map(Target::Rack)) {
             let is_down = self.is_down(&target);
             let faults = [Fault::Stop, Fault::Crash, Fault::Gone].into_iter();
+            // A target that is already down cannot crash.
             let faults = faults.filter(|fault| !is_down || *fault != Fault::Crash);
             questions.extend(faults.map(|fault| Question::WhatIf { target: target.clone(), fault }));
         }
@@ -123,6 +125,7 @@ impl Planner {
         self.positions.binary_search(&(at as u32, n as u32)).ok()
     }
 
+    /// The index of the partition with a name such as `orders-0`.
     fn index_named(&self, name: &str) -> Option<usize> {
         let (topic, number) = name.rsplit_once('-')?;
         self.index_of(topic, number.parse().ok()?)
@@ -141,6 +144,7 @@ impl Planner {
         paste::words::list(partitions.iter().map(|index| std::fmt::from_fn(|f| f.write_str(&self.name(*index)))))
     }
 
+    /// The consumer groups, the one with the largest lag first.
     fn groups_by_lag(&self) -> Vec<(&String, &Group)> {
         let mut groups = Vec::from_iter(&self.layout.groups);
         groups.sort_by_cached_key(|(_, group)| -group.lag());

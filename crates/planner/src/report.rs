@@ -34,6 +34,7 @@ pub struct Request {
     pub full: bool,
 }
 
+/// What the command prints, and its exit status.
 #[derive(Debug, Serialize)]
 pub struct Report {
     pub stdout: String,
@@ -48,6 +49,7 @@ struct Json<'a> {
     answers: &'a [Answer],
 }
 
+/// A number is a broker's id. Anything else, or anything after `rack:`, is a rack's name.
 fn parse_target(text: &str) -> Target {
     match (text.strip_prefix("rack:"), text.parse()) {
         (None, Ok(id)) => Target::Broker(id),
@@ -103,6 +105,7 @@ impl Request {
         let mut status = 0;
         for question in &questions {
             let answer = planner.answer(question)?;
+            // Only a single question has a status: 0 for "yes", 1 for "no", 3 for "unknown".
             status = match answer.outcome {
                 _ if asked.is_empty() => 0,
                 Outcome::Ok => 0,

@@ -6,7 +6,7 @@ use paste::words::count;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
 use replication::quorum::image::ELR_FEATURE;
 
-/// The static settings that bear on the answers.
+/// The settings of brokers and controllers that affect the planner's answers.
 const CLUSTER_SETTINGS: [&str; 9] = [
     "auto.leader.rebalance.enable",
     "broker.heartbeat.interval.ms",
@@ -52,7 +52,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     layout.settings.insert(ELR_FEATURE.into(), u8::from(layout.elr_enabled).to_string());
     unused.extend(defaults);
     if !unused.is_empty() {
-        // Their names stay out of the notes, which go into stories: a host name looks like the name of a setting.
+        // Only count them. Notes go into stories that may be shared, and what looks like a setting may be a host name.
         layout.note(NoteKind::Read, format!("The answers do not use {}.", count(unused.len(), "other setting")));
     }
     for (name, value) in invalid {

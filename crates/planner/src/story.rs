@@ -11,10 +11,10 @@ use scenario::language::limits;
 use crate::advice::Action;
 use crate::model::sample::StopKind;
 
-/// Keeps a line below the story's limit, whatever the names and ids.
+/// The most partition moves in one `reassign plan` line, so that it stays below a story's limit on line length.
 const MOVES_PER_LINE: usize = 8;
 
-/// Long enough for a pasted session time-out.
+/// The story line that waits for the cluster to settle. Its limit allows for a long pasted session time-out.
 const SETTLE: &str = "settle max=10min\n";
 
 /// A part of what the stage plays for an answer.
@@ -25,7 +25,7 @@ pub(crate) enum Scene {
     Verdict,
     /// A finished caption.
     Say(String),
-    /// The caption after a broker was stopped, with its text.
+    /// The caption after a broker was stopped: the broker's id and the caption's text.
     Stopped(i32, String),
     Stop(StopKind, Vec<i32>),
     Start(Vec<i32>),
@@ -74,6 +74,7 @@ impl<'a> Excerpt<'a> {
             return Excerpt { layout, partitions: all.into_iter().enumerate().collect(), brokers: ids.collect() };
         }
         let voters = ids.clone().filter(|id| layout.quorum.voters.contains(id));
+        // Begin with the brokers asked about (up to half the limit), the voters, and one broker so that it is not empty.
         let first = brokers.iter().copied().take(max_brokers / 2).chain(voters).chain(ids.take(1));
         let mut excerpt = Excerpt { layout, partitions: BTreeMap::new(), brokers: first.collect() };
         let is_notable = |partition: &Partition| {

@@ -10,7 +10,7 @@ use crate::advice::Action;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
 
-/// Up to this many partitions are neither sorted nor filtered, because they fit a laptop's screen.
+/// A cluster with at most this many partitions is shown unsorted and unfiltered, because it fits a laptop's screen.
 const MAX_UNSORTED: usize = 10;
 
 #[derive(Debug, Serialize)]
@@ -88,6 +88,7 @@ impl Planner {
         // last.
         let mut ranks = vec![unaffected + 1; self.positions.len()];
         cluster.select(&|state| !state.is_healthy()).into_iter().for_each(|index| ranks[index] = unaffected);
+        // The worst finding is the first, so it is applied last and overwrites the others.
         for (rank, finding) in answer.findings.iter().enumerate().rev() {
             finding.partitions.iter().filter_map(|name| self.index_named(name)).for_each(|index| ranks[index] = rank);
         }

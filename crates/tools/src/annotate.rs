@@ -13,6 +13,7 @@ pub struct Span {
     pub values: Vec<String>,
 }
 
+/// The names of the `Name: value` cells that `kafka-topics --describe` prints.
 pub const FIELDS: [&str; 13] = [
     "Topic",
     "TopicId",
@@ -65,6 +66,7 @@ pub fn meanings() -> Vec<&'static str> {
     all
 }
 
+/// Splits a tool's output into spans, and gives a meaning to those that it recognises.
 pub fn annotate(output: &str) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     // Adjacent pieces without a meaning are merged into one span.
@@ -104,6 +106,7 @@ pub fn annotate(output: &str) -> Vec<Span> {
 mod tests {
     use super::*;
 
+    /// The meaning and values of each explained span. Also checks that the spans add up to the output.
     fn explained(output: &str) -> Vec<(&'static str, String)> {
         let spans = annotate(output);
         assert_eq!(String::from_iter(spans.iter().map(|span| &*span.text)), output);

@@ -17,7 +17,7 @@ use crate::text::split_while;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidate {
     pub text: String,
-    /// May be empty.
+    /// A short description to show beside it; may be empty.
     pub help: &'static str,
 }
 
@@ -56,11 +56,11 @@ impl Candidates {
 /// Example commands to offer at an empty prompt.
 pub fn starters(cluster: &Cluster) -> Completion {
     let topic = cluster.metadata().and_then(|image| image.topic_ids.keys().next()).map_or("orders", |name| name);
-    let mut all = Candidates::default();
-    all.add_all(["help", "kafka-topics --describe"]);
-    all.add(&format!("kafka-console-producer --topic {topic}"), "");
-    all.add(&format!("kafka-console-consumer --topic {topic} --from-beginning"), "");
-    Completion { typed: String::new(), candidates: all.0 }
+    let mut offered = Candidates::default();
+    offered.add_all(["help", "kafka-topics --describe"]);
+    offered.add(&format!("kafka-console-producer --topic {topic}"), "");
+    offered.add(&format!("kafka-console-consumer --topic {topic} --from-beginning"), "");
+    Completion { typed: String::new(), candidates: offered.0 }
 }
 
 /// Completes the word before the cursor: offers the candidates that begin with it, or if there are none, those that
@@ -73,15 +73,16 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
     // `--flag=value` counts as two words.
     let attached = last.split_once('=').filter(|_| last.starts_with("--"));
     words.extend(attached.map(|(flag, _)| flag));
+    // Only the last item of a list, the last part of a path, or the text after a quote is completed.
     let typed =
         attached.map_or(last, |(_, value)| value).rsplit([',', '/', '\\', '\'', '"']).next().unwrap_or_default();
 
-    let mut all = Candidates::default();
+    let mut offered = Candidates::default();
     match words.iter().rev().find_map(|word| kafka::find(&paste::program_name(word))) {
-        Some(tool) => add_tool_arguments(tool, &words, typed, shell, host.cluster(), &mut all),
-        None => add_commands(&words, shell, host, &mut all),
+        Some(tool) => add_tool_arguments(tool, &words, typed, shell, host.cluster(), &mut offered),
+        None => add_commands(&words, shell, host, &mut offered),
     }
-    let (mut candidates, mut seen) = (all.0, Set::new());
+    let (mut candidates, mut seen) = (offered.0, Set::new());
     let any_begins = candidates.iter().any(|candidate| candidate.text.starts_with(typed));
     candidates.retain(|Candidate { text, .. }| {
         (text.starts_with(typed) || (!any_begins && text.contains(typed))) && seen.insert(text.clone())
@@ -90,57 +91,65 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
 }
 
 /// Adds the candidates for a line that names none of Kafka's tools: programs, story commands and their first argument.
-fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut Candidates) {
+fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, offered: &mut Candidates) {
     let commands = host.story_commands();
     let split = |name: &'static str| split_while(name, |c| c != ' ');
     // A story command's name may have two words. These are the commands whose first word has been typed.
     let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
     if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
-        return all.add_files(shell);
+        return offered.add_files(shell);
     }
     if variants.is_empty() {
-        TOOLS.iter().for_each(|tool| all.add(tool.name, tool.summary));
+        TOOLS.iter().for_each(|tool| offered.add(tool.name, tool.summary));
     }
     if words.is_empty() {
-        all.add_all(["help", "clear", "history"].into_iter().chain(BUILTINS.iter().map(|(name, _)| *name)));
-        all.add_all(commands.iter().map(|command| split(command.name).0));
+        offered.add_all(["help", "clear", "history"].into_iter().chain(BUILTINS.iter().map(|(name, _)| *name)));
+        offered.add_all(commands.iter().map(|command| split(command.name).0));
     }
     let second_words = variants.iter().map(|command| split(command.name).1.trim_start());
-    all.add_all(second_words.clone().filter(|_| words.len() == 1));
+    offered.add_all(second_words.clone().filter(|_| words.len() == 1));
     let chosen =
         variants.iter().zip(second_words).find(|(_, second)| second.is_empty() || words.get(1) == Some(second));
     match chosen.map(|(command, _)| command.first_argument) {
-        Some(FirstArgument::Broker) => all.add_brokers(host.cluster(), "b"),
-        Some(FirstArgument::Topic) => all.add_topics(host.cluster()),
+        Some(FirstArgument::Broker) => offered.add_brokers(host.cluster(), "b"),
+        Some(FirstArgument::Topic) => offered.add_topics(host.cluster()),
         _ => {}
     }
 }
 
+/// Adds the values of the last flag if it takes one, or else the subcommands if none is given yet, or else the flags.
 fn add_tool_arguments(
     tool: &KafkaTool,
     words: &[&str],
     typed: &str,
     shell: &Shell,
     cluster: &Cluster,
-    all: &mut Candidates,
+    offered: &mut Candidates,
 ) {
     let last = words.last().filter(|word| word.starts_with('-')).map(|word| word.trim_start_matches('-'));
     if let Some(flag) = last.and_then(|name| tool.flag(name)).filter(|flag| !flag.value.is_empty()) {
-        return add_flag_values(tool.flag(flag.replaced_by).unwrap_or(flag), words, typed, shell, cluster, all);
+        return add_flag_values(tool.flag(flag.replaced_by).unwrap_or(flag), words, typed, shell, cluster, offered);
     }
     let subcommands = tool.subcommands.iter().map(|(name, _)| *name);
     if !tool.subcommands.is_empty() && !subcommands.clone().any(|name| words.contains(&name)) {
-        return all.add_all(subcommands);
+        return offered.add_all(subcommands);
     }
     for flag in tool.flags.iter().filter(|flag| !flag.help.is_empty()) {
         if flag.value == "NAME=VALUE" || !words.contains(&&*flag.written()) {
-            all.add(&flag.written(), flag.help);
+            offered.add(&flag.written(), flag.help);
         }
     }
 }
 
 /// Adds the candidates for a flag's value: settings, names from the cluster or the shell, and the flag's fixed choices.
-fn add_flag_values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
+fn add_flag_values(
+    flag: &Flag,
+    words: &[&str],
+    typed: &str,
+    shell: &Shell,
+    cluster: &Cluster,
+    offered: &mut Candidates,
+) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
     let throttle_rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
@@ -153,21 +162,21 @@ fn add_flag_values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, clus
         let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };
         let text = [name, if flag.value.contains('=') { "=" } else { "" }].concat();
         match typed.contains('=') {
-            true => choices(setting.kind).iter().for_each(|choice| all.add(&[&text, *choice].concat(), "")),
-            false => all.add(&text, setting.meaning),
+            true => choices(setting.kind).iter().for_each(|choice| offered.add(&[&text, *choice].concat(), "")),
+            false => offered.add(&text, setting.meaning),
         }
     }
     match (flag.value, flag.name) {
-        ("BROKER", _) => all.add_brokers(cluster, ""),
-        (_, "entity-name") if is_about_brokers => all.add_brokers(cluster, ""),
-        ("TOPIC", _) | (_, "entity-name") => all.add_topics(cluster),
-        ("GROUP", _) => all.add_all(cluster.groups().iter().map(|group| &*group.name)),
+        ("BROKER", _) => offered.add_brokers(cluster, ""),
+        (_, "entity-name") if is_about_brokers => offered.add_brokers(cluster, ""),
+        ("TOPIC", _) | (_, "entity-name") => offered.add_topics(cluster),
+        ("GROUP", _) => offered.add_all(cluster.groups().iter().map(|group| &*group.name)),
         ("TRANSACTIONAL-ID", _) => {
             let clients = cluster.slots.keys().copied().filter_map(NodeId::client);
-            all.add_all(clients.filter_map(|client| txn::transactional_id(cluster, client)));
+            offered.add_all(clients.filter_map(|client| txn::transactional_id(cluster, client)));
         }
-        ("FILE", _) => all.add_files(shell),
+        ("FILE", _) => offered.add_files(shell),
         _ => {}
     }
-    all.add_all(flag.choices.split(' '));
+    offered.add_all(flag.choices.split(' '));
 }

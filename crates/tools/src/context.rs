@@ -15,6 +15,7 @@ const REQUEST_NAME: &str = "kafka-tool";
 /// Longer than default.api.timeout.ms, after which the engine's Admin client reports its own time-out.
 const REQUEST_TIMEOUT: u64 = 90 * SECOND;
 
+/// The contents of the console's files, by name.
 pub type Files = Map<String, String>;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -54,7 +55,7 @@ impl Output {
         self.texts(&[Stream::Stdout, Stream::Stderr]).concat()
     }
 
-    /// One line for each of our own remarks.
+    /// Highwater's notes, one per line.
     pub fn notes(&self) -> String {
         self.texts(&[Stream::Note]).join("\n")
     }
@@ -87,9 +88,9 @@ impl Output {
 /// What a command line will do, as far as its arguments tell.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Effect {
-    /// It only reads. A story command may print the same.
+    /// It only reads. Holds the story command that prints the same, if there is one.
     Query(Option<Tool>),
-    /// It changes the cluster. One story line may do the same.
+    /// It changes the cluster. Holds the story text that does the same, if there is one.
     Change(Option<String>),
     /// It starts a client with this story line, and closes it again. It creates `topic` if that does not exist.
     Client { start: String, topic: Option<String> },
@@ -152,6 +153,7 @@ impl<'a> Context<'a> {
         self.output.push(Stream::Note, text);
     }
 
+    /// Notes that these flags or settings are not modelled, if there are any.
     pub fn note_ignored(&mut self, names: &[String]) {
         if !names.is_empty() {
             self.note(&ignored(names));
@@ -185,6 +187,7 @@ impl<'a> Context<'a> {
         Err(Failure::default())
     }
 
+    /// Announces a change that `request` will make with this story line.
     pub fn announce_request(&mut self, line: &str) -> Outcome {
         self.announce(Effect::Change(Some(named_request(line))))
     }
@@ -236,15 +239,16 @@ impl<'a> Context<'a> {
         self.finish(text)
     }
 
-    /// Lets model time pass until `holds` is true, and returns false if that takes more than `limit` µs. The polling
+    /// Lets model time pass until `holds` is true, and returns false if that takes more than `limit_micros`. The polling
     /// interval grows, so a quick answer skips little of the animation.
-    pub fn wait_until(&mut self, limit: u64, holds: &mut dyn FnMut(&mut dyn Host) -> bool) -> Outcome<bool> {
+    pub fn wait_until(&mut self, limit_micros: u64, holds: &mut dyn FnMut(&mut dyn Host) -> bool) -> Outcome<bool> {
         let (start, mut waited) = (self.cluster().now.0, 0);
         while !holds(self.host) {
-            if waited >= limit {
+            if waited >= limit_micros {
                 return Ok(false);
             }
-            waited = limit.min((waited * 3).div_ceil(2) + 500);
+            // Between two polls the total time waited grows by half, plus 500 µs.
+            waited = limit_micros.min((waited * 3).div_ceil(2) + 500);
             self.host.run_to(start + waited).map_err(Failure::refusal)?;
         }
         Ok(true)
@@ -269,6 +273,7 @@ fn named_request(line: &str) -> String {
     format!("{line} as={REQUEST_NAME}")
 }
 
+/// The sentence that says that these flags or settings are not modelled.
 pub fn ignored(names: &[String]) -> String {
     format!("Not modelled, so without effect here: {}.", names.join(", "))
 }

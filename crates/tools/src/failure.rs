@@ -40,6 +40,7 @@ impl Failure {
         Failure::default().with_note(note.into())
     }
 
+    /// Refuses `what`, which Kafka can do and the model cannot.
     pub fn not_modelled(what: &str) -> Self {
         Failure::refusal(format!("Not modelled: {what}. Nothing was done.")).marked_not_modelled()
     }
@@ -92,7 +93,7 @@ impl Failure {
         self
     }
 
-    /// As Java's `new Class(cause)` does it.
+    /// Makes this exception the cause of a new one of `class`, as Java's `new Class(cause)` does.
     pub fn wrapped_in(self, class: &str) -> Self {
         let message = format!("{}: {}", self.0.class, self.0.message);
         Failure::exception(class, &message).caused_by(&self).with_note(self.0.note)
@@ -103,7 +104,7 @@ impl Failure {
         format!("{}: {}\n{}", self.0.class, self.0.message, self.0.causes)
     }
 
-    /// How most tools report an exception.
+    /// The message on a line, then the trace. Most tools report an exception this way.
     pub fn message_and_trace(&self) -> String {
         self.message_line() + &self.trace()
     }

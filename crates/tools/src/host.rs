@@ -16,12 +16,13 @@ pub trait Host {
     /// `None` while a command line is only being checked.
     fn history(&mut self) -> Option<&mut History>;
 
+    /// What a tool prints at the current position.
     fn print(&mut self, tool: &Tool) -> Printout;
 
     /// Runs story lines, and returns what the last one printed.
     fn act(&mut self, lines: &str) -> Result<String, String>;
 
-    /// Takes the steps that are due up to a time.
+    /// Takes the steps that are due up to `time`, in µs of model time.
     fn run_to(&mut self, time: u64) -> Result<(), String>;
 
     /// The most recent change that a user or a tool made.
@@ -73,6 +74,7 @@ pub struct StoryCommand {
     pub first_argument: FirstArgument,
 }
 
+/// What a story command's first argument names, for tab completion.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FirstArgument {
     Broker,

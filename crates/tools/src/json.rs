@@ -32,6 +32,7 @@ impl Json {
         })
     }
 
+    /// A field of this object, if present. Of several with one name the last counts.
     pub fn optional(&self, name: &str) -> Outcome<Option<&Json>> {
         match self {
             Json::Object(fields) => Ok(fields.iter().rfind(|(field, _)| field == name).map(|(_, value)| value)),
@@ -107,6 +108,7 @@ struct Parser<'a> {
 type Parsed<T> = Result<T, &'static str>;
 
 impl Parser<'_> {
+    /// Skips white space, then consumes `sign` if it comes next. Returns whether it did.
     fn eat(&mut self, sign: char) -> bool {
         self.rest = self.rest.trim_start();
         self.rest.strip_prefix(sign).map(|rest| self.rest = rest).is_some()
@@ -146,7 +148,7 @@ impl Parser<'_> {
         Ok(Json::Literal(word.into()))
     }
 
-    /// Reads the comma before the next item, or the closing bracket.
+    /// Reads the comma before the next item, or the closing bracket. Returns whether an item follows.
     fn has_next(&mut self, closing: char, is_first: bool) -> Parsed<bool> {
         match self.eat(closing) {
             true => Ok(false),

@@ -38,6 +38,7 @@ pub const fn flag(name: &'static str, value: &'static str, help: &'static str) -
     Flag { name, value, help, choices: "", settings: &[], replaced_by: "", short: None, is_repeatable: false }
 }
 
+/// A flag that takes no value.
 pub const fn switch(name: &'static str, help: &'static str) -> Flag {
     flag(name, "", help)
 }
@@ -88,10 +89,11 @@ pub const VERSION: Flag = switch("version", "Print the Kafka version that is mod
 pub struct KafkaTool {
     pub name: &'static str,
     pub summary: &'static str,
-    /// Each with the flags that belong to it, separated by blanks. Flags that are not named here belong to all.
+    /// Each subcommand with its own flags, separated by blanks. Flags that are not named here belong to all.
     pub subcommands: &'static [(&'static str, &'static str)],
     /// Without arguments it runs, where other tools print their help.
     pub runs_without_arguments: bool,
+    /// It uses words that belong to no flag, such as a file name.
     pub takes_operands: bool,
     pub flags: &'static [Flag],
     /// Flags of older versions, each with its replacement.
@@ -119,7 +121,8 @@ impl KafkaTool {
     }
 
     pub fn execute(&'static self, args: &[String], context: &mut Context<'_>) -> Outcome {
-        let mut options = Options::parse(self, args).map_err(|failure| self.reported(failure, true))?;
+        let while_parsing = true;
+        let mut options = Options::parse(self, args).map_err(|failure| self.reported(failure, while_parsing))?;
         if (args.is_empty() && !self.runs_without_arguments) || options.has("help") {
             return context.finish(Ok(self.help()));
         }
@@ -131,7 +134,8 @@ impl KafkaTool {
         }
         context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
         let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
-        outcome.map_err(|failure| self.reported(failure, false))
+        let while_parsing = false;
+        outcome.map_err(|failure| self.reported(failure, while_parsing))
     }
 
     /// Turns an exception into the tool's output.
@@ -273,6 +277,7 @@ impl<'a> Options<'a> {
         self.action_listed_as(actions, &format!("--{}", actions.replace(' ', ", --")))
     }
 
+    /// Like `action`, with `list` as the error message's wording of the choices.
     pub fn action_listed_as(&self, actions: &'static str, list: &str) -> Outcome<&'static str> {
         match self.among(actions)[..] {
             [action] => Ok(action),

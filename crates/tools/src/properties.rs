@@ -7,7 +7,7 @@ use crate::failure::{Failure, Outcome};
 use crate::options::{MAX_ITEMS, Options};
 use crate::text::quoted;
 
-/// Kafka's other topic settings. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
+/// Topic settings the engine lacks. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
 const UNMODELLED_TOPIC_SETTINGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level \
     compression.type compression.zstd.level delete.retention.ms file.delete.delay.ms flush.ms index.interval.bytes \
     local.retention.bytes local.retention.ms max.compaction.lag.ms message.timestamp.after.max.ms \
@@ -108,7 +108,7 @@ impl Properties {
         Properties(self.0.iter().filter(|(name, _)| is_modelled(name)).cloned().collect())
     }
 
-    /// ` name=value` for each, to end a story line with.
+    /// The settings as ` name=value` words, to append to a story line.
     pub fn story_words(&self) -> String {
         self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
     }

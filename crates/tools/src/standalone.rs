@@ -34,12 +34,12 @@ pub trait Names {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandError {
     pub message: String,
-    /// Kafka accepts it.
+    /// Kafka accepts the command line; only the model cannot run it.
     pub is_not_modelled: bool,
 }
 
 impl From<Failure> for CommandError {
-    /// The first line of the tool's complaint, and our note.
+    /// The first line of the tool's complaint, and Highwater's note.
     fn from(Failure(details): Failure) -> Self {
         let complaint = details.message.lines().next().unwrap_or_default().trim_end_matches('.');
         let separator = if complaint.is_empty() || details.note.is_empty() { "" } else { ". " };
@@ -57,7 +57,8 @@ impl CommandLine {
     }
 
     /// Reads a line with the shell's quoting. A prompt, a path and a wrapper such as `docker exec` may precede the tool. Returns
-    /// `None` if the line does not call one of Kafka's tools, and otherwise also its text without prompt and comment.
+    /// `None` if the line does not call one of Kafka's tools. Otherwise returns the command, and its text without prompt
+    /// and comment.
     pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
         let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
         let words = Vec::from_iter(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));

@@ -40,9 +40,9 @@ pub fn duplicates(items: &[String]) -> Vec<&str> {
     let mut sorted = Vec::from_iter(items.iter().zip(0usize..));
     sort(&mut sorted);
     // Report each item in the order of its second occurrence.
-    let mut second_places = Vec::from_iter(sorted.chunk_by(|a, b| a.0 == b.0).filter_map(|same| Some(same.get(1)?.1)));
-    sort(&mut second_places);
-    second_places.into_iter().map(|place| &*items[place]).collect()
+    let mut second_indexes = Vec::from_iter(sorted.chunk_by(|a, b| a.0 == b.0).filter_map(|same| Some(same.get(1)?.1)));
+    sort(&mut second_indexes);
+    second_indexes.into_iter().map(|index| &*items[index]).collect()
 }
 
 pub fn to_strings(numbers: &[i32]) -> Vec<String> {
@@ -60,9 +60,9 @@ pub fn quoted(text: &str) -> String {
 /// The name that a mistyped word was probably meant to be: it is one or two edits away, or the word is its beginning.
 pub fn nearest<'a>(word: &str, names: &[&'a str]) -> Option<&'a str> {
     let typed = word.to_ascii_lowercase();
-    let allowed = if typed.len() > 4 { 2 } else { 1 };
-    let comparable = names.iter().filter(|name| name.len().abs_diff(typed.len()) <= allowed);
+    let max_edits = if typed.len() > 4 { 2 } else { 1 };
+    let comparable = names.iter().filter(|name| name.len().abs_diff(typed.len()) <= max_edits);
     let closest = comparable.map(|name| (strsim::osa_distance(&typed, &name.to_ascii_lowercase()), *name)).min();
-    let closest = closest.filter(|(edits, _)| *edits <= allowed).map(|(_, name)| name);
+    let closest = closest.filter(|(edits, _)| *edits <= max_edits).map(|(_, name)| name);
     closest.or_else(|| names.iter().copied().find(|name| typed.len() > 2 && name.starts_with(&typed)))
 }

@@ -1,4 +1,5 @@
-//! Lines about brokers and controllers: who is alive, in which rack, and who votes.
+//! Reads pasted lines about brokers and controllers: who is alive, in which rack, and who votes. The methods that take
+//! a line return whether they recognised it.
 
 use super::{Reader, values};
 use crate::facts::{Form, Quorum, Version};
@@ -6,7 +7,7 @@ use crate::facts::{Form, Quorum, Version};
 impl Reader {
     /// Reads every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
     pub(super) fn java_nodes(&mut self, text: &str) -> bool {
-        // A client also logs the nodes that it fails to reach, so in a log line an address proves nothing.
+        // A client also logs the nodes that it fails to reach, so an address in a log line does not prove that the broker runs.
         let is_listing = text.contains("replicas") || !super::log::is_entry(text);
         let mut found = false;
         for (at, opening) in text.match_indices("(id:") {
@@ -52,7 +53,7 @@ impl Reader {
             ("eligible.leader.replicas.version", Some(level)) => {
                 self.facts.settings.insert(feature.into(), level.into());
             }
-            // Brokers can be newer than their metadata version, so a low one proves nothing.
+            // Brokers can be newer than their metadata version, so only 3.7 or later tells their version.
             ("metadata.version", Some(level)) => {
                 let mut numbers = level.split('.').map(values::number::<u32>);
                 if (numbers.next().flatten(), numbers.next().flatten()) >= (Some(3), Some(7)) {

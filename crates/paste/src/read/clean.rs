@@ -71,8 +71,8 @@ fn strip_markup(pasted: &str) -> String {
         text =
             regex!(r"</?(?:pre|code|span|div|p|b|i|em|strong|li|t[dhr]|table)\b[^<>]*>").replace_all(&text, "").into();
     }
-    for (table, signs) in [(&ESCAPES[..], &['\\'][..]), (&MARKUP[..], &['#', '^', '&', '*', '`'][..])] {
-        if text.contains(signs) {
+    for (table, trigger_characters) in [(&ESCAPES[..], &['\\'][..]), (&MARKUP[..], &['#', '^', '&', '*', '`'][..])] {
+        if text.contains(trigger_characters) {
             text = table.iter().fold(text, |text, (written, meant)| text.replace(written, meant));
         }
     }
@@ -117,10 +117,11 @@ fn without_prefixes(line: &str) -> (&str, bool) {
 /// Docker Compose writes `name | `, kubectl `[pod/name] `, and both may write a timestamp.
 fn after_collector_prefix(text: &str) -> Option<&str> {
     let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
+    // ISO 8601, such as `2026-01-10T09:00:00Z`.
     let is_timestamp = first.starts_with("20") && first.get(10..11) == Some("T");
     if is_timestamp || first.starts_with("[pod/") {
         return Some(rest);
     }
-    // More bars make it a table.
+    // A line with a second `|` is a table row, not a Compose prefix.
     rest.trim_start().strip_prefix('|').filter(|rest| !rest.contains('|'))
 }

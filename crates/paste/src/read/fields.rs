@@ -85,20 +85,24 @@ pub(super) struct Field<'a> {
 /// The fields of a line, in order. A key is a known spelling just before a `:` or `=`.
 pub(super) fn fields(text: &str) -> Vec<Field<'_>> {
     // kafka-topics output that lost its tabs has keys glued to the value before them: `Topic: tPartition: 0`.
-    let may_be_glued = text.starts_with("Topic:") || text.contains("opic:");
+    let may_lack_separators = text.starts_with("Topic:") || text.contains("opic:");
     // Each key, with the positions at which it and its value begin.
     let mut keys: Vec<(Key, usize, usize)> = Vec::new();
-    for (sign, _) in text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b':' | b'=')) {
-        let before = text[..sign].trim_end().trim_end_matches(['"', '\'']).as_bytes();
+    for (separator_at, _) in text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b':' | b'=')) {
+        let before = text[..separator_at].trim_end().trim_end_matches(['"', '\'']).as_bytes();
         let last = before.last().map(u8::to_ascii_lowercase);
         let mut candidates = SPELLINGS.iter().filter(|(spelling, _)| spelling.as_bytes().last() == last.as_ref());
         let found = candidates.find_map(|(spelling, key)| {
             let start = start_of(spelling, before)?;
             let begins_word = start == 0 || !super::values::is_name_character(before[start - 1] as char);
-            (begins_word || may_be_glued && before[start].is_ascii_uppercase()).then_some((*key, start, sign + 1))
+            (begins_word || may_lack_separators && before[start].is_ascii_uppercase()).then_some((
+                *key,
+                start,
+                separator_at + 1,
+            ))
         });
         // Confluent's placement constraints are JSON inside Configs, with keys such as "replicas".
-        let is_inside_configs = matches!(keys.last(), Some((Key::Configs, ..))) && text[..sign].ends_with('"');
+        let is_inside_configs = matches!(keys.last(), Some((Key::Configs, ..))) && text[..separator_at].ends_with('"');
         keys.extend(found.filter(|_| !is_inside_configs));
     }
     let ends = keys.iter().skip(1).map(|(_, start, _)| *start).chain([text.len()]);

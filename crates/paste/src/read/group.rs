@@ -1,7 +1,8 @@
 //! The tables and notices of `kafka-consumer-groups --describe`, and the table of `kafka-transactions find-hanging`.
 //!
-//! Their rows are wider than most terminals and have no keys, so `unwrap` cannot tell where they were broken. They are taken
-//! out before it runs: of all ways to join the next few lines, the right one fills every column and has a lag that adds up.
+//! Their rows are wider than most terminals and have no keys, so the module `unwrap`, which joins wrapped lines, cannot
+//! repair them. They are taken out before it runs: of all ways to join the next few lines, the right one fills every
+//! column and has a lag that adds up.
 //!
 //! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
 
@@ -10,7 +11,7 @@ use crate::facts::{Facts, Form};
 use crate::group::{Group, Offsets, Owner, PartitionName, Progress};
 
 /// A row is broken into at most this many lines.
-const MAX_PIECES: usize = 5;
+const MAX_LINES_PER_ROW: usize = 5;
 /// No row is longer, so longer lines are not examined.
 const MAX_ROW_BYTES: usize = 1_500;
 
@@ -158,7 +159,7 @@ impl Table {
 /// Every way to join the first lines with or without blanks, and how many lines each takes. Shorter ones come first.
 fn possible_joins<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usize)> {
     let mut all: Vec<(String, usize)> = Vec::new();
-    for (taken, line) in lines.take(MAX_PIECES).take_while(|line| line.text.len() <= MAX_ROW_BYTES).enumerate() {
+    for (taken, line) in lines.take(MAX_LINES_PER_ROW).take_while(|line| line.text.len() <= MAX_ROW_BYTES).enumerate() {
         let before = all.iter().filter(|(_, count)| *count == taken);
         let longer = before.flat_map(|(text, _)| ["", " "].map(|glue| format!("{text}{glue}{}", line.text)));
         let texts = if taken == 0 { vec![line.text.clone()] } else { longer.collect() };
@@ -170,15 +171,15 @@ fn possible_joins<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usi
 struct GroupReader<'a> {
     facts: &'a mut Facts,
     table: Option<Table>,
-    usual: Table,
+    default_table: Table,
     /// The group that a command or a notice named last, for tables without that column.
-    named: String,
+    last_named_group: String,
 }
 
 /// Reads what is about groups, and empties those lines.
 pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
-    let usual = Table::from_header(USUAL_TITLES).expect("these are the tool's titles");
-    let mut reader = GroupReader { facts, table: None, usual, named: UNNAMED_TOPIC.into() };
+    let default_table = Table::from_header(USUAL_TITLES).expect("these are the tool's titles");
+    let mut reader = GroupReader { facts, table: None, default_table, last_named_group: UNNAMED_TOPIC.into() };
     for at in 0..lines.len() {
         let text = &lines[at].text;
         if text.len() <= MAX_ROW_BYTES && text.contains(char::is_alphanumeric) {
@@ -220,11 +221,11 @@ impl GroupReader<'_> {
     /// Reads "Consumer group 'g' has no active members" or "… is rebalancing". Also remembers the name after `--group`.
     fn read_notice(&mut self, text: &str) -> bool {
         if let Some(found) = regex!(r#"--group[ =]+["']?([^\s"']+)"#).captures(text) {
-            self.named = found[1].into();
+            self.last_named_group = found[1].into();
         }
         let notice = regex!(r#"[Cc]onsumer group ['"]?(.+?)['"]? (has no active members|is rebalancing)"#);
         let Some(found) = notice.captures(text) else { return false };
-        self.named = found[1].into();
+        self.last_named_group = found[1].into();
         let group = self.group(&found[1]);
         group.is_rebalancing = &found[2] == "is rebalancing";
         group.is_empty = !group.is_rebalancing;
@@ -250,10 +251,10 @@ impl GroupReader<'_> {
     fn read_offsets_row(&mut self, lines: &[Line]) -> Option<usize> {
         let (row, taken) = match self.table.as_ref().filter(|table| table.has(Column::Committed)) {
             Some(table) => parse_wrapped_row(table, lines)?,
-            None => (self.usual.parse_row(&lines[0].text).filter(|row| row.is_exact)?, 1),
+            None => (self.default_table.parse_row(&lines[0].text).filter(|row| row.is_exact)?, 1),
         };
         let Row { group, partition, mut progress, .. } = row;
-        let name = group.unwrap_or_else(|| self.named.clone());
+        let name = group.unwrap_or_else(|| self.last_named_group.clone());
         let group = self.group(&name);
         let member = progress.owner.member();
         let Some(partition) = partition else {
@@ -263,7 +264,7 @@ impl GroupReader<'_> {
         group.idle_members.remove(member.unwrap_or_default());
         if let Some(before) = group.partitions.get(&partition) {
             progress.earlier = before.earlier.or(Some(before.now));
-            // The notice belonged to the earlier output.
+            // The partition has gained a member, so a notice that the group is empty or rebalancing is out of date.
             if progress.owner.member().is_some() && before.owner == Owner::Nobody {
                 (group.is_empty, group.is_rebalancing) = (false, false);
             }
@@ -281,7 +282,7 @@ impl GroupReader<'_> {
             self.facts.forms.insert(Form::HangingTransactions);
             return Some(());
         }
-        let name = table.cell(&cells, Column::Group).unwrap_or(&self.named).to_string();
+        let name = table.cell(&cells, Column::Group).unwrap_or(&self.last_named_group).to_string();
         let has = |states: &[&str]| cells.iter().any(|cell| states.contains(cell));
         let is_rebalancing = has(&["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"]);
         if table.has(Column::State) && (is_rebalancing || has(&["Stable", "Empty"])) {

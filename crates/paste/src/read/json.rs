@@ -12,11 +12,12 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
     if !lines.iter().any(|line| line.text.contains('{')) {
         return Vec::new();
     }
-    // Without line breaks, so that a document that was wrapped inside a string is whole again. Single quotes are Python's.
+    // Join the lines, so that a document that was wrapped inside a string is whole again. Python's single quotes become
+    // double ones.
     let mut text = String::new();
-    let mut starts = Vec::new();
+    let mut line_starts = Vec::new();
     for line in lines.iter() {
-        starts.push(text.len());
+        line_starts.push(text.len());
         text.push_str(&line.text.replace('\'', "\""));
     }
     let mut documents = Vec::new();
@@ -36,9 +37,11 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
         if !names_partitions(&document) {
             continue;
         }
-        let first = starts.partition_point(|line_start| *line_start <= start) - 1;
+        let first = line_starts.partition_point(|line_start| *line_start <= start) - 1;
         documents.push((lines[first].number, document));
-        for (line, line_start) in lines[first..].iter_mut().zip(&starts[first..]).take_while(|(_, at)| **at < from) {
+        for (line, line_start) in lines[first..].iter_mut().zip(&line_starts[first..]).take_while(|(_, at)| **at < from)
+        {
+            // Overwrite the document with blanks, so that the line readers do not read it again.
             let covered = start.saturating_sub(*line_start)..line.text.len().min(from - line_start);
             line.text.replace_range(covered.clone(), &" ".repeat(covered.len()));
         }

@@ -47,13 +47,13 @@ impl Reader {
         for field in fields {
             let names_topic = field.key == Key::Name && (has_partitions || fields.len() == 1);
             // In Strimzi's KafkaTopic, `replicas: 3` stands alone and is a count.
-            let counts_copies = field.key == Key::Replicas
+            let is_replication_factor = field.key == Key::Replicas
                 && self.partition.is_none()
                 && fields.len() == 1
                 && field.value.parse::<u8>().is_ok();
             let key = if names_topic {
                 Key::Topic
-            } else if counts_copies {
+            } else if is_replication_factor {
                 Key::ReplicationFactor
             } else {
                 field.key
@@ -102,6 +102,7 @@ impl Reader {
                 if self.row.has(key) {
                     self.end_row();
                 }
+                // Line numbers start at 1, so 0 means that this field begins the row.
                 if self.row.line == 0 {
                     self.row.line = self.line;
                 }
@@ -120,7 +121,7 @@ impl Reader {
             _ => topic.settings.extend(settings::pairs(value)),
         }
         topic.has_configs_column |= key == Key::Configs;
-        // A filter prints no headers, so this is another output.
+        // kafka-topics prints no topic headers when it filters, so the filtered output has ended.
         self.filter = None;
         self.facts.forms.insert(Form::Partitions);
         true

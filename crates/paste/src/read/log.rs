@@ -25,6 +25,7 @@ pub(super) fn may_continue(text: &str) -> bool {
 }
 
 impl Reader {
+    /// Offers a line to each reader below. Returns whether one understood it, or it is a frame of a stack trace.
     pub(super) fn log_line(&mut self, text: &str) -> bool {
         let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
         // A line with "Topic:" or "topic:" is left to `listing_line`.
@@ -65,7 +66,8 @@ impl Reader {
         read
     }
 
-    /// `--verify`. Source: ReassignPartitionsCommand.partitionReassignmentStatesToString.
+    /// Reads a status line of `kafka-reassign-partitions --verify`.
+    /// Source: ReassignPartitionsCommand.partitionReassignmentStatesToString.
     fn move_status(&mut self, text: &str) -> Option<()> {
         let (topic, partition) = text.strip_prefix("Reassignment of ").and_then(named_partition)?;
         if text.contains("in progress") {
@@ -118,6 +120,7 @@ impl Reader {
         Some(())
     }
 
+    /// Reads a controller's line about fencing or unfencing a broker.
     /// Source: ReplicationControlManager.maybeFenceOneStaleBroker, BrokerHeartbeatManager.calculateNextBrokerState.
     fn fencing(&mut self, text: &str) -> Option<()> {
         if !text.contains("Fencing broker") && !text.contains("has been granted") {

@@ -4,6 +4,7 @@ use super::{Reader, values};
 use crate::facts::{Form, Row};
 
 impl Reader {
+    /// Returns whether the line is one of these metrics.
     pub(super) fn metric_line(&mut self, text: &str) -> bool {
         let partition_metric = text.strip_prefix("kafka_topic_partition").and_then(|rest| self.partition_metric(rest));
         partition_metric.or_else(|| self.write_rate(text)).is_some()
@@ -38,7 +39,7 @@ impl Reader {
         let topic = values::name(label("topic=")?)?;
         let mut row = Row { line: self.line, ..Row::default() };
         match metric {
-            // `kafka_topic_partitions`.
+            // The last letter of `kafka_topic_partitions`, the topic's number of partitions.
             "s" => self.facts.topic(topic).partition_count = values::number(value),
             "_leader" => row.leader = values::leader(value),
             "_replicas" => row.replica_count = values::number(value),

@@ -1,4 +1,4 @@
-//! From text to facts.
+//! Parses a pasted text into `Facts`. A "reader" is a method that recognises one kind of line.
 //!
 //! A paste is rarely one clean output, so no reader owns the whole text. `clean` undoes what terminals, log collectors and
 //! web pages did to it, `json` takes out the JSON documents and `group` the tables of consumer groups, `unwrap` joins broken
@@ -65,6 +65,7 @@ struct Reader {
     /// The filter of the command whose output is being read.
     filter: Option<Filter>,
     resource: Option<resource::Resource>,
+    /// Whose settings are being listed: a topic's or the brokers'.
     scope: settings::Scope,
     /// The settings of this scope are printed with `sensitive=`, so one without it belongs to another text.
     scope_has_details: bool,
@@ -82,11 +83,11 @@ enum Filter {
     UnderMinIsr,
 }
 
-/// Fails only if the text is too long.
+/// Collects the facts that a pasted text states. Fails only if the text is too long.
 pub fn read(text: &str) -> Result<Facts, String> {
     if text.len() > limits::TEXT_BYTES {
-        let most = limits::TEXT_BYTES >> 20;
-        return Err(format!("The text is longer than {most} MiB, which is the most that Highwater reads."));
+        let max_mib = limits::TEXT_BYTES >> 20;
+        return Err(format!("The text is longer than {max_mib} MiB, which is the most that Highwater reads."));
     }
     let mut lines = clean::lines(text);
     let mut documents = json::extract(&mut lines).into_iter().peekable();
@@ -144,6 +145,7 @@ impl Reader {
             || self.settings_line(text)
     }
 
+    /// Records a line that could not be read. `is_row` says that it may have described a partition.
     fn not_understood(&mut self, line: usize, text: &str, is_row: bool) {
         self.facts.unreadable_rows += usize::from(is_row);
         let mut excerpt: String = text.chars().take(120).map(|c| if c == '\t' { ' ' } else { c }).collect();

@@ -3,6 +3,7 @@
 use super::{Reader, settings, values};
 use crate::facts::Form;
 
+/// What has been read so far of one resource.
 #[derive(Default)]
 pub(super) struct Resource {
     is_topic: bool,
@@ -43,7 +44,7 @@ impl Reader {
         true
     }
 
-    /// A resource says what is wanted, so what a tool has printed about the topic wins.
+    /// Adds the collected KafkaTopic to the facts. It is only the desired state, so values that a tool has printed are kept.
     pub(super) fn end_resource(&mut self) {
         let Some(Resource { is_topic: true, name: Some(name), partitions, replicas, settings }) = self.resource.take()
         else {

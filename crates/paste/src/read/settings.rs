@@ -28,11 +28,12 @@ impl Reader {
     pub(super) fn settings_line(&mut self, text: &str) -> bool {
         // kafka-configs repeats overridden values after `sensitive=`, as synonyms.
         let (text, details) = text.split_once(" sensitive=").unwrap_or((text, ""));
-        // The `config` of a topic's resource that was pasted without its `kind`.
+        // `config:` begins the settings of a Strimzi KafkaTopic that was pasted without its `kind:` line.
         if let ("config:", Some(topic)) = (text, &self.topic) {
             (self.scope, self.scope_has_details) = (Scope::Topic(topic.clone()), false);
             return true;
         }
+        // "onfigs" matches both "Configs" and "configs".
         let heading = text
             .contains("onfigs for ")
             .then(|| regex!(r"onfigs for (topic|broker)s?[ :]'?([\w.-]+)'?.*? are:?(.*)").captures(text));
@@ -131,7 +132,7 @@ fn is_acks(name: &str) -> bool {
     matches!(name, "acks" | "request.required.acks") || name.contains("producer.") && name.ends_with(".acks")
 }
 
-/// `a.b=1`, `a.b: "1"`, `a.b 1` or `- KAFKA_CFG_A_B=1`.
+/// The name and value of a setting written as `a.b=1`, `a.b: "1"`, `a.b 1` or `- KAFKA_CFG_A_B=1`.
 pub(super) fn setting(text: &str) -> Option<(String, String)> {
     let text = ["- ", "-e ", "export "].iter().find_map(|sign| text.strip_prefix(sign)).unwrap_or(text);
     let (written, rest) = text.split_at(text.find(['=', ':', ' ', '\t'])?);

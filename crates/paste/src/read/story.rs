@@ -1,4 +1,4 @@
-//! Reads the story lines that an import writes, so that a saved or shared cluster can be asked about again.
+//! Reads the story that Highwater generates from a pasted cluster, so that a saved or shared one can be pasted again.
 
 use super::{Reader, settings, values};
 use crate::facts::{Quorum, Row, Source};

@@ -129,7 +129,8 @@ impl Table {
         let table = Table { form: Form::Partitions, titles, leader_time: None };
         table.column(ID_TITLES)?;
         let forms: [(&[&str], Form); 4] = [
-            // `group` has taken the tables that it understands. The HOST of any other must not make it a list of brokers.
+            // First, so that a consumer-group table which the module `group` could not read is not taken for a list of
+            // brokers because of its HOST column.
             (&["current-offset"], Form::ConsumerGroups),
             (&["lastfetchtimestamp"], Form::Quorum),
             (&["replicas"], Form::Partitions),
@@ -146,6 +147,7 @@ impl Table {
     }
 }
 
+/// Splits a row into cells. `columns` is the expected number, or 0 for a row of titles.
 /// Without bars or tabs, blanks separate cells, except inside brackets and after a comma.
 fn cells(text: &str, columns: usize) -> Vec<&str> {
     if text.contains('|') {

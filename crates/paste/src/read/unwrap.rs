@@ -4,8 +4,8 @@ use super::fields::{Key, fields};
 use super::{DESCRIBE_START, Line, is_command, log, values};
 
 /// Terminals are wider than this, even after a prefix is removed, so a shorter command or log line ended by itself.
-const NARROWEST_TERMINAL: usize = 48;
-/// Only the end of a line is examined, which keeps joining linear.
+const MIN_WRAPPED_WIDTH: usize = 48;
+/// Only the end of a line is examined, so that the time to join grows only linearly with the text.
 const TAIL_BYTES: usize = 1_500;
 
 pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
@@ -13,8 +13,10 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
     let mut last_width = 0;
     for line in lines {
         let width = line.text.len();
+        // The line that this one may continue. Both or neither must be comments, unless a wrap happened to fall before
+        // a comment sign.
         let before = joined.last_mut().filter(|before| {
-            width > 0 && (before.commented == line.commented || last_width >= NARROWEST_TERMINAL && !before.commented)
+            width > 0 && (before.commented == line.commented || last_width >= MIN_WRAPPED_WIDTH && !before.commented)
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
             Some((separator, before)) => before.text.extend([separator, &line.text]),
@@ -35,7 +37,7 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
         return None;
     }
     let tail = &before[before.ceil_char_boundary(before.len().saturating_sub(TAIL_BYTES))..];
-    let is_wide = width >= NARROWEST_TERMINAL;
+    let is_wide = width >= MIN_WRAPPED_WIDTH;
     // `CurrentVoters: [` or `CurrentObservers: [` with its list still open.
     if tail.starts_with("Current") && tail.matches('[').count() > tail.matches(']').count() {
         return is_wide.then_some("");

@@ -24,7 +24,7 @@ pub(super) fn number<T: FromStr>(text: &str) -> Option<T> {
     unquoted(text).split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// `orders-0`.
+/// Splits a name such as `orders-0` into topic and partition number.
 pub(super) fn partition_name(text: &str) -> Option<(&str, i32)> {
     let (topic, partition) = name(text)?.rsplit_once('-')?;
     Some((topic, partition.parse().ok()?))
@@ -39,7 +39,7 @@ fn after_change(text: &str) -> &str {
     }
 }
 
-/// `Some(None)` for "no leader".
+/// A leader's broker id. `Some(None)` means "no leader", and `None` that the text is unreadable.
 pub(super) fn leader(text: &str) -> Option<Option<i32>> {
     if let Ok(id @ 0..) = text.parse() {
         return Some(Some(id));
@@ -84,7 +84,7 @@ pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
     Some(distinct(ids))
 }
 
-/// People write `b1`, `Broker 1` or `broker-1` for an id.
+/// Strips the label before an id, as in `b1`, `Broker 1` or `broker-1`.
 fn without_label(text: &str) -> &str {
     let rest =
         text.strip_prefix(['b', 'B']).map(|rest| rest.trim_start_matches("roker").trim_start_matches([' ', '-']));

@@ -8,7 +8,7 @@ use crate::layout::NoteKind::Read;
 use crate::limits;
 use crate::words::count;
 
-/// Few enough for the stage, even after the user has added topics.
+/// The most partitions to invent for topics that only a group's output names. It leaves room on the stage for added topics.
 const MAX_MADE_UP_PARTITIONS: usize = 150;
 
 impl Resolver<'_> {
@@ -31,18 +31,18 @@ impl Resolver<'_> {
 
     /// Simulating a group needs the internal topics. Those that the text lacks get one partition, on running brokers.
     pub(super) fn size_internal_topics(&mut self) {
-        let copies = (self.layout.brokers.len() - self.layout.down().len()).clamp(1, 3);
+        let replication_factor = (self.layout.brokers.len() - self.layout.down().len()).clamp(1, 3);
         let topics = [("__consumer_offsets", "offsets.topic"), ("__transaction_state", "transaction.state.log")];
         for (topic, prefix) in topics.into_iter().filter(|_| !self.facts.groups.is_empty()) {
             let listed = self.facts.topics.get(topic).filter(|_| self.layout.has_topic(topic));
             let partitions = listed.map_or(Some(1), |topic| topic.partition_count);
             let settings = &mut self.layout.settings;
             settings.extend(partitions.map(|count| (format!("{prefix}.num.partitions"), count.to_string())));
-            settings.insert(format!("{prefix}.replication.factor"), copies.to_string());
+            settings.insert(format!("{prefix}.replication.factor"), replication_factor.to_string());
         }
     }
 
-    /// The topics that groups read, as far as they fit a small cluster. The answer about lag does not need the others.
+    /// The topics that only the groups' output names, within `MAX_MADE_UP_PARTITIONS`. Lag can be explained without the rest.
     pub(super) fn topics_of_groups(&self) -> BTreeMap<String, TopicFacts> {
         let mut sizes = BTreeMap::new();
         for (topic, number) in self.facts.groups.values().flat_map(|group| group.partitions.keys()) {

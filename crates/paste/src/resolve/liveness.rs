@@ -16,8 +16,8 @@ struct Evidence {
     in_sync: bool,
     /// A partition has no leader although this broker could be elected.
     not_elected: bool,
-    /// The same, and the ISR has several members. Brokers that fail one by one leave only the last in it.
-    none_elected: bool,
+    /// It is one of several ISR members of a partition without a leader. That is odd: brokers that fail in turn leave only one.
+    in_leaderless_isr_of_several: bool,
     out_of_sync: bool,
     /// It is outside an ISR for a reason that needs no failure: it is being added, or its leader logged its lag.
     copying: bool,
@@ -30,7 +30,8 @@ struct Evidence {
 }
 
 impl Resolver<'_> {
-    /// Adds every broker to the layout, as down or running. A broker whose state or rack is uncertain goes into `layout.open`.
+    /// Adds every broker to the layout, as down or running. A broker whose state or rack is uncertain goes into
+    /// `layout.open`, the open questions.
     pub(super) fn decide_liveness(&mut self) {
         let evidence = self.evidence();
         for id in self.ids.clone() {
@@ -115,7 +116,7 @@ impl Resolver<'_> {
         (!name.is_empty()).then_some(name)
     }
 
-    /// What a list of brokers, a log line or the quorum says.
+    /// Whether the broker runs according to a list of brokers, a log line or the quorum. `None` if none of them says.
     fn reported_alive(&self, id: i32) -> Option<bool> {
         let quorum = &self.layout.quorum;
         let is_invented = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
@@ -145,7 +146,7 @@ impl Resolver<'_> {
                 (false, Conflict, "in sync for one partition, but not elected for another. It may just have failed.")
             }
             None if signs.in_sync => return (false, None),
-            None if signs.none_elected => (
+            None if signs.in_leaderless_isr_of_several => (
                 true,
                 Guessed,
                 "in an ISR of several that has no leader. Taken as down, but the controller may be stuck.",
@@ -179,7 +180,7 @@ impl Resolver<'_> {
                     signs.leads |= partition.leader == Some(*id);
                     signs.in_sync |= in_isr && has_leader && row.isr.is_some() || row.leader == Some(Some(*id));
                     signs.not_elected |= !has_leader && (in_isr || partition.elr.contains(id));
-                    signs.none_elected |= !has_leader && in_isr && partition.isr.len() > 1;
+                    signs.in_leaderless_isr_of_several |= !has_leader && in_isr && partition.isr.len() > 1;
                     signs.out_of_sync |= !in_isr && !partition.observers.contains(id);
                     signs.copying |= partition.adding.contains(id) || partition.backlog.contains_key(id);
                     signs.offline |= is_offline;

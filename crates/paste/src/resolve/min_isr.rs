@@ -7,7 +7,8 @@ use crate::facts::{MIN_ISR, TopicFacts, Version};
 use crate::layout::NoteKind::{Conflict, Missing, Read};
 use crate::layout::Partition;
 
-/// A value above the number of copies acts like that number until copies are added, and advice adds them up to three.
+/// An unknown value is tried up to at least this, even with fewer replicas: the planner may advise adding replicas up to
+/// three, and then a higher value matters.
 const MIN_UPPER_BOUND: usize = 3;
 
 impl Resolver<'_> {
@@ -17,8 +18,9 @@ impl Resolver<'_> {
         let no_facts = TopicFacts::default();
         let topic = self.facts.topics.get(name).unwrap_or(&no_facts);
         let exactly = |value: usize| value.max(1)..=value.max(1);
-        if let Some(own) = self.choices.topic_min_isr.get(name).copied().or(positive(&topic.settings, MIN_ISR)) {
-            return exactly(own);
+        if let Some(topic_value) = self.choices.topic_min_isr.get(name).copied().or(positive(&topic.settings, MIN_ISR))
+        {
+            return exactly(topic_value);
         }
         if let Some(chosen) = self.choices.min_isr {
             self.layout.min_isr_unknown = true;
@@ -27,7 +29,7 @@ impl Resolver<'_> {
         // An ELR only has members while the ISR is below the minimum.
         let below_min_isr =
             partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
-        let least =
+        let lower_bound =
             below_min_isr.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
         let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values);
         if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
@@ -41,7 +43,7 @@ impl Resolver<'_> {
         // ZooKeeper it printed only the topic's. Source: TopicCommand.TopicDescription.printDescription.
         let has_full_header =
             topic.has_configs_column && topic.partition_count.is_some() && self.facts.version != Version::Before3_7;
-        if has_full_header && least == 1 {
+        if has_full_header && lower_bound == 1 {
             self.remark(Read, name, "the header has no min.insync.replicas, so it is Kafka's default of 1.");
             return exactly(1);
         }
@@ -51,6 +53,6 @@ impl Resolver<'_> {
         self.layout.min_isr_unknown = true;
         self.remark(Missing, name, "no min.insync.replicas. Every possible value is tried.");
         let copies = partitions.iter().map(|partition| partition.replicas.len());
-        least..=copies.fold(least.max(MIN_UPPER_BOUND), usize::max)
+        lower_bound..=copies.fold(lower_bound.max(MIN_UPPER_BOUND), usize::max)
     }
 }

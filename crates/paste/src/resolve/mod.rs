@@ -87,6 +87,7 @@ fn check_limit(found: usize, most: usize, noun: &str) -> Result<(), String> {
     Err(format!("This cluster has {found} {noun}; Highwater takes at most {most}."))
 }
 
+/// The setting's value, if it is a positive number.
 fn positive(settings: &Settings, name: &str) -> Option<usize> {
     settings.get(name)?.parse::<u16>().ok().filter(|n| *n > 0).map(usize::from)
 }
@@ -102,7 +103,8 @@ impl Resolver<'_> {
         self.ids
             .extend(rows.flat_map(|row| row.replica_brokers().into_iter().chain(row.target.iter().flatten().copied())));
         self.ids.extend(self.facts.brokers.keys().chain(&self.choices.added_brokers).filter(|id| **id >= 0));
-        // Brokers observe the quorum. If nobody does, the voters are the brokers, unless the text has quite other ones.
+        // The quorum's observers are brokers. The voters count as brokers too (combined nodes) if a quorum status is all that
+        // names any node, or if there are no observers and some voter is known to be a broker.
         let quorum = &self.layout.quorum;
         self.ids.extend(quorum.observers.iter().flatten());
         let is_unobserved = quorum.observers.as_ref().is_some_and(Vec::is_empty);
@@ -185,8 +187,8 @@ impl Resolver<'_> {
         let has_defaults = [MIN_ISR, "num.partitions"].iter().any(|name| facts.settings.contains_key(*name));
         if examples.is_empty() && (has_defaults || default_copies.is_some() || !facts.groups.is_empty()) {
             // Kafka's default.replication.factor is 1.
-            let of_one_broker = default_copies.is_none() && !facts.settings.contains_key(MIN_ISR);
-            let topic = TopicFacts { replication_factor: of_one_broker.then_some(1), ..TopicFacts::default() };
+            let uses_kafkas_default = default_copies.is_none() && !facts.settings.contains_key(MIN_ISR);
+            let topic = TopicFacts { replication_factor: uses_kafkas_default.then_some(1), ..TopicFacts::default() };
             examples.push(example("example", &topic));
         }
         examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
@@ -235,9 +237,9 @@ impl Resolver<'_> {
 
     /// Notes where a topic's header and its rows disagree, and what else is unusual about its listing.
     fn compare_header(&mut self, name: &str, topic: &TopicFacts, partitions: &[Partition]) {
-        let at_least = partitions.last().map_or(0, |last| last.number as usize + 1);
+        let count_from_rows = partitions.last().map_or(0, |last| last.number as usize + 1);
         match topic.partition_count {
-            Some(all) if all < at_least => {
+            Some(all) if all < count_from_rows => {
                 self.remark(Conflict, name, "more partitions than the header says. The rows win.")
             }
             Some(all) if all > partitions.len() => {

@@ -1,4 +1,5 @@
-//! Completes one row: log lines, plans and other tools' tables each give only part of a partition.
+//! Completes a `Row`, which is what the pasted text states about one partition. Log lines, plans and other tools'
+//! tables each give only part of a partition.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +45,8 @@ impl Resolver<'_> {
             replicas = target.clone()?;
             self.remark(Missing, &name, "only in the plan, so shown where the plan ends. Add kafka-topics --describe.");
         } else if row.replicas.is_none() {
-            // A broker refuses writes only if the partition has as many replicas as it asks for.
+            // Without a count, assume at least min ISR replicas: Kafka caps min ISR at their number, so a refusal
+            // implies that many.
             let copies = row.replica_count.unwrap_or(min_isr.max(row.isr_size.unwrap_or(0)));
             for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
                 replicas.push(self.placeholder_broker(n));
@@ -68,8 +70,9 @@ impl Resolver<'_> {
             if !only_planned {
                 self.remark(Guessed, &name, "no ISR in the text. Replicas count as in sync unless it says otherwise.");
             }
-            let settled = replicas.iter().copied().filter(|id| !adding.contains(id) && !observers.contains(id));
-            settled.take(row.isr_size.unwrap_or(usize::MAX)).collect()
+            let presumed_in_sync =
+                replicas.iter().copied().filter(|id| !adding.contains(id) && !observers.contains(id));
+            presumed_in_sync.take(row.isr_size.unwrap_or(usize::MAX)).collect()
         });
         let leader = row.leader.unwrap_or_else(|| {
             if isr.len() > 1 && !only_planned {

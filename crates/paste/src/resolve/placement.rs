@@ -6,8 +6,13 @@ use crate::choices::NewTopic;
 use crate::layout::{Broker, Partition};
 use crate::words::count;
 
-/// `placed` is the number of partitions that exist already, so that small topics do not all start at the first broker.
-pub(super) fn place(topic: &NewTopic, brokers: &[Broker], placed: usize) -> Result<Vec<Partition>, String> {
+/// The topic's partitions. The round-robin continues after the `existing_partitions`, so that small topics do not all
+/// start at the first broker.
+pub(super) fn place(
+    topic: &NewTopic,
+    brokers: &[Broker],
+    existing_partitions: usize,
+) -> Result<Vec<Partition>, String> {
     let NewTopic { name, partitions, copies } = topic;
     let running: Vec<&Broker> = brokers.iter().filter(|broker| !broker.down).collect();
     if *partitions == 0 || *copies == 0 {
@@ -19,7 +24,7 @@ pub(super) fn place(topic: &NewTopic, brokers: &[Broker], placed: usize) -> Resu
     }
     let partition = |number: usize| {
         let mut candidates = running.clone();
-        candidates.rotate_left((placed + number) % running.len());
+        candidates.rotate_left((existing_partitions + number) % running.len());
         // The first broker of each rack comes before the second of any.
         let earlier_in_rack =
             |n: usize| candidates[..n].iter().filter(|other| other.rack == candidates[n].rack).count();

@@ -9,9 +9,10 @@ use crate::limits;
 use crate::words::list;
 
 /// Made-up controllers get ids from here on that no broker has.
-const FIRST_ID: i32 = 101;
+const FIRST_MADE_UP_ID: i32 = 101;
 
-/// The last status in the text. `--status` has the epoch and `--replication` the fetches, and a text may have both.
+/// The last quorum status in the pasted text. `kafka-metadata-quorum describe --status` has the epoch and `--replication`
+/// each voter's last fetch, so the last two outputs complete each other if they name the same leader.
 pub(super) fn latest(facts: &Facts) -> Quorum {
     let mut quorum = facts.quorums.iter().rfind(|quorum| !quorum.voters.is_empty()).cloned().unwrap_or_default();
     for other in facts.quorums.iter().rev().take(2).filter(|other| other.leader == quorum.leader) {
@@ -24,14 +25,15 @@ pub(super) fn latest(facts: &Facts) -> Quorum {
 }
 
 impl Resolver<'_> {
-    /// Afterwards a quorum with voters has a leader among them, and `silent` has only voters that are not brokers.
+    /// Completes `layout.quorum`. Afterwards a quorum with voters has a leader among them, and `silent` (the voters that have
+    /// stopped fetching) has only those that are not brokers.
     pub(super) fn decide_quorum(&mut self) {
         let down = self.layout.down();
         let mut quorum = std::mem::take(&mut self.layout.quorum);
         quorum.epoch = quorum.epoch.filter(|epoch| (1..=1_000_000).contains(epoch));
         if let Some(Controllers { count, combined }) = self.choices.controllers {
             let brokers = self.ids.iter().copied().filter(|_| combined);
-            let ids = brokers.chain((FIRST_ID..).filter(|id| !self.ids.contains(id)));
+            let ids = brokers.chain((FIRST_MADE_UP_ID..).filter(|id| !self.ids.contains(id)));
             let voters = ids.take(count.min(limits::VOTERS)).collect();
             quorum = Quorum { voters, lists_fetches: true, ..Quorum::default() };
         }
@@ -57,7 +59,8 @@ impl Resolver<'_> {
         self.layout.quorum = quorum;
     }
 
-    /// Only `--replication` shows each voter. `--status` shows whether some voter is behind, but not which.
+    /// Records the voters that may be down. Only `--replication` shows each voter.
+    /// `--status` shows whether some voter is behind, but not which.
     fn find_doubtful_voters(&mut self, quorum: &Quorum, down: &[i32]) {
         let has_lagging_voter = quorum.has_lagging_voter();
         if quorum.lists_fetches || has_lagging_voter == Some(false) {

@@ -11,6 +11,7 @@ use crate::words::count;
 /// Bytes per second by topic. The key `None` has the total of all topics.
 type WriteRates = BTreeMap<Option<String>, u64>;
 
+/// Parses a rate that the user typed, of at least `min` bytes per second. `what` names it in the error.
 fn parse(what: &str, text: &str, min: u64) -> Result<u64, String> {
     rate::parse(text).filter(|rate| *rate >= min).ok_or_else(|| {
         format!(
@@ -74,26 +75,26 @@ impl Resolver<'_> {
         Ok(rates)
     }
 
-    /// A topic without a rate of its own shares what the named topics leave of the total.
+    /// A topic without a rate of its own shares what the named topics leave of the total. Internal topics get no share.
     fn spread_writes(&mut self, rates: &WriteRates) {
-        let (mut named, mut others) = (0u64, Vec::new());
+        let (mut named_topics_rate, mut others) = (0u64, Vec::new());
         for topic in &mut self.layout.topics {
             match rates.get(&Some(topic.name.clone())) {
                 Some(&rate) => {
-                    named = named.saturating_add(rate);
+                    named_topics_rate = named_topics_rate.saturating_add(rate);
                     spread(rate, Vec::from_iter(&mut topic.partitions));
                 }
                 None if topic.name.starts_with("__") => {}
                 None => others.extend(&mut topic.partitions),
             }
         }
-        let rest = rates.get(&None).map_or(0, |total| total.saturating_sub(named));
+        let rest = rates.get(&None).map_or(0, |total| total.saturating_sub(named_topics_rate));
         let idle = match others.len() {
             n @ 1.. if rest == 0 => format!(" That leaves {} without writes.", count(n, "partition")),
             _ => String::new(),
         };
         spread(rest, others);
-        let total = per_second(named.saturating_add(rest));
+        let total = per_second(named_topics_rate.saturating_add(rest));
         let text =
             format!("Producers write {total}, divided among partitions by their size if known, and else evenly.{idle}");
         self.layout.note(Assumed, text);

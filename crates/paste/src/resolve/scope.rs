@@ -26,12 +26,14 @@ impl Resolver<'_> {
             () if listing.has_named_topics || facts.topics.values().any(|topic| topic.rows.is_empty()) => {
                 Scope::SomeTopics
             }
+            // A listing with this internal topic is taken to be unfiltered.
             () if layout.has_topic("__consumer_offsets") => Scope::AllTopics,
             () => Scope::WithoutInternalTopics,
         };
     }
 
-    /// This comes last, because an ignored topic still tells which brokers are down.
+    /// Removes the topics that the user chose to ignore. It runs last, because an ignored topic still tells which
+    /// brokers are down.
     pub(super) fn drop_ignored_topics(&mut self) {
         for pattern in &self.choices.ignored_topics {
             let ignored = self.layout.topics.extract_if(.., |topic| matches(pattern, &topic.name));

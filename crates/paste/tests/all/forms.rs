@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::{DISTORTIONS, layout, notes, partitions};
 
+/// The text of a sample paste in `tests/forms`.
 fn form(file: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/forms/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
@@ -14,7 +15,7 @@ fn readings() -> Map<String, Value> {
     serde_json::from_str(&form("readings.json")).unwrap()
 }
 
-fn check(text: &str, reading: &Value) {
+fn assert_read_as(text: &str, reading: &Value) {
     let layout = layout(text);
     let (notes, brokers) = (notes(&layout), Vec::from_iter(layout.brokers.iter().map(|broker| broker.id)));
     assert_eq!(json!(partitions(&layout)), reading["partitions"], "{text}\n{notes}");
@@ -27,7 +28,7 @@ fn check(text: &str, reading: &Value) {
 #[test]
 fn every_form_is_read_correctly_and_completely() {
     for (file, reading) in readings() {
-        check(&form(&file), &reading);
+        assert_read_as(&form(&file), &reading);
         assert_eq!(paste::read(&form(&file)).unwrap().unread, [].into(), "{file}");
     }
 }
@@ -35,7 +36,7 @@ fn every_form_is_read_correctly_and_completely() {
 #[test]
 fn line_ends_blanks_prefixes_and_escapes_change_nothing() {
     for (file, reading) in readings() {
-        DISTORTIONS.iter().for_each(|distort| check(&distort(&form(&file)), &reading));
+        DISTORTIONS.iter().for_each(|distort| assert_read_as(&distort(&form(&file)), &reading));
     }
 }
 
@@ -46,7 +47,7 @@ fn lines_may_be_broken_at_any_column() {
             let lines: Vec<Vec<char>> =
                 form(&file).lines().map(|l| l.replace('\t', "    ").chars().collect()).collect();
             let pieces: Vec<String> = lines.iter().flat_map(|line| line.chunks(width)).map(String::from_iter).collect();
-            check(&pieces.join("\n"), &reading);
+            assert_read_as(&pieces.join("\n"), &reading);
         }
     }
 }

@@ -20,6 +20,7 @@ fn offsets_and_owners_are_read_and_the_topics_made_up() {
         [Some(101), None, Some(-5)]
     );
     assert_eq!(group.partitions[&("refunds".into(), 0)].owner, Owner::Nobody);
+    // The highest partition numbers imply 13 + 1 partitions, and made-up topics have three replicas.
     assert_eq!(read.summary(), "3 brokers, 2 topics, 14 partitions, 1 group");
     assert!(notes(&read).contains("Group billing: 3 partitions, read by 1 member, total lag 101."));
     assert!(!notes(&read).contains("Not understood"));
@@ -27,7 +28,7 @@ fn offsets_and_owners_are_read_and_the_topics_made_up() {
 
 #[test]
 fn a_table_reads_the_same_when_distorted_or_wrapped() {
-    let broken = (50..=180).map(|width| {
+    let wrapped = (50..=180).map(|width| {
         let pieces = DESCRIBED.lines().flat_map(|line| line.as_bytes().chunks(width));
         Vec::from_iter(pieces.map(String::from_utf8_lossy)).join("\n")
     });
@@ -35,8 +36,8 @@ fn a_table_reads_the_same_when_distorted_or_wrapped() {
         String::from_iter(DESCRIBED.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(sign) + "\n"))
     });
     let without_titles = DESCRIBED[DESCRIBED.find("billing").unwrap()..].to_string();
-    let saved = DISTORTIONS.map(|distort| distort(DESCRIBED));
-    for text in broken.chain(separated).chain(saved).chain([without_titles, DESCRIBED.to_lowercase()]) {
+    let distorted = DISTORTIONS.map(|distort| distort(DESCRIBED));
+    for text in wrapped.chain(separated).chain(distorted).chain([without_titles, DESCRIBED.to_lowercase()]) {
         assert_eq!(paste::read(&text), paste::read(DESCRIBED), "{text}");
     }
 }

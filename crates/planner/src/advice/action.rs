@@ -6,6 +6,7 @@ use replication::message::admin::ElectionType;
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::{Event, State, StopKind};
 
+/// One thing that the planner can advise an operator to do. An `i32` is the id of a broker or controller.
 /// Partitions are indexes into `Layout::partitions`, and topics are indexes into `Layout::topics`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
@@ -85,6 +86,7 @@ impl Action {
         if let Action::Start(id) | Action::Replace(id) = self { Some(*id) } else { None }
     }
 
+    /// The brokers and controllers that this action names.
     fn nodes(&self) -> Vec<i32> {
         match self {
             Action::Start(id) | Action::Replace(id) | Action::RepairLogDirectory(id) | Action::Unregister(id) => {
@@ -183,8 +185,8 @@ impl Action {
     pub(super) fn unclean_leaders(&self, before: &Cluster) -> Vec<usize> {
         let Action::ElectUnclean(partitions) = self else { return Vec::new() };
         let is_unclean = |state: &State| {
-            let has_complete = state.isr.iter().chain(&state.elr).any(|slot| state.runs(*slot));
-            state.leader.is_none() && !has_complete && state.end > 0
+            let complete_replica_runs = state.isr.iter().chain(&state.elr).any(|slot| state.runs(*slot));
+            state.leader.is_none() && !complete_replica_runs && state.end > 0
         };
         partitions.iter().copied().filter(|index| is_unclean(&before.partition(*index).state)).collect()
     }
@@ -203,13 +205,17 @@ fn apply_to_partitions(cluster: &mut Cluster, partitions: &[usize], event: &Even
 
 /// `topics` is in ascending order.
 fn apply_to_topics(cluster: &mut Cluster, layout: &Layout, topics: &[usize], event: &Event) -> Result<(), String> {
-    let mut first = 0;
+    let mut first_partition = 0;
     for (number, topic) in layout.topics.iter().enumerate() {
         if topics.binary_search(&number).is_ok() {
             require(!topic.made_up, "The text has no such topic.")?;
-            apply_to_partitions(cluster, &Vec::from_iter(first..first + topic.partitions.len()), event)?;
+            apply_to_partitions(
+                cluster,
+                &Vec::from_iter(first_partition..first_partition + topic.partitions.len()),
+                event,
+            )?;
         }
-        first += topic.partitions.len();
+        first_partition += topic.partitions.len();
     }
     Ok(())
 }

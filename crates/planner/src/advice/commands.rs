@@ -1,4 +1,5 @@
-//! Command lines of Kafka's tools. Topic names, the address and the file name contain no character that a shell interprets.
+//! Command lines of Kafka's tools. Pasted topic names, addresses and file names need no quoting: the paste's
+//! parser accepts no character in them that a shell interprets.
 //!
 //! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand, LogDirsCommand,
 //! ClusterTool and StorageTool in 4.3.
@@ -14,7 +15,8 @@ use crate::settings::UNCLEAN_ELECTION;
 const STOP: &str = "kafka-server-stop.sh";
 const START: &str = "kafka-server-start.sh -daemon config/server.properties";
 const START_CONTROLLER: &str = "kafka-server-start.sh -daemon config/controller.properties";
-/// The controller writes at most 10,000 records for one request. Source: QuorumController.MAX_RECORDS_PER_USER_OP.
+/// Longer lists are split, because the controller writes at most 10,000 records for one request. Source:
+/// QuorumController.MAX_RECORDS_PER_USER_OP.
 const PARTITIONS_PER_REQUEST: usize = 5_000;
 
 fn lines(lines: impl IntoIterator<Item = String>) -> String {
@@ -39,6 +41,7 @@ impl Planner {
         self.tool("consumer-groups", &format!("--group {word} {options}"))
     }
 
+    /// `kafka-topics --describe` with a filter such as `under-replicated`.
     pub(crate) fn describe(&self, filter: &str) -> String {
         self.tool("topics", &format!("--describe --{filter}-partitions"))
     }
@@ -82,7 +85,7 @@ impl Planner {
                 [format!("--execute{throttle}{additional}")].into_iter().chain(retry).collect()
             }),
             Action::AwaitMoves(moves) => self.reassign(moves, &|_| vec!["--verify".into()]),
-            // Without this option the tool goes on to ask every broker of the move, and times out if one is down.
+            // Without `--preserve-throttles` the tool goes on to ask every broker of the move, and times out if one is down.
             Action::CancelMoves(moves) => self.reassign(moves, &|_| vec!["--cancel --preserve-throttles".into()]),
             Action::Unregister(id) => self.tool("cluster unregister", &format!("--id {id}")),
             Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),

@@ -9,6 +9,7 @@ use crate::model::cluster::Cluster;
 pub(crate) struct Placer<'a> {
     layout: &'a Layout,
     candidates: Vec<i32>,
+    /// The racks of the candidates.
     racks: BTreeSet<&'a str>,
     /// The index in `candidates` at which the next search starts.
     next: usize,
@@ -35,6 +36,7 @@ impl<'a> Placer<'a> {
         self.fill_avoiding(replicas, copies, &[])
     }
 
+    /// Like `fill`, but never adds a broker in `avoided`.
     pub fn fill_avoiding(
         &mut self,
         mut replicas: Vec<i32>,
@@ -42,12 +44,12 @@ impl<'a> Placer<'a> {
         avoided: &[i32],
     ) -> Result<Vec<i32>, String> {
         while replicas.len() < copies {
-            let used = Vec::from_iter(replicas.iter().filter_map(|id| self.rack(*id)));
-            let has_unused_rack = self.racks.iter().any(|rack| !used.contains(rack));
+            let used_racks = Vec::from_iter(replicas.iter().filter_map(|id| self.rack(*id)));
+            let has_unused_rack = self.racks.iter().any(|rack| !used_racks.contains(rack));
             let is_suitable = |id: i32| {
                 !replicas.contains(&id)
                     && !avoided.contains(&id)
-                    && (!has_unused_rack || self.rack(id).is_some_and(|rack| !used.contains(&rack)))
+                    && (!has_unused_rack || self.rack(id).is_some_and(|rack| !used_racks.contains(&rack)))
             };
             let mut round_robin = (0..self.candidates.len()).map(|n| (self.next + n) % self.candidates.len());
             let found = round_robin.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers run.")?;

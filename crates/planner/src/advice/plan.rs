@@ -17,7 +17,7 @@ pub(crate) struct ExecutedStep {
     pub joined: Option<i32>,
     /// The action starts a broker while no controller is active.
     pub cannot_register: bool,
-    /// The cluster before the action, if that is a reassignment. Its throttle depends on it.
+    /// The cluster before the action, kept only for a reassignment, to compute the advised throttle.
     pub before: Option<Cluster>,
 }
 
@@ -104,12 +104,13 @@ impl<'a> Plan<'a> {
         self.steps[first..].iter().all(|step| step.impact.is_harmless())
     }
 
-    /// How many of the assumed records the partitions have at the end.
+    /// How many records the partitions have after the plan. A paste has no records, so the model assumes a few in each.
     pub fn records_kept(&self) -> i64 {
         self.cluster.partitions().map(|partition| partition.state.end).sum()
     }
 
-    /// Whether the same steps work on another interpretation of the paste. Each step must succeed there and do no
+    /// Whether the same steps work on `other`, another cluster that the pasted text could describe.
+    /// Each step must succeed there and do no
     /// more harm than here, and whatever the plan repairs (partitions, the quorum) must end up healthy there too.
     pub fn works_for(&self, other: &Cluster) -> bool {
         let start = match &self.failure {

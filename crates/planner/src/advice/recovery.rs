@@ -35,6 +35,7 @@ impl LaggingReplicas {
         self
     }
 
+    /// Keeps the replicas for which `keep(broker id, partition index)` is true.
     pub fn retain(mut self, keep: impl Fn(i32, usize) -> bool) -> LaggingReplicas {
         self.0.retain(|id, partitions| {
             partitions.retain(|index| keep(*id, *index));
@@ -49,7 +50,7 @@ impl LaggingReplicas {
 
     /// Explains the lag, as in "broker 3 is down and broker 1 has not caught up". Made-up brokers are not named.
     pub fn cause(&self, cluster: &Cluster, layout: &Layout) -> String {
-        let [mut down, mut guessed, mut late, mut failed] = [const { Vec::new() }; 4];
+        let [mut down, mut probably_down, mut late, mut failed] = [const { Vec::new() }; 4];
         let mut others = Vec::new();
         for (&id, partitions) in &self.0 {
             match layout.broker(id) {
@@ -57,7 +58,7 @@ impl LaggingReplicas {
                 Some(broker) if broker.made_up => {
                     others.push("a copy that the text does not name is out of sync".into())
                 }
-                _ if !cluster.runs(id) && layout.open.brokers.contains(&id) => guessed.push(id),
+                _ if !cluster.runs(id) && layout.open.brokers.contains(&id) => probably_down.push(id),
                 _ if !cluster.runs(id) => down.push(id),
                 _ if partitions.iter().any(|index| cluster.is_offline(id, *index)) => failed.push(id),
                 _ => late.push(id),
@@ -66,7 +67,7 @@ impl LaggingReplicas {
         others.dedup();
         let kinds = [
             (down, "is down", "are down"),
-            (guessed, "seems to be down", "seem to be down"),
+            (probably_down, "seems to be down", "seem to be down"),
             (late, "has not caught up", "have not caught up"),
             (failed, "has a failed log directory", "have failed log directories"),
         ];
@@ -133,7 +134,7 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Stops the brokers, starts them again and waits until they are back in sync.
+    /// Stops the brokers, runs `while_down` if given, starts them again and waits until they are back in sync.
     pub fn restart(&mut self, brokers: &[i32], while_down: Option<Action>) -> Result<(), String> {
         self.run(Action::Stop(brokers.to_vec()))?;
         while_down.into_iter().try_for_each(|action| self.run(action).map(drop))?;
@@ -210,6 +211,7 @@ impl Plan<'_> {
         self.await_moves(moves)
     }
 
+    /// Starts the target brokers that are down, and waits until the moves are complete.
     pub fn await_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
         self.start(&Move::brokers(&moves))?;
         self.run(Action::AwaitMoves(moves)).map(drop)

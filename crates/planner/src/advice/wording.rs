@@ -10,7 +10,7 @@ use crate::answer::Step;
 use crate::copying::CopyAdvice;
 
 impl Planner {
-    /// The steps of a plan, followed by requests for what is missing to tell how long they take.
+    /// The steps of a plan. If their duration cannot be estimated, further steps ask the user for the missing tool output.
     /// The forecast of a move is not repeated if the answer's `reason` has it.
     pub(crate) fn steps_of(&self, plan: &Plan<'_>, reason: &str) -> Result<Vec<Step>, String> {
         let (mut steps, mut lacks_sizes, mut lacks_throttle) = (Vec::new(), false, false);
@@ -82,9 +82,10 @@ impl Planner {
         }
     }
 
+    /// The sentence that tells the user what to do.
     fn instruction(&self, action: &Action) -> String {
         let moved = |moves: &[Move]| self.list(&Vec::from_iter(moves.iter().map(|planned| planned.partition)));
-        let named = |topics: &[usize]| list(topics.iter().map(|topic| &self.layout.topics[*topic].name));
+        let topic_list = |topics: &[usize]| list(topics.iter().map(|topic| &self.layout.topics[*topic].name));
         match action {
             Action::Start(id) => {
                 let role = if self.layout.broker(*id).is_some() { "broker" } else { "controller" };
@@ -126,8 +127,10 @@ impl Planner {
             ),
             Action::CancelMoves(moves) => format!("Or, instead of waiting, cancel the move of {}.", moved(moves)),
             Action::Unregister(id) => format!("Remove broker {id} from the cluster."),
-            Action::SetMinIsr { topics, value } => format!("Set min.insync.replicas to {value} for {}.", named(topics)),
-            Action::DisableUncleanElection(topics) => format!("Turn unclean election off for {}.", named(topics)),
+            Action::SetMinIsr { topics, value } => {
+                format!("Set min.insync.replicas to {value} for {}.", topic_list(topics))
+            }
+            Action::DisableUncleanElection(topics) => format!("Turn unclean election off for {}.", topic_list(topics)),
             Action::Check(Check::SpareReplicas(ids)) => format!(
                 "Just before, check that nothing has changed: a partition listed here with {} in its ISR has no replica to spare.",
                 words::brokers(ids)

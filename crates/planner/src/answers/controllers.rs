@@ -9,6 +9,7 @@ use crate::model::cluster::Cluster;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
+/// The sentence that says what a cluster can still do when its controllers have no majority.
 pub(super) const WITHOUT_MAJORITY: &str = "Brokers that lead go on serving, but no leader, ISR or topic can change.";
 
 impl Planner {
@@ -17,6 +18,7 @@ impl Planner {
             return Err("The text names no controllers. Add kafka-metadata-quorum describe --replication.".into());
         }
         let mut answer = Answer::new("How many controllers can fail?");
+        // The scenes make up the story that plays this answer on the stage.
         let mut scenes = vec![Scene::Question];
         let crashes = cluster.crashes_until_no_majority()?;
         for crash in 1..=crashes {

@@ -32,6 +32,7 @@ impl Planner {
         answer
     }
 
+    /// The answer for a crash of `brokers`, which are the running brokers of `target`.
     pub(super) fn crash(&self, cluster: &Cluster, target: &Target, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let (_, impact) = cluster.without(StopKind::PowerLoss, brokers)?;
         let mut answer = self.failure_answer(cluster, &impact, brokers);
@@ -66,13 +67,13 @@ impl Planner {
         let (after, impact) = cluster.without(StopKind::DiskLoss, brokers)?;
         let mut answer = self.failure_answer(cluster, &impact, brokers);
         let hosted = after.hosted_by(brokers);
-        let (wiped, short): (Vec<usize>, Vec<usize>) =
+        let (wiped, partitions_with_copies_left): (Vec<usize>, Vec<usize>) =
             hosted.iter().partition(|index| after.partition(**index).replicas().iter().all(|id| brokers.contains(id)));
         if !wiped.is_empty() {
             answer.add_sentence(format!("No copy at all is left of {}.", self.list(&wiped)));
         }
         answer.add_finding(Tone::Bad, "No copy left", self.names(&wiped));
-        answer.add_finding(Tone::Good, "Short of copies until replaced", self.names(&short));
+        answer.add_finding(Tone::Good, "Short of copies until replaced", self.names(&partitions_with_copies_left));
 
         let failed = Plan::after_failure(&self.layout, cluster, StopKind::DiskLoss, brokers)?;
         let voters =
@@ -94,15 +95,15 @@ impl Planner {
         let recovered = failed.then(|plan| plan.recover(&hosted));
         // Three ways to recover: repair the surviving replicas and move the lost ones to other brokers; repair them and
         // start empty brokers; or start the empty brokers first. The one that keeps the most records is chosen.
-        let orders = [
+        let candidate_plans = [
             recovered.clone().and_then(|plan| plan.then(|plan| reassign_away(plan, brokers, &hosted))),
             recovered.and_then(|plan| plan.then(|plan| replace(plan, brokers, &hosted, &wiped))),
             failed.then(|plan| replace(plan, brokers, &hosted, &wiped)),
         ];
         let is_repaired =
             |plan: &Plan<'_>| hosted.iter().all(|index| plan.cluster().partition(*index).state.is_healthy());
-        // Of equally good orders, the first is taken.
-        let plan = orders.into_iter().flatten().filter(is_repaired).rev().max_by_key(Plan::records_kept);
+        // `max_by_key` returns the last of equals, so `rev` makes the first of equally good plans win.
+        let plan = candidate_plans.into_iter().flatten().filter(is_repaired).rev().max_by_key(Plan::records_kept);
         Ok(Draft::with_plan(answer, plan))
     }
 }

@@ -98,9 +98,10 @@ impl Planner {
     /// Why these partitions are unhealthy, as a clause such as "broker 3 is down".
     fn describe_cause(&self, cluster: &Cluster, partitions: &[usize]) -> String {
         // Where a running member of the ISR was not elected, the other replicas are not the cause.
-        let is_overdue = |state: &State| state.leader.is_none() && state.isr.iter().any(|slot| state.runs(*slot));
+        let has_unelected_isr_member =
+            |state: &State| state.leader.is_none() && state.isr.iter().any(|slot| state.runs(*slot));
         let mut explained = partitions.to_vec();
-        explained.retain(|index| !is_overdue(&cluster.partition(*index).state));
+        explained.retain(|index| !has_unelected_isr_member(&cluster.partition(*index).state));
         match LaggingReplicas::of(cluster, &explained) {
             none if none.0.is_empty() && explained.is_empty() => {
                 "an in-sync replica was not elected, so its broker may just have failed".into()
@@ -138,32 +139,34 @@ impl Planner {
         }
     }
 
+    /// Corrects the answer if `min.insync.replicas` exceeds a partition's replicas and the cluster may be older than 3.7.
     /// The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr). Before
     /// 3.7, such a partition refused every acks=all write.
     fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
-        let mut above = self.select_undeleted(cluster, &|state| state.settings.min_isr > state.replicas.len());
-        above.retain(|index| self.topic_of(*index).min_isr > self.pasted(*index).replicas.len());
-        if above.is_empty() || self.layout.version == Version::Since3_7 {
+        let mut above_replica_count =
+            self.select_undeleted(cluster, &|state| state.settings.min_isr > state.replicas.len());
+        above_replica_count.retain(|index| self.topic_of(*index).min_isr > self.pasted(*index).replicas.len());
+        if above_replica_count.is_empty() || self.layout.version == Version::Since3_7 {
             return;
         }
-        let was_refused = above.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
+        let was_refused = above_replica_count.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
         let reason = format!(
             "min.insync.replicas is above the number of copies of {}. Before Kafka 3.7 that refuses every acks=all write",
-            self.list(&above)
+            self.list(&above_replica_count)
         );
         if self.layout.version == Version::Before3_7 || was_refused {
             let evidence = if was_refused { "a producer was refused" } else { "the text is from such a version" };
             let reason = format!("{reason}, and {evidence}. Add copies, or lower the setting.");
-            let verb = agree(above.len(), "refuses", "refuse");
+            let verb = agree(above_replica_count.len(), "refuses", "refuse");
             match answer.tone {
                 Tone::Bad => answer.add_sentence(reason),
                 _ => answer.conclude(
                     Tone::Bad,
-                    format!("No: {} {verb} writes.", count(above.len(), "partition")),
+                    format!("No: {} {verb} writes.", count(above_replica_count.len(), "partition")),
                     reason,
                 ),
             }
-            answer.add_finding(Tone::Bad, "min.insync.replicas above the copies", self.names(&above));
+            answer.add_finding(Tone::Bad, "min.insync.replicas above the copies", self.names(&above_replica_count));
         } else if answer.tone == Tone::Good {
             answer.conclude_unknown(format!("{reason}, and the text does not show the version."));
             answer.lookup("Add the output of this command to the paste.", self.tool("features", "describe"));

@@ -1,4 +1,5 @@
-//! Describes an `Impact` as a headline, as sentences and as findings.
+//! Describes an `Impact` (what stopping brokers or another action does to the partitions) as a headline, as sentences
+//! and as findings (labelled lists of partitions).
 
 use paste::words::count;
 
@@ -7,7 +8,7 @@ use crate::answer::{Answer, Tone};
 use crate::model::impact::Impact;
 
 /// Up to this many new leaders get a finding each. More are combined into one.
-const NAMED_LEADERS: usize = 4;
+const MAX_NAMED_LEADERS: usize = 4;
 
 impl Planner {
     /// The most severe harm in a few words: "2 partitions would refuse writes".
@@ -53,7 +54,7 @@ impl Planner {
         let leaders = std::collections::BTreeSet::from_iter(impact.moved.iter().map(|(_, leader)| *leader));
         for (index, leader) in &impact.moved {
             let label = match leaders.len() {
-                ..=NAMED_LEADERS => format!("Led by broker {leader} instead"),
+                ..=MAX_NAMED_LEADERS => format!("Led by broker {leader} instead"),
                 _ => "Led by another broker".into(),
             };
             answer.add_finding(Tone::Good, &label, [self.name(*index)]);

@@ -1,4 +1,5 @@
-//! One file for each kind of question. Each drafts its answer for one interpretation of the paste.
+//! One file for each kind of question. A paste can leave facts open, so several clusters may fit it. Each
+//! file drafts its answer for one such cluster.
 
 mod controllers;
 mod failure;
@@ -18,6 +19,8 @@ use crate::story::Scene;
 use crate::verdict::Draft;
 
 impl Planner {
+    /// Answers what a fault of a broker or rack would do. If the target is down, a stop or crash becomes the question
+    /// of starting it.
     pub(crate) fn what_if(&self, cluster: &Cluster, target: &Target, fault: Fault) -> Result<Draft<'_>, String> {
         let members = self.members(target);
         let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));

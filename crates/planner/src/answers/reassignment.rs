@@ -10,7 +10,7 @@ use crate::model::cluster::Cluster;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
-/// Where the plan, or else the running reassignment, puts a partition.
+/// Where the pasted reassignment plan, or else the running reassignment, puts a partition.
 fn target(partition: &Partition) -> Option<Vec<i32>> {
     let is_moving = !partition.adding.is_empty() || !partition.removing.is_empty();
     let staying = || partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect();
@@ -38,13 +38,13 @@ impl Planner {
         if moves.is_empty() {
             return Err("The text has no reassignment. Add a plan, or kafka-reassign-partitions --list.".into());
         }
-        let unknown = Vec::from_iter(
+        let without_current_replicas = Vec::from_iter(
             moves.iter().map(|planned| planned.partition).filter(|index| self.pasted(*index).only_planned),
         );
-        if !unknown.is_empty() {
+        if !without_current_replicas.is_empty() {
             answer.conclude_unknown(format!(
                 "The text has the plan for {}, but not the present replicas.",
-                self.list(&unknown)
+                self.list(&without_current_replicas)
             ));
             return Ok(Draft::new(answer));
         }
@@ -61,33 +61,34 @@ impl Planner {
         } else {
             self.advise_moves(cluster, &not_started)
         }?;
+        // `plan` holds the steps advised to the user. It is not the pasted reassignment plan.
         let mut plan = Plan::new(&self.layout, cluster);
         // The tool needs a controller, and refuses a plan that names a broker that is down.
-        let mut causes = LaggingReplicas::default();
+        let mut blockers = LaggingReplicas::default();
         for planned in &not_started {
             for id in planned.target.iter().filter(|id| !cluster.runs(**id)) {
-                causes.0.entry(*id).or_default().push(planned.partition);
+                blockers.0.entry(*id).or_default().push(planned.partition);
             }
         }
         if !cluster.has_controller() {
-            causes = causes.with_voters(cluster);
+            blockers = blockers.with_voters(cluster);
         }
-        let is_refused = !causes.0.is_empty();
+        let is_refused = !blockers.0.is_empty();
         // The plan at the point where all moves have begun, from which they could be cancelled.
         let mut started = None;
         let finished = (|| {
-            plan.start(&causes.nodes())?;
+            plan.start(&blockers.nodes())?;
             if !not_started.is_empty() {
                 plan.begin_moves(not_started)?;
             }
             started = Some(plan.clone());
-            self.finish_moves(&mut plan, &moves, &mut causes)
+            self.finish_moves(&mut plan, &moves, &mut blockers)
         })();
 
-        let mut waiting = Vec::from_iter(causes.0.values().flatten().copied());
+        let mut waiting = Vec::from_iter(blockers.0.values().flatten().copied());
         waiting.sort_unstable();
         waiting.dedup();
-        let down = Vec::from_iter(causes.nodes().into_iter().filter(|id| !cluster.runs(*id)));
+        let down = Vec::from_iter(blockers.nodes().into_iter().filter(|id| !cluster.runs(*id)));
         if let Err(refusal) = &finished {
             let refusal = refusal.lines().next().unwrap_or_default();
             answer.conclude(
@@ -95,11 +96,11 @@ impl Planner {
                 "No.",
                 format!("It fails even with all brokers running and caught up. {refusal}"),
             );
-        } else if causes.0.is_empty() {
+        } else if blockers.0.is_empty() {
             answer.conclude(Tone::Good, "Yes.", "Every new replica has a running broker and a leader to copy from.");
         } else {
             let subject = if waiting.is_empty() { "It".into() } else { format!("The move of {}", self.list(&waiting)) };
-            let reason = format!("{subject} waits because {}.", causes.cause(cluster, &self.layout));
+            let reason = format!("{subject} waits because {}.", blockers.cause(cluster, &self.layout));
             match down.len() {
                 0 => answer.conclude(Tone::Warning, "Only when copying catches up.", reason),
                 n => answer.conclude(
@@ -112,7 +113,7 @@ impl Planner {
                 answer.add_sentence("Until then the tool refuses the plan.");
             }
         }
-        for (id, partitions) in &causes.0 {
+        for (id, partitions) in &blockers.0 {
             answer.add_finding(Tone::Warning, &format!("Waiting for broker {id}"), self.names(partitions));
         }
         if finished.is_err() {
@@ -140,7 +141,7 @@ impl Planner {
             self.add_cancellation(&mut answer, started, &moves);
         }
         let mut scenes = vec![Scene::Question, Scene::PastedPlan, Scene::Verdict];
-        if !causes.0.is_empty() {
+        if !blockers.0.is_empty() {
             let healing = plan.steps().iter().filter(|step| !matches!(step.action, Action::Reassign { .. }));
             scenes.extend(healing.map(|step| Scene::Do(step.action.clone())));
             scenes.push(Scene::say(
@@ -170,11 +171,11 @@ impl Planner {
         }
     }
 
-    /// Heals only the replicas that the moves wait for, and adds them to `causes`: first the replicas that are being added, and
+    /// Heals only the replicas that the moves wait for, and adds them to `blockers`: first the replicas that are being added, and
     /// then, for moves that still do not end, those that stay.
-    fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], causes: &mut LaggingReplicas) -> Result<(), String> {
+    fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], blockers: &mut LaggingReplicas) -> Result<(), String> {
         for only_added in [true, false] {
-            // A replica that the pasted plan adds has no reason to be late.
+            // Let the replicas that the pasted plan adds catch up on a clone, to see which moves still wait after that.
             let mut copied = plan.cluster().clone();
             for planned in moves {
                 copy_to_new_replicas(&mut copied, planned.partition, &self.pasted(planned.partition).replicas)?;
@@ -190,9 +191,9 @@ impl Planner {
                 self.pasted(index).replicas.contains(&id) && (is_needed || !only_added)
             });
             plan.heal(&lagging)?;
-            lagging.0.into_iter().for_each(|(id, partitions)| causes.0.entry(id).or_default().extend(partitions));
+            lagging.0.into_iter().for_each(|(id, partitions)| blockers.0.entry(id).or_default().extend(partitions));
         }
-        for partitions in causes.0.values_mut() {
+        for partitions in blockers.0.values_mut() {
             partitions.sort_unstable();
             partitions.dedup();
         }

@@ -82,7 +82,8 @@ impl Planner {
         Ok(Draft::with_plan(answer, plan))
     }
 
-    /// Adds replicas until `min.insync.replicas` of them are outside the brokers. Fails unless the stop is harmless then.
+    /// Adds replicas until `min.insync.replicas` of them are not on `brokers`, which are to stop.
+    /// Fails unless the stop is harmless then.
     fn add_copies(&self, plan: &mut Plan<'_>, impact: &Impact, brokers: &[i32]) -> Result<(), String> {
         let mut placer = Placer::new(&self.layout, plan.cluster(), brokers);
         let mut moves = Vec::new();
@@ -114,7 +115,7 @@ impl Planner {
             answer.conclude_unknown(format!("The text does not show that {} exists.", words::brokers(brokers)));
             return Draft::new(answer);
         };
-        let (after, mut unsolved, mut leads) = (start_only.cluster(), Vec::new(), 0);
+        let (after, mut still_unhealthy, mut newly_led_count) = (start_only.cluster(), Vec::new(), 0);
         // A start makes the controller try every pending election, also in partitions that the broker has no part in.
         let lost = Impact::between(cluster, after).lost;
         answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&lost));
@@ -127,8 +128,8 @@ impl Planner {
                 Some(_) => (Tone::Good, "Writable again"),
             };
             answer.add_finding(tone, label, [self.name(index)]);
-            unsolved.extend((tone != Tone::Good).then_some(index));
-            leads += usize::from(old.leader.is_none() && new.leader.is_some());
+            still_unhealthy.extend((tone != Tone::Good).then_some(index));
+            newly_led_count += usize::from(old.leader.is_none() && new.leader.is_some());
         }
         let tone = answer.findings.first().map_or(Tone::Good, |finding| finding.tone);
         let findings =
@@ -142,13 +143,14 @@ impl Planner {
             _ if !lost.is_empty() => answer.conclude(tone, "That can lose records.", reason),
             _ => answer.conclude(tone, "That is not enough.", reason),
         }
-        if leads > 0 {
-            answer.add_sentence(format!("It would lead {}.", count(leads, "partition")));
+        if newly_led_count > 0 {
+            answer.add_sentence(format!("It would lead {}.", count(newly_led_count, "partition")));
         }
         if answer.outcome == Outcome::Ok {
             return Draft { plan: Some(start_only), ..Draft::new(answer) };
         }
-        let missing = LaggingReplicas::of(after, &unsolved).retain(|id, _| !brokers.contains(&id)).with_voters(after);
+        let missing =
+            LaggingReplicas::of(after, &still_unhealthy).retain(|id, _| !brokers.contains(&id)).with_voters(after);
         if !missing.0.is_empty() {
             answer.add_sentence(format!("That is because {}.", missing.cause(after, &self.layout)));
         }

@@ -22,6 +22,7 @@ impl Planner {
                 (!cluster.runs(id) || self.is_down(&Target::Broker(id))) && !self.topic_of(index).marked_for_deletion
             })
             .with_voters(cluster);
+        // The brokers that must catch up before another one can be stopped.
         let mut awaited = Vec::new();
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.heal(&down)?;
@@ -43,6 +44,7 @@ impl Planner {
         for step in plan.steps() {
             scenes.push(Scene::Do(step.action.clone()));
             let Action::Stop(ids) = &step.action else { continue };
+            // This plan stops one broker at a time.
             let (id, impact) = (ids[0], &step.impact);
             scenes.push(Scene::Stopped(id, self.describe_impact(impact)));
             harmful.extend((!impact.is_harmless()).then_some(id));
@@ -58,6 +60,7 @@ impl Planner {
             "Preferred replicas lead wherever they are in sync.",
         ));
 
+        // Up to 12 brokers are all named. `list` shortens a longer order to "a, b, c and N more".
         let named = if order.len() <= 12 { words::commas(&order).replace(',', ", ") } else { list(&order) };
         let in_order = format!("Restart {named}, one at a time.");
         awaited.sort_unstable();

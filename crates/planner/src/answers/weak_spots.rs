@@ -38,6 +38,7 @@ const WEAK_SPOTS: [(WeakSpot, &str, &str); 7] = [
     (MinIsrOne, "min.insync.replicas is 1", "acks=all can succeed with a record on one broker only"),
     (UncleanElection, "Unclean election is on", "a replica that lacks acknowledged records can become the leader"),
 ];
+/// The replication factor and `min.insync.replicas` that the remedies aim for.
 const SAFE_COPIES: usize = 3;
 const SAFE_MIN_ISR: usize = 2;
 
@@ -99,7 +100,7 @@ impl Planner {
         moved: &[usize],
     ) {
         for (spot, label, consequence) in WEAK_SPOTS {
-            // No move makes a single copy worse, and a move does not change min.insync.replicas.
+            // Skip partitions that had a single copy, which no move makes worse, and `MinIsrOne`, which no move causes.
             let is_new = |index: &usize| {
                 let was_weak =
                     [spot, SingleCopy].iter().any(|spot| self.has_weak_spot(&before.partition(*index), *spot));
@@ -130,10 +131,10 @@ impl Planner {
 
     /// A sentence about the partitions whose copies may share a rack, because the text does not give some racks.
     fn rack_doubt<'a>(&self, partitions: impl Iterator<Item = Partition<'a>>, verb: &str) -> Option<String> {
-        let is_open = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
+        let has_unknown_rack = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
         let (mut doubtful, mut brokers) = (Vec::new(), BTreeSet::new());
         for partition in partitions {
-            let (open, known): (Vec<i32>, Vec<i32>) = partition.target().into_iter().partition(is_open);
+            let (open, known): (Vec<i32>, Vec<i32>) = partition.target().into_iter().partition(has_unknown_rack);
             if !open.is_empty() && open.len() + known.len() > 1 && (known.is_empty() || self.share_a_rack(&known)) {
                 doubtful.push(partition.index);
                 brokers.extend(open);
@@ -200,6 +201,7 @@ impl Planner {
                 // Keep the first replica and place the others anew; the placer prefers unused racks.
                 OneRack => self.add_replicas(plan, &found, 1, 0),
                 _ => {
+                    // Keep all replicas, and add others up to `SAFE_COPIES`.
                     self.add_replicas(plan, &found, usize::MAX, SAFE_COPIES)?;
                     let mut unsafe_min_isr = found;
                     unsafe_min_isr.retain(|index| {

@@ -19,9 +19,9 @@ use crate::model::sample::State;
 
 pub(crate) use throttle::CopyAdvice;
 
-/// Used where the text gives a backlog as offsets.
+/// The size of a record, where the paste (the tool output that the user pasted) gives a backlog in offsets.
 const ASSUMED_RECORD_BYTES: u64 = 1_000;
-/// Used unless the user gives a bandwidth, or the writes show that the brokers have more.
+/// In bytes per second. Used unless the user gives a bandwidth, or the writes show that the brokers have more.
 const ASSUMED_BANDWIDTH: u64 = 100_000_000;
 
 /// A broker's network is full duplex, and it has a throttle for each direction.
@@ -62,8 +62,9 @@ impl LinkLoad {
 pub(crate) struct Transfer {
     loads: BTreeMap<Link, LinkLoad>,
     partitions: Vec<usize>,
-    /// The known part of the backlog, and how many of its records were given as offsets.
+    /// The part of the backlog whose size is known.
     bytes: u64,
+    /// How many records of the backlog were given in offsets. `bytes` includes their assumed size.
     records: u64,
     has_unknown_size: bool,
 }
@@ -134,7 +135,7 @@ impl Planner {
         transfer
     }
 
-    /// What a broker has to copy of these partitions. Unless its disk `is_empty`, that is what it lacks in the paste.
+    /// What a broker has to copy of these partitions. It needs whole logs if its disk `is_empty`, else only its backlog.
     fn transfer_to(&self, broker: i32, partitions: &[usize], is_empty: bool) -> Transfer {
         let mut transfer = Transfer::default();
         for &index in partitions.iter().filter(|index| is_empty || !self.pasted(**index).isr.contains(&broker)) {
@@ -205,6 +206,7 @@ impl Planner {
         let busiest = loads.max_by_key(|(_, load)| {
             let (needed, backlog) =
                 (load.writes + load.in_sync_traffic, if transfer.has_unknown_size { u64::MAX } else { load.backlog });
+            // The overload, which is positive once `needed` reaches the limit, and then the seconds of copying.
             (needed.saturating_sub(load.limit() - 1), backlog / load.limit().saturating_sub(needed).max(1))
         });
         let Some((link, load)) = busiest else { return Ok(None) };
@@ -214,6 +216,7 @@ impl Planner {
             false => self.copying.runs.seconds(load)?.map_or(Progress::NeverEnds, Progress::TakesSeconds),
             true if !self.layout.rates.knows_writes => Progress::UnknownDuration,
             true => {
+                // An endless backlog tells whether the copy gains on the writes at all.
                 let seconds = self.copying.runs.seconds(CopyLoad { backlog: u64::MAX, ..load })?;
                 seconds.map_or(Progress::NeverEnds, |_| Progress::UnknownDuration)
             }

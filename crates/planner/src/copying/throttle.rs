@@ -1,6 +1,6 @@
 //! The advice for steps that copy data: which throttle to use, the commands that set it, and how long the step takes.
 //!
-//! The throttle that the user or the text gives is kept if a run with it catches up. Otherwise the advice warns, and uses the
+//! The throttle that the user or the pasted text gives is kept if the replicas catch up with it. Otherwise the advice warns, and uses the
 //! suggested one.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,7 +17,8 @@ use crate::advice::Move;
 use crate::model::cluster::Cluster;
 use crate::model::sample::State;
 
-/// kafka-configs alters one topic in a call. More calls than this take longer than the time-out that they avoid.
+/// kafka-configs alters one topic in a call. With more topics than this, it is quicker to let
+/// `--throttle` time out: see `set_move_throttle`.
 const MAX_TOPICS_TO_CONFIGURE: usize = 20;
 
 /// What copying adds to a step.
@@ -39,6 +40,7 @@ pub(crate) struct CopyAdvice {
     pub never_ends: bool,
     /// The partitions that the forecast covers.
     pub partitions: Vec<usize>,
+    /// The size of some backlog is unknown.
     pub lacks_sizes: bool,
     /// The replicas are throttled at a rate that the text does not show.
     pub lacks_throttle: bool,
@@ -207,6 +209,7 @@ impl Planner {
         advice.commands.extend(reachable.into_iter().map(|id| self.rate_command(id, rate)));
     }
 
+    /// The kafka-configs command that throttles a broker in both directions, to `rate` bytes per second.
     fn rate_command(&self, broker: i32, rate: u64) -> String {
         let settings = format!("{LEADER_THROTTLED_RATE}={rate},{FOLLOWER_THROTTLED_RATE}={rate}");
         self.alter_config("brokers", &broker.to_string(), &settings)

@@ -7,6 +7,7 @@ use super::{ASSUMED_RECORD_BYTES, Direction, Estimate, Progress, Transfer};
 use crate::Planner;
 
 impl Transfer {
+    /// The size of the backlog in words.
     fn amount(&self) -> String {
         match self.records {
             0 => size(self.bytes),
@@ -18,6 +19,7 @@ impl Transfer {
     }
 }
 
+/// The time in words: in seconds below 2 minutes, in minutes below 3 hours, in hours below 4 days, and then in days.
 fn duration(seconds: u64) -> String {
     let rounded = |unit: u64| seconds.saturating_add(unit / 2) / unit;
     match seconds {
@@ -42,7 +44,7 @@ impl Planner {
         format!("{source} bandwidth of {}", per_second(self.bandwidth()))
     }
 
-    /// A sentence with a leading space. `receiver` is the broker that catches up, if there is only one. Empty if the size
+    /// How long the copy takes, with a leading space. `receiver` is the broker that catches up, if there is only one. Empty if the size
     /// is unknown.
     pub(super) fn describe_estimate(&self, transfer: &Transfer, estimate: &Estimate, receiver: Option<i32>) -> String {
         let seconds = match estimate.progress {

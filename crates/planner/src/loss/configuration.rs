@@ -11,7 +11,7 @@ use simulation::world::World;
 use super::start::{producers, user_partitions};
 use crate::settings::{FLUSH_MESSAGES, keep_modelled_settings};
 
-const DEFAULT_COPIES: &str = "default.replication.factor";
+const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
 const DEFAULT_PRODUCER: &str = "producer";
 
 #[derive(Clone, Debug)]
@@ -23,6 +23,7 @@ pub(super) struct Configuration {
     /// Controllers that run inside brokers, and so share their faults. Empty if the controllers are
     /// separate: the search never fails those, so the default single controller is enough.
     combined_controllers: Vec<i32>,
+    /// The names of Kafka's safety rules that the story has switched off.
     rules_off: Vec<&'static str>,
     producers: Vec<(String, Settings)>,
     /// The names come from a paste. The story then uses `given` lines, so that the page keeps it out of the address bar.
@@ -134,15 +135,16 @@ impl Configuration {
 /// Reads a paste that may have settings only.
 fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     let mut facts = paste::read(text)?;
-    // The name in a topic's own properties, in Kafka Streams and in Connect.
+    // Topic properties, Kafka Streams and Connect call this setting `replication.factor`.
     if let Some(copies) = facts.settings.remove("replication.factor") {
-        facts.settings.insert(DEFAULT_COPIES.into(), copies);
+        facts.settings.insert(DEFAULT_REPLICATION_FACTOR.into(), copies);
     }
-    let stated_copies = facts.settings.get(DEFAULT_COPIES);
+    let stated_copies = facts.settings.get(DEFAULT_REPLICATION_FACTOR);
     if let Some(copies) = stated_copies.filter(|copies| !copies.parse::<u16>().is_ok_and(|n| n > 0) && *copies != "-1")
     {
         return Err(format!("The text has a replication factor of {copies:.40}; expected a number from 1."));
     }
+    // A replication factor of -1 asks for the broker's default, so it states nothing.
     let has_copies = stated_copies.is_some_and(|copies| copies != "-1")
         || facts.topics.values().any(|topic| topic.replication_factor.is_some());
     let mut layout = paste::resolve(&facts, &Choices::default())?;
@@ -154,7 +156,7 @@ fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
                  a replication factor, or the output of kafka-topics --describe."
             ));
         }
-        facts.settings.insert(DEFAULT_COPIES.into(), "3".into());
+        facts.settings.insert(DEFAULT_REPLICATION_FACTOR.into(), "3".into());
         layout = paste::resolve(&facts, &Choices::default())?;
     }
     if let Some(topic) = layout.topics.iter().find(|topic| topic.made_up && !has_copies) {
@@ -169,7 +171,7 @@ fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     Ok(layout)
 }
 
-/// Removes configurations that differ from an earlier one only in topic name and broker ids.
+/// Removes configurations that differ from an earlier one only in topic name, broker ids and `max.message.bytes`.
 fn distinct(all: impl Iterator<Item = Configuration>) -> Vec<Configuration> {
     let mut seen = std::collections::BTreeSet::new();
     all.filter(|one| {

@@ -1,6 +1,7 @@
 //! "Can my settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
 //!
 //! `start` turns a story or a paste into the clusters to begin with. A `trial` is a clone of one, with the moves made so far.
+//! A *move* is a fault, the repair of a broker, the sending of the record, or a wait.
 //! This file visits the trials in the order of their number of faults, and `story` writes down the first that loses the record.
 
 mod configuration;
@@ -121,7 +122,7 @@ pub struct LossReport {
 /// A move that has not been tried yet, and the trial that it continues.
 type Pending = (Rc<Trial>, Move);
 
-/// A search that is computed in slices.
+/// A search that is computed a part at a time, by calls of `advance`.
 #[derive(Debug)]
 pub struct LossSearch {
     request: LossRequest,
@@ -130,9 +131,11 @@ pub struct LossSearch {
     visited: BTreeSet<Signature>,
     /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
     free_moves: VecDeque<Pending>,
-    /// Moves that add fault number `faults`, and how many there were.
+    /// The untried moves that add fault number `faults`.
     fault_moves: VecDeque<Pending>,
+    /// The length of `fault_moves` when it was filled.
     fault_moves_total: usize,
+    /// The number of faults in the runs that are being tried now.
     faults: usize,
     /// Moves that add the fault after that.
     next_fault_moves: Vec<Pending>,

@@ -26,12 +26,12 @@ pub const MAX_COPIES: usize = 6;
 const MAX_CASES: usize = 24;
 /// Each fault waits for a session to end, and a story lasts an hour at most.
 const MAX_SESSION_TIMEOUT_MS: i64 = 60_000;
-/// Steps in a second in which nothing is done to the cluster. Three brokers with default settings take about 40.
+/// The most steps that an idle cluster may take per second. Three brokers with default settings take about 40.
 const MAX_IDLE_STEPS: u64 = 1_000;
-/// A set-up with more partitions, or more idle steps, is reduced to its settings.
+/// A set-up (a story's lines before `begin`) with more partitions is not cloned: the search takes only its settings.
 const MAX_PARTITIONS_OF_A_SET_UP: usize = 64;
 
-const HEALTHY: &str = "The search uses the settings only. It begins with every broker running and in sync.";
+const HEALTHY_START_NOTE: &str = "The search uses the settings only. It begins with every broker running and in sync.";
 
 /// The trials, and notes on what was assumed.
 pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Vec<String>), String> {
@@ -48,6 +48,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
                 (set_up, world) = run_set_up(&format!("{set_up}producer {}\n", name.unwrap_or_default()))?;
             }
             let is_small = world.cluster.partitions().len() <= MAX_PARTITIONS_OF_A_SET_UP;
+            // `feeds` are the steady writers, which keep sending records.
             if is_small && world.cluster.feeds.is_empty() && is_idle_enough(&world) {
                 add_trials(&set_up.into(), &world, &mut trials)?;
                 Vec::new()
@@ -63,7 +64,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         LossSource::Paste => Configuration::of_paste(text, acks, &mut notes)?,
     };
     check_case_count(configurations.len())?;
-    notes.extend(configurations.first().map(|_| HEALTHY.into()));
+    notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
     for configuration in &configurations {
         check_copies(&configuration.topic, configuration.replicas.len())?;
         let (set_up, world) = run_set_up(&configuration.set_up())
@@ -145,7 +146,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
             "broker.session.timeout.ms is {session}; the search takes at most {MAX_SESSION_TIMEOUT_MS}."
         ));
     }
-    let first = trials.len();
+    let first_added = trials.len();
     for (partition, topic) in user_partitions(cluster) {
         let replicas = &image.partitions[&partition].replicas;
         check_copies(topic, replicas.len())?;
@@ -172,7 +173,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
                 other.case.summary.settings == trial.case.summary.settings
                     && other.replica_states() == trial.replica_states()
             };
-            if !trials[first..].iter().any(is_alike) {
+            if !trials[first_added..].iter().any(is_alike) {
                 trials.push(trial);
             }
             check_case_count(trials.len())?;

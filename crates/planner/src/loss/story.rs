@@ -1,4 +1,5 @@
-//! Writes a trial that lost its record as a story. Each line is run as it is written: captions and `expect` lines say what
+//! Writes a story from a trial (one run of the search for a loss) that lost its record.
+//! Each line is run as it is written: captions and `expect` lines say what
 //! that run shows, and the ledger has to confirm the loss in it.
 
 use paste::words::{agree, brokers, commas, count};
@@ -74,7 +75,7 @@ impl<'a> Writer<'a> {
         self.say(&headline, &format!("{settings} The search found no way with fewer faults."))?;
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
-            // The ending describes the state after the last wait.
+            // Each wait gets a caption. The last one needs none if the loss has been told: `write_ending` follows.
             if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_narrated_loss) {
                 self.write_reaction()?;
             }
@@ -129,7 +130,7 @@ impl<'a> Writer<'a> {
         let (topic, number, producer) =
             (&self.case.summary.topic, self.case.partition.partition, self.producer.clone());
         self.run_and_write(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
-        // Records of the set-up may still be under way, so only a run tells the count.
+        // Records of the set-up may still be under way, so a trial run finds the `acknowledged=` count to wait for.
         let mut probe = self.runner.history.clone();
         let deadline = probe.world().cluster.now + self.case.linger + self.case.reaction_timeout;
         probe.run_until(|world| {
@@ -218,6 +219,7 @@ impl<'a> Writer<'a> {
         }
     }
 
+    /// Writes a caption, and remembers the current leader.
     fn say(&mut self, headline: &str, text: &str) -> Result<(), StoryError> {
         let registration = self.runner.history.world().cluster.registration(self.case.partition);
         self.leader = registration.and_then(|registration| registration.leader);
@@ -225,7 +227,8 @@ impl<'a> Writer<'a> {
         self.run_and_write(&format!("say step-{id} {} {}", in_quotes(headline), in_quotes(text)))
     }
 
-    /// Writes an `expect` line with the present values of these facts. `any_fact` only serves to parse the subject.
+    /// Writes an `expect` line with the present values of these facts. `any_fact` is a dummy
+    /// that completes a line, so that the parser resolves `subject`.
     fn write_expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
         let probe = scenario::language::line(1, &format!("expect {subject} {any_fact}"), &mut self.declared.clone())?;
         let Some(Command::Expect(condition)) = probe.map(|line| line.command) else { return Ok(()) };

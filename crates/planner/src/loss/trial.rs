@@ -41,6 +41,7 @@ pub(super) struct Case {
     pub set_up: Rc<str>,
     pub partition: TopicPartition,
     pub replicas: Vec<BrokerId>,
+    /// The record that the search tries to lose.
     pub record: RecordId,
     pub acks: Acks,
     pub linger: Micros,
@@ -48,6 +49,7 @@ pub(super) struct Case {
     pub reaction_timeout: Micros,
 }
 
+/// One choice of the search. Making it adds one or more `Event`s to a trial.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Move {
     Fault(FaultKind, BrokerId, AfterFault),
@@ -147,7 +149,7 @@ impl Trial {
 
     pub fn fault_moves(&self, kind: FaultKind) -> Vec<Move> {
         // With all of Kafka's rules on, a quick restart waits for the old session to end, and acks=all waits for the ISR to
-        // change. Both then lead where a wait leads.
+        // change. So `AfterFault::Restart` and `AfterFault::Send` would only repeat `AfterFault::Wait`.
         let has_rule_off = self.world.cluster.rules.off().next().is_some();
         let may_send = !self.is_acknowledged() && (has_rule_off || self.case.acks != Acks::All);
         let may_restart = has_rule_off && kind != FaultKind::Isolate;
@@ -332,7 +334,7 @@ impl Trial {
 
     // ── events ──
 
-    /// The links from a broker's process to all others. The process of a combined node has two halves.
+    /// The links from a broker's process to all others. A combined node's process also has a controller, its `other_half`.
     fn links_of(&self, broker: BrokerId) -> Vec<Links> {
         let (cluster, node) = (&self.world.cluster, NodeId::Broker(broker));
         let own =
@@ -423,6 +425,7 @@ impl Trial {
         };
         let mut probe = self.clone();
         probe.run_until(earliest + SEND_TIMEOUT, |world| answered_at(world).is_some());
+        // The added microsecond makes the record arrive just after the answer has left.
         Some(Micros(answered_at(&probe.world)?.since(start).0 - lead_time.0 + 1))
     }
 

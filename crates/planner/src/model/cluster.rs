@@ -106,6 +106,7 @@ impl Cluster {
         for topic in &layout.topics {
             kind.settings = topic_settings(topic, interpretation);
             for partition in &topic.partitions {
+                // `kind_of.len()` is the index of this partition.
                 offline.extend(partition.offline.iter().map(|id| (*id, kind_of.len())));
                 kind.replicas.clear();
                 let replicas = partition.replicas.iter();
@@ -133,6 +134,7 @@ impl Cluster {
             has_controller: true,
         };
         let mut voters = layout.quorum.voters.clone();
+        // The quorum's leader goes first.
         voters.sort_by_key(|id| Some(*id) != layout.quorum.leader);
         if !voters.is_empty() {
             cluster.set_voters(voters)?;
@@ -182,6 +184,7 @@ impl Cluster {
         hosted
     }
 
+    /// The partitions in which one of these brokers has, or once had, a replica.
     fn with_slot_for(&self, brokers: &[i32]) -> Vec<usize> {
         let mut all =
             Vec::from_iter(brokers.iter().filter_map(|id| self.placement.partitions.get(id)).flatten().copied());
@@ -226,7 +229,7 @@ impl Cluster {
         self.quorum.as_ref().is_none_or(|quorum| !quorum.voters.contains(&node) || quorum.has_caught_up(node))
     }
 
-    /// How often the active controller can be crashed until no other takes over.
+    /// Crashes each active controller in turn until none takes over, and returns the number of crashes.
     pub fn crashes_until_no_majority(&self) -> Result<usize, String> {
         let (mut quorum, mut crashes) = (self.quorum.clone(), 0);
         while let Some((active, quorum)) = quorum.as_mut().and_then(|quorum| Some((quorum.active()?, quorum))) {

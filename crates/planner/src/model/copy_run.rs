@@ -38,11 +38,11 @@ const RUN_TICKS: u64 = FIRST_PERIOD_START + TICKS_BETWEEN_PERIODS + PERIOD_TICKS
 /// More than can be copied during a run, even with the burst with which a throttle begins.
 const MAX_BACKLOG_RECORDS: u64 = RUN_TICKS + PERIOD_TICKS;
 /// A backlog that shrinks at less than this share of the bottleneck's rate, in thousandths, counts as not shrinking.
-const MIN_SPEED: u64 = 10;
+const MIN_SPEED_PER_MILLE: u64 = 10;
 /// Scaled rates are multiples of the bottleneck's rate divided by this, so that similar copies share a run.
 const RESOLUTION: u64 = 200;
 /// A limit that is this many times the bottleneck's rate has no effect any more.
-const MAX_RATIO: u64 = 10;
+const MAX_RATIO_TO_BOTTLENECK: u64 = 10;
 
 const LEADER: BrokerId = BrokerId(0);
 const LAGGING: BrokerId = BrokerId(1);
@@ -87,21 +87,22 @@ impl CopyRuns {
     /// The seconds until the replica is in sync, or `None` if it does not gain on its leader.
     pub fn seconds(&self, load: CopyLoad) -> Result<Option<u64>, String> {
         let limit = load.limit();
+        // A rate in `RESOLUTION`ths of the bottleneck's rate, rounded, and capped at `max` times the bottleneck's rate.
         let share = |rate: u64, max: u64| (rate.min(max * limit) * RESOLUTION + limit / 2) / limit;
         let records = load.backlog.saturating_mul(TICKS_PER_SECOND).div_ceil(limit);
         let scaled = CopyLoad {
             backlog: records.min(MAX_BACKLOG_RECORDS),
             writes: share(load.writes, 1),
             in_sync_traffic: share(load.in_sync_traffic, 1),
-            throttle: load.throttle.map(|rate| share(rate.max(1), MAX_RATIO)),
-            bandwidth: share(load.bandwidth.max(1), MAX_RATIO),
+            throttle: load.throttle.map(|rate| share(rate.max(1), MAX_RATIO_TO_BOTTLENECK)),
+            bandwidth: share(load.bandwidth.max(1), MAX_RATIO_TO_BOTTLENECK),
         };
         let known = self.0.borrow().get(&scaled).copied();
         let measurement = known.map_or_else(|| measure(scaled), Ok)?;
         self.0.borrow_mut().insert(scaled, measurement);
         let ticks = match measurement {
             Measurement::InSyncAfter { ticks } => ticks,
-            Measurement::Unfinished { speed: ..MIN_SPEED, .. } => return Ok(None),
+            Measurement::Unfinished { speed: ..MIN_SPEED_PER_MILLE, .. } => return Ok(None),
             Measurement::Unfinished { copied, speed } => {
                 (records.saturating_sub(copied).saturating_mul(1_000) / speed).saturating_add(RUN_TICKS)
             }

@@ -20,7 +20,7 @@ const CHECK_INTERVAL: Micros = Micros(100_000);
 /// Ten minutes: twice as long as a broker tries to shut down in a controlled way.
 const SETTLE_TIMEOUT: Micros = Micros(600_000_000);
 
-/// Acts are applied directly to the world's cluster, so no ground truth is recorded.
+/// Acts are applied directly to the world's cluster, so the world keeps no account of what became of each record.
 #[derive(Clone, Debug)]
 pub(super) struct EngineRun(World);
 
@@ -49,6 +49,7 @@ impl EngineRun {
         self.act(&Act::Wait(end));
     }
 
+    /// Runs until the cluster has settled. Fails after `SETTLE_TIMEOUT` of model time.
     pub fn settle(&mut self) -> Result<(), String> {
         let deadline = self.0.cluster.now + SETTLE_TIMEOUT;
         while !is_settled(&self.0) {

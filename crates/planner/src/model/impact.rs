@@ -80,6 +80,7 @@ impl Impact {
         self.tone() == Tone::Good
     }
 
+    /// `Bad` if records, a leader or the quorum are lost; `Warning` if acks=all is only refused; otherwise `Good`.
     pub fn tone(&self) -> Tone {
         if self.loses_quorum || !self.lost.is_empty() || !self.leaderless.is_empty() {
             Tone::Bad
@@ -95,7 +96,7 @@ impl Impact {
         (self.lost.len(), self.loses_quorum, self.leaderless.len(), self.refusing.len())
     }
 
-    /// Whether a warning about the other impact also covers this one.
+    /// Whether `other` includes all of this impact's lost and interrupted partitions, and its loss of the quorum.
     pub fn is_within(&self, other: &Impact) -> bool {
         let is_subset = |some: &[usize], all: &[usize]| some.iter().all(|index| all.binary_search(index).is_ok());
         is_subset(&self.lost, &other.lost)

@@ -8,7 +8,7 @@ use paste::words::{self, agree, list};
 /// At most this many brokers of unknown state are varied individually. All of them are also varied together.
 const MAX_VARIED_INDIVIDUALLY: usize = 3;
 /// Every possible `min.insync.replicas` up to this is tried; of the larger ones, only the highest.
-const USUAL_MIN_ISR: usize = 5;
+const HIGHEST_USUAL_MIN_ISR: usize = 5;
 
 /// A fact that the text leaves open.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -24,12 +24,13 @@ pub(crate) enum MissingFact {
 /// How an interpretation differs from the layout. The default is the layout itself.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Interpretation {
-    /// The `min.insync.replicas` of every topic that can have this value. The others take the nearest one that they can have.
+    /// The assumed `min.insync.replicas`. Each topic clamps it to its possible range, so 0 means the lowest possible.
     pub min_isr: usize,
     /// Only the leader is in sync, in the partitions whose ISR is not in the text.
     pub only_leaders_in_sync: bool,
     /// Brokers that are taken as running instead of down, or as down instead of running.
     pub flipped_brokers: Vec<i32>,
+    /// The brokers that only a reassignment plan names are taken not to exist.
     pub planned_brokers_absent: bool,
     pub voters_down: Vec<i32>,
     /// The text names no controller, and these brokers are taken to be the voters.
@@ -47,7 +48,7 @@ impl Interpretation {
             layout.topics.iter().map(|topic| &topic.possible_min_isr).filter(|range| range.start() < range.end());
         let lowest = ranges.clone().map(|range| *range.start()).min().unwrap_or(0);
         let highest = ranges.map(|range| *range.end()).max().unwrap_or(0);
-        let min_isrs = (lowest + 1..=highest).filter(|value| *value <= USUAL_MIN_ISR || *value == highest);
+        let min_isrs = (lowest + 1..=highest).filter(|value| *value <= HIGHEST_USUAL_MIN_ISR || *value == highest);
         let isr_unknown =
             layout.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| partition.isr_unknown);
         let (down, running): (Vec<i32>, Vec<i32>) =
@@ -125,6 +126,7 @@ impl Interpretation {
     }
 }
 
+/// The topics whose `min.insync.replicas` the text leaves open.
 fn open_topics(layout: &Layout) -> impl Iterator<Item = &Topic> {
     layout.topics.iter().filter(|topic| topic.possible_min_isr.start() < topic.possible_min_isr.end())
 }
@@ -155,6 +157,7 @@ fn voter_sets(layout: &Layout) -> Vec<Vec<i32>> {
         Interpretation::default().nodes_down(layout).into_iter().filter(|id| quorum.voters.contains(id)).count();
     let least = usize::from(open.has_dead_voter);
     let most = (quorum.voters.len().saturating_sub(1) / 2).saturating_sub(known_down).max(least);
+    // A set is a bit mask over `open.voters`.
     let subset = |bits: usize| (0..open.voters.len()).filter(move |at| bits >> at & 1 == 1).map(|at| open.voters[at]);
     let of_size = |size| (0..1 << open.voters.len()).filter(move |bits: &usize| bits.count_ones() as usize == size);
     (least..=most).flat_map(of_size).map(|bits| subset(bits).collect()).collect()

@@ -1,4 +1,6 @@
 //! A view of one partition: the state of its sample, with slots translated to real broker ids.
+//!
+//! A *sample* is a small engine run that similar partitions share. A *slot* is a broker's number within that run.
 
 use std::rc::Rc;
 
@@ -17,7 +19,7 @@ impl Partition<'_> {
         slots.iter().map(|slot| self.brokers[*slot as usize]).collect()
     }
 
-    /// Whether the broker is in one of the state's lists.
+    /// Whether the broker fills one of `slots`, which is a list of the state such as its ISR.
     pub fn has(&self, slots: &[Slot], broker: i32) -> bool {
         slots.iter().any(|slot| self.brokers[*slot as usize] == broker)
     }
@@ -67,7 +69,8 @@ impl State {
         })
     }
 
-    /// As for kafka-topics, a replica that is being added does not count.
+    /// Whether a replica is down or outside the ISR. Observers do not count.
+    /// As in kafka-topics, a replica that is being added does not count.
     pub fn is_under_replicated(&self) -> bool {
         let is_exempt = |slot: &Slot| self.adding.contains(slot) || self.observers.contains(slot);
         self.replicas.iter().any(|slot| !(is_exempt(slot) || self.isr.contains(slot) && self.runs(*slot)))

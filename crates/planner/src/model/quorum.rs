@@ -55,6 +55,7 @@ impl Quorum {
         self.runs(voter) && self.node(voter).is_some_and(|node| self.engine.cluster().has_rejoined_quorum(node))
     }
 
+    /// The real node id of the active controller, if there is one.
     pub fn active(&self) -> Option<i32> {
         self.engine.cluster().working_controller().map(|id| self.voters[id.0 as usize])
     }

@@ -2,7 +2,7 @@
 //! position in the assignment. Partitions that differ only in their broker ids therefore share a sample, and each event
 //! is run once for all of them.
 //!
-//! A replica that is out of sync does not fetch until [`Event::CatchUp`]. Advice that forgets a wait therefore fails.
+//! A replica that is out of sync does not fetch until [`Event::CatchUp`]. So advice that omits a wait for the ISR fails in the model.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -31,7 +31,7 @@ const CONTROLLER: ControllerId = ControllerId(0);
 /// Brokers that hold no replica get ids from here on.
 const FIRST_BYSTANDER: i32 = 10_000;
 /// A broker with a new disk reports it to the controller just after its start. Settling does not wait for that.
-const DIRECTORY_REPORT: Micros = Micros(1_000_000);
+const DIRECTORY_REPORT_WAIT: Micros = Micros(1_000_000);
 
 /// A broker's id within a sample.
 pub(crate) type Slot = i32;
@@ -54,6 +54,7 @@ pub(super) struct GivenReplica {
     pub in_last_known_elr: bool,
     pub adding: bool,
     pub removing: bool,
+    /// A replica that never joins the ISR.
     pub observer: bool,
     pub down: bool,
     pub caught_up: bool,
@@ -86,7 +87,7 @@ pub(crate) enum Event {
     CatchUp(Slot),
     ControllerActive(bool),
     Elect(ElectionType),
-    /// Slots that the sample lacks are added, and run.
+    /// Reassigns the partition to these slots. A running broker is added for each slot that the sample lacks.
     Reassign(Vec<Slot>),
     CancelReassignment,
     Unregister(Slot),
@@ -268,7 +269,7 @@ impl Samples {
                 engine.operate(Operation::Start(node(slot)));
                 if state.stopped_by[slot as usize].take() == Some(StopKind::DiskLoss) {
                     engine.settle()?;
-                    engine.run_for(DIRECTORY_REPORT);
+                    engine.run_for(DIRECTORY_REPORT_WAIT);
                 }
             }
             Event::BystanderStarts => {

@@ -8,6 +8,7 @@ use crate::answer::{Answer, Fault, Outcome, Question, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::interpretation::MissingFact;
 
+/// An interpretation is one way to fill in what the pasted text leaves open; a draft is the answer under one of them.
 /// `drafts` has one entry for each interpretation. The first interpretation is the most likely one.
 pub(super) struct Comparison<'a> {
     pub layout: &'a Layout,
@@ -70,7 +71,7 @@ impl Comparison<'_> {
     }
 
     /// The index of the draft whose plan works for every interpretation. If there is none, `missing` gains the facts that
-    /// would help.
+    /// would help to find one.
     pub fn choose_plan(&self, answer: &mut Answer, missing: &mut Vec<MissingFact>) -> Option<usize> {
         // Steps that repair something help whatever the verdict. Steps that do what was asked about need a verdict.
         let is_repair = match self.question {
@@ -94,7 +95,7 @@ impl Comparison<'_> {
         let plans = self.drafts.iter().enumerate().filter_map(|(at, draft)| Some((at, draft.plan.as_ref()?)));
         let mut candidates = Vec::from_iter(plans.filter(|(_, plan)| !plan.steps().is_empty()));
         if *self.question == Question::Health {
-            // Where the ISR is unknown, the cluster is only known to be healthy after waiting for every follower.
+            // Where the ISR is unknown, try first the plan that waits for every follower: only that one ensures health.
             candidates.sort_by_key(|(at, _)| !self.interpretations[*at].0.only_leaders_in_sync);
         }
         let chosen = candidates.iter().find(|(at, plan)| {

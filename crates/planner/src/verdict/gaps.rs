@@ -1,4 +1,4 @@
-//! Withdraws or limits a verdict where the paste lacks something that no interpretation can stand in for.
+//! Turns a verdict into "Unknown", or narrows it, where the pasted text lacks something that cannot be guessed, such as rows.
 
 use paste::layout::{Gap, Scope};
 use paste::words::{count, list};
@@ -9,7 +9,7 @@ use crate::answer::{Answer, Outcome, Question};
 const REST_NOT_CHECKED: &str = "The rest of the cluster was not looked at.";
 
 impl Planner {
-    /// Why the paste cannot support a good verdict about partitions.
+    /// Why the paste is too incomplete for a "yes" about its partitions. `None` if it has no such gap.
     pub(super) fn gap(&self) -> Option<&'static str> {
         let first = self.layout.gaps.first().map(|gap| match gap {
             Gap::UnreadableRows => "Some rows of the text could not be read.",
@@ -76,7 +76,8 @@ impl Planner {
         Some(describe)
     }
 
-    /// Adds the doubt about racks to the answer, which turns a good verdict into "Unknown". If the verdict is unknown
+    /// `doubt` is a sentence on how unknown racks could change the answer.
+    /// Adds it to the answer, which turns a good verdict into "Unknown". If the verdict is unknown
     /// then, returns the command that lists the racks.
     pub(super) fn apply_rack_doubt(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
         let doubt = doubt?;

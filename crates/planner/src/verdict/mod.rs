@@ -35,7 +35,7 @@ impl<'a> Draft<'a> {
         Draft { answer, plan: None, scenes: Vec::new(), rack_doubt: None }
     }
 
-    /// `None` means that no steps reached what they are for, and the answer says so.
+    /// A `plan` of `None` means that no safe steps were found. A sentence saying so is added to the answer.
     pub fn with_plan(mut answer: Answer, plan: Option<Plan<'a>>) -> Self {
         if plan.is_none() {
             answer.add_sentence("No safe steps were found for the brokers that the text names.");
@@ -95,6 +95,7 @@ impl Planner {
             return Ok(interpretations);
         }
         let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
+        // The first interpretation in which a broker is down, and that broker.
         let with_one_down = self
             .interpretations
             .iter()
@@ -144,7 +145,7 @@ impl Planner {
     /// The stage plays the likely interpretation, so the caption is taken from that draft. Its text names topics only as
     /// part of a partition name, which matters because sharing anonymises only those.
     fn scenes(&self, likely: &Draft<'_>, outcome: Outcome) -> Vec<Scene> {
-        // The story is that of the layout, in which no doubtful voter is down.
+        // Some voter is down, but the text does not say which. The story would show it running, so play nothing.
         if self.layout.open.has_dead_voter {
             return Vec::new();
         }
@@ -159,6 +160,7 @@ impl Planner {
         likely.scenes.iter().map(worded).collect()
     }
 
+    /// The step that asks the user to paste the output of these commands. `None` if there are none.
     fn lookup_step(&self, mut commands: Vec<String>) -> Option<Step> {
         commands.sort();
         commands.dedup();

@@ -39,6 +39,7 @@ fn actions(answer: &Answer) -> Vec<Action> {
         .collect()
 }
 
+/// Name, leader, replicas and ISR of the paste's first ten partitions.
 fn rows(name: &str) -> Vec<String> {
     let pasted = pasted(name);
     let columns = pasted.columns(&Answer::default(), "", 10).shown;
@@ -157,6 +158,7 @@ fn a_reassignment_needs_its_brokers() {
 fn nobody_waits_for_an_observer() {
     let cluster = pasted("12-observers");
     assert_verdict(&cluster.answer(&Question::Health).unwrap(), Yes, "Yes.");
+    // No broker is taken as down. `[0; 0]` is an empty array.
     assert_eq!(cluster.layout().down(), [0; 0]);
     for question in cluster.questions() {
         let waits = actions(&cluster.answer(&question).unwrap());

@@ -5,7 +5,7 @@ use planner::answer::{Answer, Fault, Question, Target};
 
 use crate::{assert_mentions, form, partitions_labelled, planner, what_if};
 
-/// Broker 3 is late in orders-1 only.
+/// Four brokers in two racks. Broker 3 is late (outside the ISR) in orders-1 only.
 const CLUSTER: &str = "\
 k1:9092 (id: 1 rack: a)\nk2:9092 (id: 2 rack: a)\nk3:9092 (id: 3 rack: b)\nk4:9092 (id: 4 rack: b)
 Topic: orders PartitionCount: 3 ReplicationFactor: 3 Configs: min.insync.replicas=2
@@ -244,6 +244,7 @@ fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
 /// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
 #[test]
 fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
+    // The third value closes its JSON entry and opens a second one for the same partition.
     for replicas in ["4,4,1", "", r#"1,2,3]},{"topic":"orders","partition":0,"replicas":[1,2,4"#] {
         let answer = ask(&plan(0, replicas), Question::Reassignment);
         assert_eq!(answer.verdict, "No.");

@@ -18,7 +18,8 @@ fn texts_in(folder: &str) -> Vec<String> {
     paths.map(|path| std::fs::read_to_string(path).unwrap()).collect()
 }
 
-/// `sound` runs the executed steps through the tools. This also covers those that ask for output or are about a group.
+/// `sound.rs` runs the commands that change a cluster. This test only parses commands, so it can also cover those that
+/// ask for output or are about a group.
 #[test]
 fn the_tools_accept_the_arguments_of_every_command() {
     let lags = ["8 9 1", "8 - -", "144 200 56"].map(|numbers| format!("g t 0 {numbers} m /10.0.0.1 c\n"));
@@ -33,7 +34,7 @@ fn the_tools_accept_the_arguments_of_every_command() {
         }
     }
     // These act on a machine, or are tools that the model lacks. tools/real_plans runs them on a real Kafka.
-    // Commands with a file are all executed steps.
+    // Commands with a JSON file are left out too, because `sound.rs` runs them.
     let others = ["echo ", "kafka-server-", "kafka-storage.sh", "kafka-features.sh"];
     lines.retain(|line, _| !others.iter().any(|start| line.starts_with(start)) && !line.contains("json-file"));
     assert!(lines.len() > 20, "{:?}", lines.keys());

@@ -4,8 +4,9 @@ use planner::answer::{Fault, Question, Target};
 
 use crate::{partitions_labelled, planner, run, what_if};
 
-const ROW: &str = "min.insync.replicas=1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
+const ROW_UP_TO_ISR: &str = "min.insync.replicas=1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
 
+/// Lines of the quorum's status which show that every voter is fetching, and so running.
 const ALL_FETCH: &str = "MaxFollowerLag: 0\nMaxFollowerLagTimeMs: 120\n";
 
 /// A listing in which brokers 1 to `brokers` are alive.
@@ -15,7 +16,10 @@ fn live(brokers: i32) -> String {
 
 /// A paste with partition t-0 with this ISR, and the status of a quorum that the first voter leads.
 fn status(voters: &str, isr: &str) -> String {
-    format!("{ROW}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n", voters.split(',').next().unwrap())
+    format!(
+        "{ROW_UP_TO_ISR}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n",
+        voters.split(',').next().unwrap()
+    )
 }
 
 #[test]
@@ -37,7 +41,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
         (status("1,2,3", "1,2"), "Unknown."),
         (status("1,2,3", "1,2") + &live(2), "None."),
         (status("1,2,3", "1") + &live(1), "Too many have."),
-        (format!("{ROW}1,2,3\n{replication}"), "None."),
+        (format!("{ROW_UP_TO_ISR}1,2,3\n{replication}"), "None."),
     ] {
         let pasted = planner(&text);
         assert_eq!(pasted.answer(&Question::Controllers).unwrap().verdict, verdict, "{text}");

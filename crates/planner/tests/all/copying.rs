@@ -33,6 +33,7 @@ fn rates(bandwidth: &str, write_rate: &str, throttle: &str) -> Choices {
     }
 }
 
+/// The text that an operator would paste: the output of Kafka's tools on the running story.
 fn collect(operator: &mut Operator) -> String {
     let tools =
         ["kafka-topics --describe", "kafka-broker-api-versions", "kafka-log-dirs --describe", DESCRIBE_BROKER_SETTINGS];
@@ -69,6 +70,7 @@ fn assert_moves_as_predicted(operator: &mut Operator, answer: &Answer, step: &St
         .play("run until orders-0 reassigning=false max=10min\nrun until orders-1 reassigning=false max=10min")
         .unwrap();
     let (predicted, took) = (predicted_seconds(answer, step), operator.seconds() - start);
+    // Within 20 %.
     assert!(predicted.abs_diff(took) * 5 <= took, "it took {took} s: {}", step.text);
     assert!(operator.output_of(DESCRIBE_BROKER_SETTINGS).contains("throttled.rate"));
     operator.run_commands(find_step(answer, |action| matches!(action, Action::AwaitMoves(_)))).unwrap();
@@ -145,6 +147,7 @@ fn a_late_replica_catches_up_in_the_predicted_time() {
     let start = operator.seconds();
     operator.play("run until orders-0 isr=1,2,3 max=10min\nrun until orders-1 isr=1,2,3 max=10min").unwrap();
     let took = operator.seconds() - start;
+    // Within 25 %.
     assert!(predicted_seconds(&answer, step).abs_diff(took) * 4 <= took, "it took {took} s: {}", step.text);
 }
 

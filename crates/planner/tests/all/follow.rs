@@ -1,5 +1,5 @@
 //! Follows advice as an operator would, on the whole cluster in one run of the engine, with its real quorum and with every
-//! invariant checked. The planner itself only ever runs samples.
+//! invariant checked. The planner itself only runs one partition at a time.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ const SETTLE: &str = "settle max=10min";
 pub struct Operator {
     runner: Runner,
     declared: Declarations,
-    /// Stops that were said to interrupt a partition which went on taking writes.
+    /// False alarms: the advice said that a stop would interrupt a partition, but it went on taking writes.
     pub needless_warnings: Vec<String>,
 }
 

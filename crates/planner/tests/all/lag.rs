@@ -25,6 +25,7 @@ fn each_pattern_of_offsets_has_its_cause() {
             "{behind}min.insync.replicas=2\nTopic: __consumer_offsets Partition: {n} Leader: 1 Replicas: 1,2 Isr: 1"
         )
     };
+    // The numbers are committed offset, log end offset and lag. Two outputs in one text show a trend.
     for (text, verdict) in [
         (described("9 9 0"), "There is no lag."),
         (described("8 9 1"), "A lag of 1 need not be a record."),

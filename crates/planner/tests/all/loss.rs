@@ -6,7 +6,7 @@ use planner::loss::{LossOutcome, LossReport, LossRequest, LossSearch, LossSource
 use scenario::story::Story;
 use simulation::ledger::{Fate, Ledger};
 
-const THREE: &str = "cluster brokers=3\ntopic orders assignment=1,2,3";
+const THREE_COPIES: &str = "cluster brokers=3\ntopic orders assignment=1,2,3";
 
 fn request(source: LossSource, faults: usize, allow: &[FaultKind]) -> LossRequest {
     LossRequest { source, faults, allow: allow.to_vec(), disk_faults: None, acks: None }
@@ -18,7 +18,8 @@ fn search(text: &str, request: LossRequest) -> LossReport {
         .unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// The number of faults of the story found. That story has to pass `check`, keep to the request, and lose its record.
+/// The number of faults in the story that the search finds, if any.
+/// That story has to pass `check`, keep to the request, and lose its record.
 #[track_caller]
 fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     let LossOutcome::Lost { story: text, faults, .. } = search(text, request.clone()).outcome else { return None };
@@ -58,7 +59,7 @@ fn three_copies_lose_a_record_with_the_known_numbers_of_faults() {
         ("min.insync.replicas=2", "all", no_lost_disk, Some(3)),
         ("min.insync.replicas=2", "all", &[Isolate, Crash], None),
     ] {
-        let set_up = format!("{THREE} {topic}\nproducer shop acks={acks}");
+        let set_up = format!("{THREE_COPIES} {topic}\nproducer shop acks={acks}");
         assert_eq!(fewest(&set_up, 3, allow), expected, "{set_up}");
     }
 }
@@ -85,7 +86,7 @@ fn a_flush_survives_a_power_loss_but_not_a_lost_disk() {
 #[test]
 fn the_search_begins_in_the_state_of_the_set_up_and_ignores_the_rest() {
     let set_up = format!(
-        "{THREE}\nproducer shop\nsay a \"Dropped.\"\nstop b2 b3\nsettle\nbegin\nstart b2 b3\nexpect b1 state=down"
+        "{THREE_COPIES}\nproducer shop\nsay a \"Dropped.\"\nstop b2 b3\nsettle\nbegin\nstart b2 b3\nexpect b1 state=down"
     );
     assert_eq!(fewest(&set_up, 3, &[PowerLoss]), Some(1));
 }
@@ -105,21 +106,23 @@ fn larger_clusters_are_searched_by_their_weakest_partition() {
 
 #[test]
 fn a_rule_that_is_switched_off_gives_a_story_that_lists_its_findings() {
-    let set_up =
-        format!("{THREE} min.insync.replicas=2\nrule new-incarnation-leaves-isr off\nrule old-session-ends-first off");
+    let set_up = format!(
+        "{THREE_COPIES} min.insync.replicas=2\nrule new-incarnation-leaves-isr off\nrule old-session-ends-first off"
+    );
     assert_eq!(fewest(&set_up, 1, &[PowerLoss]), Some(1));
 }
 
-/// The course's last level: any cuts, and one damaged disk. Only the usual advice holds and stays writable.
+/// The course's last level: any cuts, and one damaged disk. Only `min.insync.replicas=2` both keeps the record
+/// and takes writes with one broker down.
 #[test]
 fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
     let level = LossRequest { disk_faults: Some(1), ..request(LossSource::SetUp, 3, &[Isolate, LoseDisk]) };
-    assert_eq!(fewest_for(&format!("{THREE} min.insync.replicas=1"), level.clone()), Some(3));
+    assert_eq!(fewest_for(&format!("{THREE_COPIES} min.insync.replicas=1"), level.clone()), Some(3));
     for (min_isr, refusing) in [(2, vec![]), (3, vec![0])] {
-        let outcome = search(&format!("{THREE} min.insync.replicas={min_isr}"), level.clone()).outcome;
+        let outcome = search(&format!("{THREE_COPIES} min.insync.replicas={min_isr}"), level.clone()).outcome;
         assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![], refusing_with_one_down: refusing });
     }
-    let outcome = search(&format!("{THREE} max.message.bytes=1"), request(LossSource::SetUp, 0, &[])).outcome;
+    let outcome = search(&format!("{THREE_COPIES} max.message.bytes=1"), request(LossSource::SetUp, 0, &[])).outcome;
     assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![0], refusing_with_one_down: vec![] });
 }
 
@@ -138,7 +141,7 @@ fn slices_give_the_same_report_as_one_call() {
 #[test]
 fn a_run_gives_the_settings_at_its_position() {
     let story = format!(
-        "{THREE}\nproducer shop\nproducer fast acks=1\nbegin\ncrash b3\nconfig topic orders min.insync.replicas=2\nsettle"
+        "{THREE_COPIES}\nproducer shop\nproducer fast acks=1\nbegin\ncrash b3\nconfig topic orders min.insync.replicas=2\nsettle"
     );
     let begin = scenario::runner::run(&Story::parse(&story).unwrap()).unwrap().history.begin() as u32;
     let cases = |position, acks: Option<&str>| {

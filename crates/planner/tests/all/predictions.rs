@@ -20,6 +20,7 @@ fn random_cluster(seed: u64) -> String {
         draws += 1;
         (Digest::of(&(seed, draws)) >> 24) as usize % n
     };
+    // An index past the five ids means that no broker is down.
     let (down, has_elr) = (IDS.get(random_below(12)), random_below(2) == 0);
     let node = |id: &i32| format!("k:9092 (id: {id} rack: r{} isFenced: {})\n", id % 3, Some(id) == down);
     let mut text: String = IDS.iter().map(node).collect();
@@ -57,6 +58,7 @@ fn expectations_for(answer: &Answer, topic: &Topic, before: &Partition) -> Strin
     }
     let leader =
         IDS.into_iter().find(|id| has_finding(&format!("Led by broker {id} instead"))).or(before.leader).unwrap();
+    // In the story a leader has three records, and a replica that is out of sync has two.
     let records = if has_finding("May lose acknowledged records") { 2 } else { 3 };
     let error = if has_finding("Refuse acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
         "NOT_ENOUGH_REPLICAS"

@@ -60,7 +60,7 @@ pub struct RandomCluster {
     voters: Vec<i32>,
     has_elr: bool,
     topics: Vec<Topic>,
-    /// A new target for a-0.
+    /// The target replicas of a pasted reassignment plan for partition a-0.
     plan: Option<Vec<i32>>,
 }
 
@@ -73,11 +73,13 @@ pub struct Omissions {
     voter_states: bool,
     pub quorum: bool,
     isr_column: bool,
+    /// The row of each topic's partition 0.
     pub rows: bool,
 }
 
 impl Omissions {
     pub fn random(random: &mut Random) -> Omissions {
+        // Each part is left out with a chance of one in its number.
         let [headers, broker_list, voter_states, quorum, isr_column, rows] =
             [3, 2, 2, 4, 10, 6].map(|n| random.one_in(n));
         Omissions { headers, broker_list, voter_states, quorum, isr_column, rows }
@@ -135,7 +137,7 @@ impl RandomCluster {
         RandomCluster { brokers, down, voters, has_elr, topics, plan }
     }
 
-    /// Whether a paste without the quorum still shows what endangers it. Otherwise the answer states its assumption.
+    /// Whether every voter that is down hosts a replica, so that even a paste without the quorum names it.
     pub fn has_visible_voters(&self) -> bool {
         let hosts = |id: &i32| self.topics.iter().flat_map(|topic| &topic.rows).any(|row| row.replicas.contains(id));
         self.down.iter().filter(|id| self.voters.contains(id)).all(hosts)

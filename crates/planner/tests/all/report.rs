@@ -17,6 +17,7 @@ fn run(options: Value, text: &str) -> Report {
 
 #[test]
 fn the_exit_status_is_the_verdict() {
+    // 0 is "yes" or no question, 1 is "no", 2 is a question that cannot be answered, and 3 is "unknown".
     for (options, status) in [
         (json!({"health": true}), 0),
         (json!({"restart": ["1"]}), 0),

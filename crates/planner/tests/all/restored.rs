@@ -6,6 +6,7 @@ use planner::answer::Fault;
 
 use crate::{FORMS, form, planner, run, what_if};
 
+/// The numbered sample pastes of the `paste` crate.
 fn forms() -> impl Iterator<Item = String> {
     let names = std::fs::read_dir(FORMS).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     names.filter(|name| name.starts_with(char::is_numeric)).map(|name| form(&name))

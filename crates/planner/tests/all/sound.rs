@@ -12,7 +12,7 @@ use crate::follow::Operator;
 use crate::random::{Omissions, Random, RandomCluster};
 use crate::{planner, setup, what_if};
 
-/// Unknown racks, an unknown ISR, outages of combined nodes and racks that are partly down, which the first seeds do not reach.
+/// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down.
 const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
@@ -60,7 +60,7 @@ fn operator_for(complete: &Planner, question: &Question) -> Operator {
     operator
 }
 
-/// Follows the steps, and checks what they are for.
+/// Follows the steps of `answer`, which `asked` gave, on the `complete` cluster, and checks that they reach their goal.
 fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer: &Answer) -> Result<(), String> {
     let mut operator = operator_for(complete, question);
     let before = operator.observe();

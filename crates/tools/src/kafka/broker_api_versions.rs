@@ -1,6 +1,6 @@
 //! kafka-broker-api-versions, which runbooks use to list the brokers that are up.
 //!
-//! Not modelled: API versions, so the list of each broker is empty. Brokers are sorted by id, where Kafka has hash order.
+//! Not modelled: API versions, so each broker's list of APIs is empty. Brokers are sorted by id, where Kafka has hash order.
 //!
 //! Source: BrokerApiVersionsCommand, Node.toString.
 

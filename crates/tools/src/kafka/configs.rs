@@ -54,7 +54,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-const TYPES: &str = "topics clients users brokers ips client-metrics groups broker-loggers";
+const ENTITY_TYPES: &str = "topics clients users brokers ips client-metrics groups broker-loggers";
 /// Flags that give an entity's type and name at once.
 const SHORTHANDS: &str = "topic client user broker broker-logger ip client-metrics group client-defaults user-defaults broker-defaults ip-defaults";
 
@@ -69,6 +69,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     if action == "alter" {
         return alter(&entities, options, context);
     }
+    // `--entity-default` is parsed as an empty name.
     if entities == Entities::Topics(Some(String::new())) {
         return invalid("--entity-default must not be specified with --describe of topics");
     }
@@ -89,11 +90,11 @@ fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     if !repeated.is_empty() {
         return invalid(&format!("Duplicate entity type(s) specified: {}", repeated.join(",")));
     }
-    if let Some(unknown) = types.iter().find(|kind| !is_listed(TYPES, kind)) {
+    if let Some(unknown) = types.iter().find(|kind| !is_listed(ENTITY_TYPES, kind)) {
         return invalid(&format!(
             "Invalid entity type {unknown}, the entity type must be one of {} with a --bootstrap-server or \
              --bootstrap-controller argument",
-            TYPES.replace(' ', ", ")
+            ENTITY_TYPES.replace(' ', ", ")
         ));
     }
     let Some(kind) = types.first() else { return invalid("At least one entity type must be specified") };
@@ -152,12 +153,12 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
         }
     };
     if settings.0.is_empty() {
-        // A note has named the settings.
+        // All given settings were dropped as not modelled, and an earlier note has listed them.
         return Err(Failure::refusal("No setting that the model has is left to change.").marked_not_modelled());
     }
 
     let text = context.request(&format!("config {target}{}", settings.story_words()))?;
-    // The first line of a failure repeats the arguments, and a story line does not tell how they were typed.
+    // A failure's first line repeats the arguments. Replace those rebuilt from the story line by the typed ones.
     let with_arguments =
         |failure: String| failure_heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
     context.finish(text.map_err(with_arguments))

@@ -71,11 +71,12 @@ const JOIN_TIMEOUT: u64 = 12 * SECOND;
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     check_flags(options)?;
-    context.stdout(&options.replace_deprecated("Option", true)?);
-    let timeout = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
+    let names_old_first = true;
+    context.stdout(&options.replace_deprecated("Option", names_old_first)?);
+    let timeout_ms = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
     let consumer = Consumer::start(options, context)?;
-    let is_quiet = consumer.read_until_quiet(timeout.map_or(SECOND, |ms| ms * 1_000), context)?;
-    let has_ended = consumer.is_done(context.host) || (is_quiet && timeout.is_some());
+    let is_quiet = consumer.read_until_quiet(timeout_ms.map_or(SECOND, |ms| ms * 1_000), context)?;
+    let has_ended = consumer.is_done(context.host) || (is_quiet && timeout_ms.is_some());
     if has_ended || context.must_end {
         consumer.stop(context)?;
     } else {
@@ -178,6 +179,7 @@ fn partitions_to_read(
     }
 }
 
+/// A running console consumer. `name` is its client's name in the story.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     name: String,
@@ -191,6 +193,7 @@ impl Consumer {
     fn start(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
         let (settings, formatter) = (parse_settings(options, context)?, parse_formatter(options, context)?);
         let filter = TopicFilter::new(options.get("include"))?;
+        // Reject a malformed number now, because a check ends at `announce`.
         options.integer("partition")?;
         let name = context.free_name("console-consumer");
         let line = format!("consumer {name}{}", settings.story_words());
@@ -227,11 +230,13 @@ impl Consumer {
         context.wait_until(JOIN_TIMEOUT, &mut has_partitions).map(drop)
     }
 
-    /// Lets model time pass until no record has come for `quiet` µs. Returns false if they keep coming.
-    fn read_until_quiet(&self, quiet: u64, context: &mut Context<'_>) -> Outcome<bool> {
+    /// Lets model time pass until no record has come for `quiet_micros`. Returns false if they keep coming.
+    fn read_until_quiet(&self, quiet_micros: u64, context: &mut Context<'_>) -> Outcome<bool> {
         for _ in 0..MAX_WAITS {
             let before = self.output(context.host).len();
-            if context.wait_until(quiet, &mut |host| self.is_done(host))? || self.output(context.host).len() == before {
+            if context.wait_until(quiet_micros, &mut |host| self.is_done(host))?
+                || self.output(context.host).len() == before
+            {
                 return Ok(true);
             }
         }
@@ -253,6 +258,7 @@ impl Consumer {
         self.formatter.max_messages.is_some_and(|count| self.output(host).ends_with(&total(count)))
     }
 
+    /// Prints the records and their total, closes the consumer, and waits until it has left its group.
     pub fn stop(&self, context: &mut Context<'_>) -> Outcome {
         let received = self.received(context.host);
         let printed = received.len().min(self.formatter.max_messages.map_or(usize::MAX, |count| count as usize));

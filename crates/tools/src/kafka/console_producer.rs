@@ -62,13 +62,14 @@ const MAX_LINES: usize = 500;
 const FLUSH_TIMEOUT: u64 = 180 * SECOND;
 
 /// How both console clients print an exception.
-pub fn report(exception: Failure, _: bool) -> String {
+pub fn report(exception: Failure, _while_parsing: bool) -> String {
     if exception.0.class.starts_with("joptsimple.") { exception.message_line() } else { exception.trace() }
 }
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let topic = options.required("topic")?;
-    context.stdout(&options.replace_deprecated("Warning:", false)?);
+    let names_old_first = false;
+    context.stdout(&options.replace_deprecated("Warning:", names_old_first)?);
     if context.mode != Mode::Console {
         return Err(Failure::refusal("This tool reads standard input, which a story does not have. Use produce."));
     }
@@ -107,18 +108,20 @@ impl Producer {
         Ok(Producer { name, topic: topic.into(), reader, is_sync: options.has("sync") })
     }
 
+    /// Sends each line as a record. A series of lines that only count up becomes one `produce` line.
     pub fn send(&mut self, input: &[&str], context: &mut Context<'_>) -> Outcome {
-        let all = self.reader.series(input, !self.is_sync);
-        if all.len() > MAX_LINES {
+        let may_join = !self.is_sync;
+        let all_series = self.reader.series(input, may_join);
+        if all_series.len() > MAX_LINES {
             return Err(Failure::too_large("lines of records", MAX_LINES));
         }
-        if all.is_empty() {
+        if all_series.is_empty() {
             return Ok(());
         }
         metadata::auto_create(&self.topic, context)?;
         let acks = self.setting("acks", context.host);
         let mut unsent = String::new();
-        let read_outcome = all.iter().try_for_each(|series| -> Outcome {
+        let read_outcome = all_series.iter().try_for_each(|series| -> Outcome {
             let record = self.reader.read(series)?;
             unsent += &format!("produce {} {record} acks={acks} from={}\n", quoted(&self.topic), self.name);
             if self.is_sync {
@@ -160,6 +163,7 @@ impl Producer {
         host.print(&Tool::ConsoleProducer(self.name.clone())).output
     }
 
+    /// Waits for outstanding answers, prints the warnings, and closes the producer if all records were answered.
     pub fn stop(&self, context: &mut Context<'_>) -> Outcome {
         let is_flushed = self.flush(context)?;
         let output = self.output(context.host);

@@ -15,8 +15,9 @@ use crate::text::{quoted, split_while};
 
 const STATES: &str = "PreparingRebalance CompletingRebalance Stable Dead Empty Assigning Reconciling";
 const TYPES: &str = "Classic Consumer";
-const TARGETS: &str = "to-offset shift-by to-datetime by-duration to-earliest to-latest to-current from-file";
-const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command \
+const RESET_TARGET_FLAGS: &str =
+    "to-offset shift-by to-datetime by-duration to-earliest to-latest to-current from-file";
+const NO_EXECUTE_WARNING: &str = "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command \
     will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are \
     scripting this command and want to keep the current default behavior without prompting.\n";
 
@@ -175,7 +176,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let modes = options.among("dry-run execute").len();
     options.check(modes == 2, "Option [reset-offsets] only accepts one of [execute] and [dry-run]")?;
     if modes == 0 {
-        context.stderr(NO_EXECUTE);
+        context.stderr(NO_EXECUTE_WARNING);
     }
     let named = named_groups("reset-offsets", options)?;
     let (scope, to, execute) = (parse_scope(options)?, parse_target(options)?, options.has("execute"));
@@ -200,6 +201,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             printed = context.act(&story_line(&reset))?;
         }
         if options.has("export") && !offsets.is_empty() && !printed.starts_with(groups::FAILED) {
+            // The CSV has a column for the group unless exactly one group was named.
             let group = if options.all("group").len() == 1 { String::new() } else { group + "," };
             let rows =
                 offsets.iter().map(|(name, offset)| format!("{group}{},{},{offset}\n", name.topic, name.partition));
@@ -225,6 +227,7 @@ fn story_line(reset: &Reset) -> String {
     format!("groups reset-offsets {} {scope}{to} execute=true", quoted(&reset.group))
 }
 
+/// The topics to reset, each with a partition or `None` for all of them. Empty for `--all-topics`.
 fn parse_scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
     let mut scope = Vec::new();
     if !options.among("all-topics from-file").is_empty() {
@@ -246,12 +249,12 @@ fn parse_scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
 }
 
 fn parse_target(options: &Options<'_>) -> Outcome<ResetTo> {
-    let Some(&target) = options.among(TARGETS).first() else {
-        let all = TARGETS.replace(' ', "], [");
+    let Some(&target) = options.among(RESET_TARGET_FLAGS).first() else {
+        let all = RESET_TARGET_FLAGS.replace(' ', "], [");
         return Err(options
             .usage_error(&format!("Option '[reset-offsets]' requires one of the following scenarios: [[{all}]]")));
     };
-    options.forbid(target, TARGETS)?;
+    options.forbid(target, RESET_TARGET_FLAGS)?;
     let value = options.required(target)?;
     let number = || value.parse().map_err(|_| cannot_parse(target, value, &Failure::number_format(value)));
     Ok(match target {
@@ -288,7 +291,7 @@ fn parse_duration_ms(text: &str) -> Option<i64> {
 
 #[cfg(test)]
 mod tests {
-    /// The examples of Duration.parse's documentation.
+    /// Five examples from Duration.parse's documentation, then four malformed durations.
     #[test]
     fn durations_are_read_as_java_reads_them() {
         let read = ["PT20.345S", "PT15M", "PT10H", "P2D", "P2DT3H4M", "P", "PT", "P1H", "PT1S1M"]

@@ -9,6 +9,7 @@ use crate::printed::delete_records::HEADING;
 use crate::printed::topics;
 use crate::text::duplicates;
 
+/// As an offset in the file: delete everything below the high watermark.
 const ALL_COMMITTED: i64 = -1;
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -58,6 +59,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         lines.push(format!("request delete-records {leader} {name}{before}"));
     }
     for (index, line) in lines.iter().enumerate() {
+        // The first `?` passes on Highwater's refusal, the second the tool's own failure.
         let output = context.request(line)??;
         // Each request prints the heading; keep only the first.
         context.stdout(output.strip_prefix(HEADING).filter(|_| index > 0).unwrap_or(&output));

@@ -11,6 +11,7 @@ use crate::printed::offsets::{self, OffsetsQuery, Time};
 use crate::printed::topics::is_internal;
 use crate::text::is_digits;
 
+/// The exception that the tool prints without a stack trace.
 const TERSE_EXCEPTION: &str = "org.apache.kafka.tools.TerseException";
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -92,25 +93,26 @@ fn parse_rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
     }
     let filter = TopicFilter::new(options.get("topic"))?;
     let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
-    let ranges = numbers.split(',').map(|number| number.parse().ok().map(single)).collect::<Option<_>>();
+    let ranges = numbers.split(',').map(|number| number.parse().ok().map(range_of_one)).collect::<Option<_>>();
     let message =
         format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
     Ok(vec![(filter, ranges.ok_or_else(|| Failure::exception(TERSE_EXCEPTION, &message))?)])
 }
 
-fn single(partition: i32) -> Range<i32> {
+fn range_of_one(partition: i32) -> Range<i32> {
     partition..partition.saturating_add(1)
 }
 
 /// `topic`, `topic:1`, `topic:1-3`, `topic:1-` or `:-3`.
 fn parse_rule(text: &str) -> Outcome<Rule> {
     let (pattern, partitions) = text.split_once(':').unwrap_or((text, ""));
-    let bound =
-        |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok().filter(|_| is_digits(text)) };
+    let bound = |text: &str, if_omitted| {
+        if text.is_empty() { Some(if_omitted) } else { text.parse().ok().filter(|_| is_digits(text)) }
+    };
     let range = match partitions.split_once('-') {
         Some((from, to)) => bound(from, 0).zip(bound(to, i32::MAX)).map(|(from, to)| from..to),
         None if partitions.is_empty() => Some(ALL_PARTITIONS),
-        None => bound(partitions, 0).map(single),
+        None => bound(partitions, 0).map(range_of_one),
     };
     let range = range.ok_or_else(|| {
         Failure::exception(TERSE_EXCEPTION, &format!("Invalid rule specification: {text}"))

@@ -14,6 +14,7 @@ const DRAFT_PARTITIONS: usize = 3;
 
 pub const NOT_JSON: &str = "The input string is not a valid JSON";
 
+/// What differs between the tools' files: how to draft a missing one, and how to report an invalid one.
 pub struct Format {
     /// The list that the file is about: `partitions` or `topics`.
     pub list: &'static str,
@@ -31,6 +32,7 @@ pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<J
         _ => context.file(path),
     };
     let Some(text) = text else { return Err(offer_draft(path, format, context)) };
+    // Pasted JSON may have curly quotes and a byte order mark.
     let text = text.replace(['“', '”', '„', '″'], "\"").replace('\u{feff}', " ");
     Json::parse(&text).map_err(|note| Failure::operation_failed(format.invalid).with_note(note))
 }
@@ -70,6 +72,7 @@ pub fn partition(item: &Json) -> Outcome<PartitionName> {
     Ok(PartitionName { topic: item.field("topic")?.string()?.into(), partition: item.field("partition")?.int()? })
 }
 
+/// The refusal of a file that lists no partition or topic.
 pub fn empty() -> Failure {
     Failure::refusal("The file names nothing to work on.")
 }

@@ -1,7 +1,7 @@
 //! `kcat -L`: the metadata that one broker has.
 //!
 //! Not modelled: kcat's other modes and its JSON output. Simplified: a KRaft broker names a random live broker as the
-//! controller; here it is the first. A topic that does not exist is not created.
+//! controller; here it names the first. A topic that does not exist is not created.
 //!
 //! Source: metadata_print in kcat.c; KRaftMetadataCache.
 
@@ -50,7 +50,7 @@ pub fn separate_flags(args: &[String]) -> Vec<String> {
 }
 
 /// Refuses every mode but `-L` and help, before the flags are parsed.
-/// kcat has dozens of flags for producing and consuming, which the table leaves out.
+/// kcat has dozens of flags for producing and consuming, which `TOOL` does not list.
 pub fn check_mode(args: &[String]) -> Outcome {
     let has = |flag: &str| args.iter().any(|arg| arg == flag);
     match args.is_empty() || has("-h") || has("--help") || (has("-L") && !has("-J")) {

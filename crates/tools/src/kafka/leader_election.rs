@@ -26,6 +26,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         VERSION,
     ],
     report: |exception, _| {
+        // Java's checked exceptions, from reading the file, arrive wrapped in a RuntimeException.
         let is_checked = exception.0.class.ends_with("IOException") || exception.0.class.ends_with("MappingException");
         if is_checked { exception.wrapped_in("java.lang.RuntimeException") } else { exception }.message_and_trace()
     },
@@ -58,6 +59,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         return Err(cannot_parse("election-type", written, &cause));
     }
     let names = parse_partitions(options, context)?;
+    // `elect each` is the story command for a list of partitions.
     let command = if names.len() > 1 { "elect each" } else { "elect" };
     let names = String::from_iter(names.iter().map(|name| format!(" {}", quoted(name))));
     context.finish_with_request(&format!("{command} {election}{names}"))

@@ -13,7 +13,9 @@ const MAX_COUNT: u32 = 10_000;
 
 /// Lines that differ only in a number that counts up, as from `seq`. They need only one story line.
 pub struct Series<'a> {
+    /// The first of the lines.
     line: &'a str,
+    /// The first number in `line`; 0 if it has none.
     first: u32,
     count: u32,
 }
@@ -58,6 +60,7 @@ impl LineReader {
                 Some(last) if *line == last.numbered(&(last.first + last.count).to_string()) => last.count += 1,
                 _ => {
                     let (digits, _) = split_while(split_while(line, |c| !c.is_ascii_digit()).1, |c| c.is_ascii_digit());
+                    // Nine digits always fit a `u32`.
                     all.push(Series { line, first: digits[..digits.len().min(9)].parse().unwrap_or(0), count: 1 });
                 }
             }
@@ -90,6 +93,7 @@ impl LineReader {
     }
 
     /// Takes the headers or the key from the front of `rest`, if they are parsed and not null.
+    /// `enabled_by` and `separator` are names of reader properties; `line` is only for the error message.
     fn take<'a>(&self, rest: &mut &'a str, line: &str, enabled_by: &str, separator: &str) -> Outcome<Option<&'a str>> {
         if !self.properties.is_true(enabled_by, false) {
             return Ok(None);

@@ -26,13 +26,13 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     options.required("describe")?;
-    let listed =
+    let items_of =
         |flag| Vec::from_iter(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
-    let wanted =
-        listed("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
+    let wanted_brokers =
+        items_of("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
     context.announce_broker_query(None)?;
     let mut brokers = log_dirs::brokers(context.cluster());
-    let missing = Vec::from_iter(wanted.iter().copied().filter(|id| !brokers.contains(id)));
+    let missing = Vec::from_iter(wanted_brokers.iter().copied().filter(|id| !brokers.contains(id)));
     if !missing.is_empty() {
         return Err(Failure::line(&format!(
             "ERROR: The given brokers do not exist from --broker-list: {}. Current existent brokers: {}",
@@ -40,6 +40,6 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             ids(&brokers)
         )));
     }
-    brokers.retain(|id| wanted.is_empty() || wanted.contains(id));
-    context.finish(Ok(log_dirs::describe(context.cluster(), &brokers, &listed("topic-list"))))
+    brokers.retain(|id| wanted_brokers.is_empty() || wanted_brokers.contains(id));
+    context.finish(Ok(log_dirs::describe(context.cluster(), &brokers, &items_of("topic-list"))))
 }

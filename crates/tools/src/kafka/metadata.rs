@@ -13,7 +13,8 @@ use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
 use crate::printed::{PartitionName, topics};
 use crate::text::quoted;
 
-/// The number of operations that one filter may spend on all topics: hundreds of times what an ordinary pattern takes on the largest cluster.
+/// The number of regex operations that one `TopicFilter` may spend on all topics:
+/// hundreds of times what an ordinary pattern takes on the largest cluster.
 const FILTER_FUEL: usize = 20_000_000;
 
 /// The first broker that serves clients.
@@ -27,7 +28,7 @@ pub fn named_broker(cluster: &Cluster, address: &str) -> Option<BrokerId> {
     cluster.slot(NodeId::Broker(id)).map(|_| id)
 }
 
-/// The metadata that a tool gets. A story can read the controller's without a broker, but a tool times out then.
+/// The controller's metadata, or the tool's time-out if every broker is down.
 pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
     let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
     // With every broker down, ask the first one, which gives the tool's time-out.
@@ -68,7 +69,8 @@ impl TopicFilter {
     pub fn new(written: Option<&str>) -> Outcome<TopicFilter> {
         let source = written.unwrap_or(".*").replace(',', "|").replace(' ', "");
         let source = source.trim_matches(['"', '\'']);
-        Pattern::new(source, Syntax::Java, false).map(TopicFilter).map_err(|error| match error {
+        let ignores_case = false;
+        Pattern::new(source, Syntax::Java, ignores_case).map(TopicFilter).map_err(|error| match error {
             PatternError::NotModelled(what) => Failure::not_modelled(what),
             PatternError::Invalid => {
                 Failure::exception("java.lang.RuntimeException", &format!("{source} is an invalid regex."))

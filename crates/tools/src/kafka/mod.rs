@@ -1,4 +1,4 @@
-//! Kafka's tools, one module each. Help and completion follow from a tool's flags.
+//! Kafka's tools, one module each. `--help` and tab completion are generated from each tool's list of flags.
 
 mod broker_api_versions;
 mod cluster;
@@ -69,14 +69,17 @@ pub fn find(program: &str) -> Option<&'static KafkaTool> {
 
 /// Whether a program is one of Kafka's tools, modelled or not.
 pub fn is_kafka_program(program: &str) -> bool {
-    const OTHERS: &str = "acls client-metrics delegation-tokens dump-log e2e-latency features jmx metadata-shell \
+    const UNMODELLED_TOOLS: &str = "acls client-metrics delegation-tokens dump-log e2e-latency features jmx metadata-shell \
         preferred-replica-election replica-verification run-class storage streams-application-reset verifiable-consumer \
         verifiable-producer verifiable-share-consumer";
-    let is_other = |name: &str| {
+    let is_unmodelled = |name: &str| {
         let is_console_client = name.contains("console-") && (name.ends_with("consumer") || name.ends_with("producer"));
-        is_listed(OTHERS, name) || is_console_client || name.ends_with("groups") || name.ends_with("perf-test")
+        is_listed(UNMODELLED_TOOLS, name)
+            || is_console_client
+            || name.ends_with("groups")
+            || name.ends_with("perf-test")
     };
-    find(program).is_some() || program == "zookeeper-shell" || program.strip_prefix("kafka-").is_some_and(is_other)
+    find(program).is_some() || program == "zookeeper-shell" || program.strip_prefix("kafka-").is_some_and(is_unmodelled)
 }
 
 pub fn execute(program: &str, args: &[String], context: &mut Context<'_>) -> Outcome {

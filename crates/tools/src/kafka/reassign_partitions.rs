@@ -137,6 +137,7 @@ fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(printed::generate::generate(context.cluster(), &topics, &brokers))
 }
 
+/// Fails as the tool does if the topic does not exist.
 fn check_topic(cluster: &Cluster, topic: &str) -> Outcome {
     match cluster.partition_named(topic, 0) {
         Some(_) => Ok(()),
@@ -228,7 +229,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
             &format!("Unable to find partition: {missing}"),
         ));
     }
-    // A request that the tool never sends takes no step, so it could not be undone. It stays out of the story.
+    // If the tool would refuse the plan itself, fail without a story line: that line would take no step to undo.
     let targets = plan.iter().flat_map(|(_, brokers)| brokers).copied().map(BrokerId);
     if let Some(refusal) = reassignment::refused(cluster, targets, additional) {
         return Err(refusal.into());
@@ -284,6 +285,7 @@ fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
     let is_complete = alter_reachable(requests, context)?;
     context.finish(match output {
         Ok(text) if !is_complete => {
+            // Keep only the first line, which is about the brokers, and add the time-out.
             Err(text.split_inclusive('\n').take(1).chain([reassignment::UNREACHABLE]).collect())
         }
         output => output,

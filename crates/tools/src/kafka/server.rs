@@ -1,4 +1,5 @@
-//! kafka-server-stop and kafka-server-start. They act on the machine they run on, so here the broker has to be named.
+//! kafka-server-stop and kafka-server-start. Kafka's scripts act on the machine they run on. Here the user
+//! names the broker, unless only one can be meant.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::broker::lifecycle::BrokerState;
@@ -69,12 +70,14 @@ fn is_stopping(cluster: &Cluster, id: BrokerId) -> bool {
 /// The broker with this id; without one, the only broker that the action makes sense for.
 fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcome<BrokerId> {
     let cluster = context.cluster();
+    // `start` applies to brokers that are down or stopping, and `stop` to the others.
     let candidates = cluster
         .brokers()
         .filter(|(id, slot)| (slot.node().is_none() || is_stopping(cluster, *id)) == (action == "start"));
     let choices = match (id, &Vec::from_iter(candidates.map(|(id, _)| id))[..]) {
         (Some(id), _) => return Ok(BrokerId(id)),
         (None, [only]) => return Ok(*only),
+        // A check has no cluster, so the hint can only give an example.
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),
         (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
         (None, several) => Vec::from_iter(several.iter().map(|broker| format!("{action} {broker}"))).join(", "),

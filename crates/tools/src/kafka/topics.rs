@@ -56,7 +56,7 @@ const PARTITION_FILTERS: &str =
     "under-replicated-partitions under-min-isr-partitions at-min-isr-partitions unavailable-partitions";
 
 /// Flags, and the actions that they may go with.
-const ALLOWED: [(&str, &str); 9] = [
+const ACTIONS_BY_FLAG: [(&str, &str); 9] = [
     ("config", "create"),
     ("partitions", "create alter"),
     ("replication-factor", "create"),
@@ -99,7 +99,7 @@ fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
         )?;
         options.required("partitions")?;
     }
-    for (flags, _) in ALLOWED.iter().filter(|(_, actions)| !is_listed(actions, action)) {
+    for (flags, _) in ACTIONS_BY_FLAG.iter().filter(|(_, actions)| !is_listed(actions, action)) {
         flags.split(' ').try_for_each(|flag| options.forbid(flag, action))?;
     }
     if action == "create" {
@@ -210,8 +210,8 @@ fn parse_configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Pr
     Ok(properties.modelled(&is_modelled, context))
 }
 
-/// ` assignment=…` for a story line. The flag lists all partitions; the request has only those after the `present` ones.
-fn assignment_argument(options: &Options<'_>, present: usize) -> Outcome<String> {
+/// ` assignment=…` for a story line. The flag lists all partitions; the request has only the new ones.
+fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Outcome<String> {
     let Some(written) = options.get("replica-assignment").filter(|written| !written.is_empty()) else {
         return Ok(String::new());
     };
@@ -222,10 +222,10 @@ fn assignment_argument(options: &Options<'_>, present: usize) -> Outcome<String>
     if let Some(mistake) = admin::assignment_error(&Vec::from_iter(&lists)) {
         return Err(Failure::illegal_argument(&mistake));
     }
-    if lists.len() <= present {
+    if lists.len() <= existing_partitions {
         return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
     }
-    let added = lists.iter().skip(present).map(|replicas| topics::ids(replicas));
+    let added = lists.iter().skip(existing_partitions).map(|replicas| topics::ids(replicas));
     Ok(format!(" assignment={}", Vec::from_iter(added).join("/")))
 }
 
@@ -233,6 +233,7 @@ fn assignment_argument(options: &Options<'_>, present: usize) -> Outcome<String>
 fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let count = options.integer("partitions")?;
     let line = |topic: &str, context: &Context<'_>| -> Outcome<String> {
+        // `check_flags` requires `--partitions` with `--alter` and forbids it with `--delete`.
         let Some(count) = count else { return Ok(format!("delete-topic {}", quoted(topic))) };
         let assignment = assignment_argument(options, context.host.partition_count(topic))?;
         Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))

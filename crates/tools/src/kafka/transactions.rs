@@ -48,8 +48,8 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let broker = options.optional_int_argument("broker-id")?.map(BrokerId);
     let query = match subcommand {
         "list" => {
-            let min = if options.has("duration-filter") { options.long_argument("duration-filter")? } else { -1 };
-            Query::List { longer_than_ms: (min >= 0).then_some(min) }
+            let min_ms = if options.has("duration-filter") { options.long_argument("duration-filter")? } else { -1 };
+            Query::List { longer_than_ms: (min_ms >= 0).then_some(min_ms) }
         }
         "describe" => Query::Describe(options.argument("transactional-id")?.into()),
         "describe-producers" => Query::DescribeProducers { partition: partition(options)?, broker },
@@ -83,7 +83,7 @@ fn abort(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let start = options.long_argument("start-offset")?;
     let line = format!("kafka-transactions abort {} start-offset={start}", quoted(&partition.to_string()));
     context.announce_request(&line)?;
-    // A request that the tool never sends stays out of the story.
+    // Build the request only to fail early: if the tool would not send it, no line is added to the story.
     abort_request(context.cluster(), &partition, start)?;
     context.finish_with_request(&line)
 }
@@ -91,6 +91,7 @@ fn abort(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn terminate(id: &str, context: &mut Context<'_>) -> Outcome {
     let line = format!("kafka-transactions force-terminate {}", quoted(id));
     context.announce_request(&line)?;
+    // As in `abort`, this only checks that the request can be sent.
     terminate_request(context.cluster(), id)?;
     context.finish_with_request(&line)
 }

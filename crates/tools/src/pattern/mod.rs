@@ -45,7 +45,8 @@ enum Op {
     Assert(Assertion),
     /// Stores the current position in a slot.
     Save(Slot),
-    /// A group that began at the position in its first slot ends here. Its other two slots get both positions.
+    /// Ends a group, which has three slots from this one on. The first holds where it began; this copies that to the
+    /// second, and stores the current position in the third.
     Capture(Slot),
     /// Consumes what that group captured.
     BackReference {
@@ -60,7 +61,7 @@ enum Op {
     Match,
 }
 
-/// The index of a position that a search keeps.
+/// The index of a variable in which a search stores a text position, such as the start of a group.
 type Slot = usize;
 
 #[derive(Clone, Copy, Debug)]
@@ -133,7 +134,7 @@ impl Pattern {
         parse::compile(source, syntax, ignores_case)
     }
 
-    /// As with `grep -w`.
+    /// Requires that no word character precedes or follows a match, as `grep -w` does.
     pub fn match_whole_words_only(&mut self) {
         self.program.insert(self.program.len() - 1, Op::Assert(Assertion::NoWordAfter));
         self.program.insert(0, Op::Assert(Assertion::NoWordBefore));

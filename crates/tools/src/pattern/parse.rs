@@ -6,6 +6,8 @@ use crate::text::{is_word_char, split_while};
 const MAX_LENGTH: usize = 60_000;
 const MAX_OPERATIONS: usize = 20_000;
 const MAX_DEPTH: usize = 32;
+/// The limit on one character class, in which each range has two bounds.
+const MAX_RANGE_BOUNDS: usize = 512;
 
 /// Java's name, the POSIX name, and the ranges as pairs of characters in rising order.
 const NAMED_CLASSES: [(&str, &str, &str); 9] = [
@@ -48,6 +50,7 @@ pub fn compile(source: &str, syntax: Syntax, ignores_case: bool) -> Compiled<Pat
     // A reference may come before its group, so only now are all groups known.
     for op in &mut program {
         if let Op::BackReference { group, .. } = op {
+            // A reference to no group gets a slot past the last, so it never matches.
             *group = parser.groups.get(*group - 1).map_or(parser.pattern.slots, |(_, slot)| *slot);
         }
     }
@@ -153,6 +156,7 @@ impl<'a> Parser<'a> {
     /// An atom that jumps back to the fork before it.
     fn loop_body(&mut self, mut atom: Vec<Op>) -> Vec<Op> {
         if matches!(atom[..], [Op::Class(_)]) {
+            // A class always consumes a character, so the loop needs no check for an empty round.
             atom.push(Op::Jump(-2));
         } else {
             let round_start = self.new_slots(1);
@@ -202,6 +206,7 @@ impl<'a> Parser<'a> {
         let (c, is_basic) = (self.next()?, self.syntax == Syntax::Basic);
         Ok(vec![match c {
             _ if self.syntax == Syntax::Fixed => self.class(vec![c, c], false),
+            // The negation of the empty class matches any character.
             '.' => self.class(Vec::new(), true),
             '^' if is_first || !is_basic => Op::Assert(Assertion::Start),
             '$' if self.ends_sequence() || !is_basic => Op::Assert(Assertion::End),
@@ -234,6 +239,7 @@ impl<'a> Parser<'a> {
             return Ok(Vec::new());
         }
         let slot = name.map(|name| {
+            // One slot for the start of the current attempt, and two for the captured range.
             let slot = self.new_slots(3);
             self.groups.push((name, slot));
             slot
@@ -380,7 +386,7 @@ impl<'a> Parser<'a> {
                 }
             }
             ranges.extend(item);
-            if ranges.len() > 512 {
+            if ranges.len() > MAX_RANGE_BOUNDS {
                 return Err(TOO_LARGE);
             }
         }
@@ -410,7 +416,7 @@ fn inner(kind: Inner, mut program: Vec<Op>) -> Vec<Op> {
     program
 }
 
-/// The ranges between these, which are of printable ASCII or white space, and in rising order.
+/// The ranges of all other characters. `ranges` must be printable ASCII or white space, in rising order.
 fn complement(ranges: &str) -> Vec<char> {
     let mut gaps = vec![char::MIN];
     for range in ranges.as_bytes().chunks_exact(2) {

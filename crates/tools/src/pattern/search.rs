@@ -12,6 +12,7 @@ const UNSET: usize = usize::MAX;
 const MAX_PENDING: usize = 1 << 21;
 const MAX_TRIED_BITS: usize = 1 << 28;
 
+/// Which match to accept: the first found, the longest, or one that ends at a given position.
 #[derive(Clone, Copy)]
 pub enum Goal {
     First,
@@ -65,6 +66,7 @@ impl<'a> Search<'a> {
                 Op::Class(class) => {
                     text[at..].chars().next().filter(|c| pattern.classes[class].contains(*c)).map(|c| at + c.len_utf8())
                 }
+                // Only the outer program skips tried forks, because an inner one is run afresh each time.
                 Op::Fork { .. } if entry == 0 && self.was_tried(index, at)? => None,
                 Op::Fork { first, second } => {
                     self.pending.push(Pending::Try { index: index.wrapping_add_signed(second), at });
@@ -126,6 +128,7 @@ impl<'a> Search<'a> {
         None
     }
 
+    /// Forgets the untried alternatives above `floor`, but keeps the entries that restore slots.
     fn drop_alternatives(&mut self, floor: usize) {
         let newer = self.pending.split_off(floor);
         self.pending.extend(newer.into_iter().filter(|pending| matches!(pending, Pending::Restore { .. })));
@@ -170,7 +173,8 @@ impl<'a> Search<'a> {
     /// Whether an inner program matches some text that ends here.
     fn ends_at(&mut self, program: Range<usize>, at: usize) -> Outcome<bool> {
         self.fuel.spend(program.len() / 8)?;
-        // Any other operation consumes at most one character, and only once.
+        // Without loops and back-references each operation consumes at most one character, so the program's length
+        // bounds how far back a match can start.
         let is_unbounded = |op: &Op| matches!(op, Op::Repeat { .. } | Op::Jump(..0) | Op::BackReference { .. });
         let starts =
             if self.pattern.program[program.clone()].iter().any(is_unbounded) { at + 1 } else { program.len() };

@@ -1,5 +1,6 @@
 use super::*;
 
+/// The leftmost case-sensitive match of the pattern `source` in `text`.
 fn found<'a>(source: &str, syntax: Syntax, text: &'a str) -> Option<&'a str> {
     let pattern = Pattern::new(source, syntax, false).unwrap();
     pattern.find(text, 0, &mut Fuel(1_000_000)).unwrap().map(|range| &text[range])
@@ -8,7 +9,7 @@ fn found<'a>(source: &str, syntax: Syntax, text: &'a str) -> Option<&'a str> {
 /// Source: java.util.regex.Pattern.
 #[test]
 fn java_patterns_match_whole_names() {
-    for (source, matching, other) in [
+    for (source, matching, not_matching) in [
         ("ord.*", "orders", "xorders"),
         ("a|ab", "ab", "b"),
         ("^(?!__).*", "orders", "__consumer_offsets"),
@@ -37,7 +38,7 @@ fn java_patterns_match_whole_names() {
     ] {
         let pattern = Pattern::new(source, Syntax::Java, false).unwrap();
         let matches = |name| pattern.matches(name, &mut Fuel(10_000)).unwrap();
-        assert!(matches(matching) && !matches(other), "{source}");
+        assert!(matches(matching) && !matches(not_matching), "{source}");
     }
 }
 

@@ -66,7 +66,8 @@ pub fn printout(history: &mut History, tag: u32, until: Position) -> Option<Prin
     answered(&request, &before, history.track().answer(tag, until))
 }
 
-/// The command line for a request. It depends on the topic's partitions and on whether a reassignment is in progress.
+/// The command line for a request. `assigned` holds the replicas of the topic's existing partitions, for `--alter`.
+/// `is_in_progress` says whether any reassignment is running, which requires `--additional`.
 pub fn command(request: &Request, assigned: &[Vec<BrokerId>], is_in_progress: bool) -> Option<String> {
     Some(match request {
         Request::CreateTopics(request) => create_command(request.topics.first()?),
@@ -212,8 +213,9 @@ pub(super) fn listing_timed_out() -> String {
     format!("Error: {exception}: {text}\n{trace}{cause}\n")
 }
 
-/// What `kafka-topics --describe` prints in that case. The broker's minute for forwarding and the tool's own end together, so Kafka
-/// may print either time-out. Source: TopicCommand.listAllReassignments; this one observed on 4.3.1.
+/// What `kafka-topics --describe` prints when the controller does not answer ListPartitionReassignments.
+/// The broker's forwarding and the tool both time out after a minute, so Kafka
+/// may print either message. Source: TopicCommand.listAllReassignments; this one observed on 4.3.1.
 pub(super) fn describe_timed_out() -> String {
     let (exception, text) = (ErrorCode::RequestTimedOut.exception(), ErrorCode::RequestTimedOut.message());
     topic_failure(&format!("java.util.concurrent.ExecutionException: {exception}: {text}"))
@@ -315,6 +317,7 @@ fn create_command(topic: &CreatableTopic) -> String {
         }
         Placement::Automatic { partitions, replication_factor } => {
             for (option, number) in [("partitions", partitions), ("replication-factor", replication_factor)] {
+                // -1 stands for the cluster's default.
                 if *number != -1 {
                     let _ = write!(command, " --{option} {number}");
                 }

@@ -24,7 +24,7 @@ const CLUSTER: &str = "DYNAMIC_DEFAULT_BROKER_CONFIG";
 const STATIC: &str = "STATIC_BROKER_CONFIG";
 const DEFAULT: &str = "DEFAULT_CONFIG";
 /// Kafka does not describe its internal settings. Source: ConfigDef.defineInternal.
-const INTERNAL: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
+const HIDDEN_BROKER_SETTINGS: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
 /// Set on internal topics only, each with its name at the broker and its default.
 const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 2] =
@@ -38,7 +38,7 @@ pub enum Entities {
     BrokerDefaults,
 }
 
-/// A level, the setting's name there, and its value if it has one.
+/// A level (such as `TOPIC` or `DEFAULT`), the setting's name at that level, and its value if it has one there.
 type Synonym<'a> = (&'a str, &'a str, Option<&'a str>);
 
 /// The arguments of the command line.
@@ -120,7 +120,7 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
     for setting in TopicConfig::SETTINGS.iter().filter(|setting| has_cluster_default(setting.name)) {
         section.add(&broker_levels(image, setting));
     }
-    for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !INTERNAL.contains(&setting.name)) {
+    for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !HIDDEN_BROKER_SETTINGS.contains(&setting.name)) {
         let own = config.get(setting.name).filter(|value| value != setting.default);
         let default = Some(setting.default).filter(|value| !value.is_empty());
         section.add(&[(STATIC, setting.name, own.as_deref()), (DEFAULT, setting.name, default)]);
@@ -156,6 +156,7 @@ fn cluster_wide<'a>(image: &'a MetadataImage, name: &'a str) -> Synonym<'a> {
     (CLUSTER, broker_setting_name(name), stored(image, ConfigResource::Cluster, name))
 }
 
+/// The value that is set explicitly on this resource.
 fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) -> Option<&'a str> {
     image.configs.get(&(resource, name.into())).map(|value| &**value)
 }

@@ -17,7 +17,7 @@ use simulation::world::World;
 
 use super::console_producer::acting_node;
 
-/// `--formatter-property`s, and `--max-messages`.
+/// The `--formatter-property` values and `--max-messages`. Each flag says whether that part of a record is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Formatter {
     pub timestamp: bool,
@@ -57,6 +57,7 @@ pub struct MessageCount {
     pub has_exited: bool,
 }
 
+/// The command line that corresponds to the named consumer.
 pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
     let mut command = String::from("kafka-console-consumer.sh");
     let node = cluster.client_named(name).and_then(|id| cluster.node(NodeId::Client(id)));

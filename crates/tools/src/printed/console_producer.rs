@@ -20,7 +20,7 @@ pub fn command(world: &World, name: &str) -> String {
     let topic = || {
         let id = world.cluster.client_named(name)?;
         let batches = &world.truth.senders.get(&id)?.batches;
-        let last = batches.len().checked_sub(1).and_then(|place| batches.get(place))?;
+        let last = batches.len().checked_sub(1).and_then(|index| batches.get(index))?;
         let image = world.cluster.metadata()?;
         image.topic_label(last.partition?.topic).map(|topic| topic.to_string())
     };
@@ -83,7 +83,7 @@ fn log_failure(
     world: &World,
     config: &ProducerConfig,
     record: &FailedRecord,
-    records: usize,
+    records_in_batch: usize,
     partition: Option<TopicPartition>,
     error: SendError,
 ) -> String {
@@ -101,7 +101,7 @@ fn log_failure(
             format!("Topic {topic} not present in metadata after {} ms.", config.max_block.0)
         }
         (SendError::Timeout { .. }, Some(partition)) => format!(
-            "Expiring {records} record(s) for {}:{} ms has passed since batch creation. The request has not been sent, or no \
+            "Expiring {records_in_batch} record(s) for {}:{} ms has passed since batch creation. The request has not been sent, or no \
              server response has been received yet.",
             partition_name(&world.cluster, partition),
             step.at.since(record.created).0 / 1_000,

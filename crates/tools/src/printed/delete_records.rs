@@ -15,6 +15,7 @@ use simulation::names::partition_name;
 
 pub(crate) const HEADING: &str = "Executing records delete operation\nRecords delete operation completed:\n";
 
+/// The output, given the cluster before the request and the answer, if any yet.
 /// The tool exits with status 0 even if a partition fails.
 pub fn answered(request: &DeleteRecordsRequest, before: &Cluster, answer: Option<&Answer>) -> Printout {
     let mut output = String::from(HEADING);

@@ -1,7 +1,7 @@
 //! Whether a tool gets an answer from the controller.
 //!
 //! Brokers answer most questions themselves, but forward ListPartitionReassignments. `kafka-topics --describe` and
-//! `kafka-reassign-partitions` ask it before they print anything, so without a controller they only time out.
+//! `kafka-reassign-partitions` send that request first, so without a controller they only time out.
 //!
 //! Source: TopicCommand.describeTopic, KafkaApis.forwardToController; observed on 4.3.1.
 

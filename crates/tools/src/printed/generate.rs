@@ -34,13 +34,14 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
         let id = image.topic_ids.get(topic.as_str());
         let of_topic = image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id);
         let replicas: Vec<&Vec<BrokerId>> = of_topic.map(|(_, partition)| &partition.replicas).collect();
-        let factor = replicas.first().map_or(0, |first| first.len());
+        let replication_factor = replicas.first().map_or(0, |first| first.len());
         let mut draws = 0;
+        // A pseudo-random number below `bound`.
         let mut draw = |bound: u32| {
             draws += 1;
             (Digest::of(&("generate", cluster.seed, topic, draws)) % u64::from(bound.max(1))) as u32
         };
-        let assigned = match place(replicas.len() as i32, factor as i32, &usable, &mut draw) {
+        let assigned = match place(replicas.len() as i32, replication_factor as i32, &usable, &mut draw) {
             Ok(assigned) => assigned,
             Err(text) => {
                 return Err(format!(

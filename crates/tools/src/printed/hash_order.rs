@@ -17,7 +17,8 @@ pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     names
 }
 
-/// A sort key for the settings of a topic, which Kafka keeps in one map of between 25 and 48 entries. Source: Config.entries.
+/// A sort key for the settings of a topic, which Kafka keeps in one map of between 25 and 48 entries,
+/// hence 64 buckets. Source: Config.entries.
 pub fn topic_setting_rank(name: &str) -> (usize, bool) {
     // Only segment.bytes and retention.ms share a bucket, in this order.
     (bucket(string_hash(name), 64), name == "retention.ms")
@@ -25,15 +26,15 @@ pub fn topic_setting_rank(name: &str) -> (usize, bool) {
 
 /// The iteration order of a `HashSet<String>`.
 pub fn string_set<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
-    set(names, string_hash)
+    in_set_order(names, string_hash)
 }
 
 /// The iteration order of a `HashSet<Integer>`: ascending while all ids are small.
 pub fn broker_set(ids: impl IntoIterator<Item = BrokerId>) -> Vec<BrokerId> {
-    set(ids, |id| id.0 as u32)
+    in_set_order(ids, |id| id.0 as u32)
 }
 
-fn set<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) -> Vec<T> {
+fn in_set_order<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) -> Vec<T> {
     let mut seen = replication::base::set::Set::new();
     let mut items: Vec<T> = items.into_iter().filter(|item| seen.insert(*item)).collect();
     let buckets = buckets(items.len()).max(DEFAULT_BUCKETS);
@@ -41,7 +42,7 @@ fn set<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) ->
     items
 }
 
-/// A table doubles when it is more than three quarters full.
+/// The number of buckets for `size` entries. A table doubles when it is more than three quarters full.
 fn buckets(size: usize) -> usize {
     (size * 4).div_ceil(3).next_power_of_two()
 }

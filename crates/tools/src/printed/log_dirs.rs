@@ -18,7 +18,7 @@ pub fn brokers(cluster: &Cluster) -> Vec<BrokerId> {
     hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)))
 }
 
-/// An empty list of topics stands for all.
+/// The tool's output for these brokers. An empty list of topics stands for all.
 pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> String {
     let described: Vec<String> = brokers.iter().map(|id| broker(cluster, *id, topics)).collect();
     format!(
@@ -29,6 +29,7 @@ pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> Str
     )
 }
 
+/// One broker's entry in the JSON.
 fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
     let is_listed =
         |partition: &TopicPartition| topics.is_empty() || topics.contains(&&*partition.topic.label(cluster));

@@ -71,6 +71,7 @@ pub enum Tool {
     Transactions(txn::Query),
     DescribeQuorum(raft::Report),
     ReassignmentList,
+    /// Holds the plan: each partition with the ids of its target replicas.
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
     ReassignmentGenerate {
         topics: Vec<String>,
@@ -172,7 +173,7 @@ pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     Some(Printout::of(tool.query_command()?, output))
 }
 
-/// A tool's output at the history's current position. `tag` resolves a request's name.
+/// A tool's output at the history's current position. `tag` gives the position at which a named request was sent.
 pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u32>) -> Printout {
     if let Tool::DescribeQuorum(report) = tool {
         return raft::describe_after_election(history.world(), *report);
@@ -190,7 +191,8 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
     }
 }
 
-/// The output of the console clients that were printed most recently. It is valid for one history, as long as that only grows.
+/// The output of the console clients that were printed most recently.
+/// A cache belongs to one history, and must be replaced if any of that history's steps change.
 #[derive(Clone, Debug, Default)]
 pub struct ConsoleCache(Vec<Console>);
 

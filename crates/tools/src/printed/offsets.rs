@@ -76,7 +76,7 @@ impl Time {
         }
     }
 
-    /// As `--time` has it.
+    /// The value as it is written after `--time`.
     pub fn text(self) -> String {
         match (self, NAMED.iter().find(|(.., time)| *time == self)) {
             (_, Some((name, ..))) => (*name).into(),
@@ -114,7 +114,7 @@ pub fn command(query: &OffsetsQuery) -> String {
     command
 }
 
-/// Each line ends with a line feed.
+/// The tool's output: the skipped partitions, then the offsets.
 pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
     let is_wanted = |topic: &str, partition| {
         query.topic.as_deref().is_none_or(|query| query == topic)
@@ -124,7 +124,8 @@ pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
     select(cluster, query.time, &is_wanted).map(|(skipped, offsets)| skipped + &offsets)
 }
 
-/// Standard error and standard output. Partitions are sorted by name as text, so that 10 comes before 2.
+/// Standard error and standard output for the wanted partitions.
+/// Partitions are sorted by name as text, so that 10 comes before 2.
 pub(crate) fn select(
     cluster: &Cluster,
     time: Time,

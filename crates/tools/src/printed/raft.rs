@@ -86,7 +86,7 @@ impl Replica {
     }
 }
 
-/// The tool waits for an election that is under way. That is played on a copy, so the run does not move.
+/// The tool waits for an election that is under way. The election is run on a copy, so the run does not move.
 #[inline(never)]
 pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
     let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
@@ -282,6 +282,7 @@ fn failure(error: ErrorCode, text: &str, cause: &str) -> String {
 pub fn node_id(cluster: &Cluster, node: NodeId) -> i32 {
     let clashes = |id: ControllerId| {
         let broker = NodeId::Broker(BrokerId(id.0));
+        // A combined node is one process with one id, so it is no clash.
         cluster.slot(broker).is_some() && cluster.other_half(broker).is_none()
     };
     match node {
@@ -310,7 +311,7 @@ fn directory_id(node: NodeId, directory: Option<DirectoryId>) -> String {
     directory.map_or_else(|| uuid_text(0), |directory| uuid(Digest::of(&(node, directory))))
 }
 
-/// The top bit is clear, so that it does not begin with a dash, which Kafka avoids too.
+/// A UUID derived from `seed`. Its top bit is clear, so its text does not begin with a dash, which Kafka avoids too.
 fn uuid(seed: u64) -> String {
     uuid_text(u128::from(Digest::of(&(seed, 1u8))) << 63 ^ u128::from(Digest::of(&(seed, 2u8))))
 }

@@ -30,6 +30,7 @@ pub const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutExce
                            Caused by: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                            incrementalAlterConfigs\n\n";
 
+/// A plan as JSON, from each partition's topic, number and replicas:
 /// `{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2,3],"log_dirs":["any","any","any"]}]}`
 pub fn json<'a>(partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>) -> String {
     json_with(partitions, |_| "any")
@@ -83,7 +84,7 @@ fn json_with<'a>(
     out + "]}"
 }
 
-/// Some reassignment is under way.
+/// Whether any partition of the cluster is being reassigned.
 pub fn any_in_progress(cluster: &Cluster) -> bool {
     let image = cluster.metadata();
     image.is_some_and(|image| image.partitions.values().any(|partition| is_reassigning(partition)))
@@ -93,7 +94,7 @@ pub(super) fn is_reassigning(partition: &PartitionRegistration) -> bool {
     !(partition.adding_replicas.is_empty() && partition.removing_replicas.is_empty())
 }
 
-/// `--list`
+/// The output of `--list`.
 pub fn list(cluster: &Cluster) -> String {
     let mut out = String::new();
     for (topic, id) in cluster.metadata().iter().flat_map(|image| &image.topic_ids) {

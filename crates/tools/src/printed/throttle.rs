@@ -31,7 +31,7 @@ pub fn confirmation(rate: u64) -> String {
     format!("The inter-broker throttle limit was set to {rate} B/s\n")
 }
 
-/// The changes of `--execute --throttle`, topics first. They cover the moves in progress as well as those of the plan.
+/// The config changes of `--execute --throttle`, topics first. They cover the moves in progress as well as those of the plan.
 pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfigsRequest> {
     let targets = Map::from_iter(plan.iter().map(|(name, target)| (name, target)));
     // For each topic, the `partition:broker` entries of the sources and of the destinations.
@@ -46,7 +46,9 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
         let is_source = |id: &BrokerId| partition.replicas.contains(id) && !partition.adding_replicas.contains(id);
         let list = lists.entry(name.topic).or_default();
         for id in partition.replicas.iter().filter(|id| is_source(id)).chain(&target) {
-            list[usize::from(!is_source(id))].insert(format!("{}:{}", name.partition, id.0));
+            let [sources, destinations] = &mut *list;
+            let entries = if is_source(id) { sources } else { destinations };
+            entries.insert(format!("{}:{}", name.partition, id.0));
             brokers.insert(*id);
         }
     }

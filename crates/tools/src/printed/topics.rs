@@ -117,7 +117,7 @@ pub fn list(cluster: &Cluster, exclude_internal: bool) -> Text {
     Ok(Vec::from_iter(names.filter(|name| !(exclude_internal && is_internal(name)))).join("\n") + "\n")
 }
 
-/// Each line ends with a line feed.
+/// The output of `--describe`, or its error message.
 pub fn describe(cluster: &Cluster, options: &DescribeOptions) -> String {
     let (Ok(text) | Err(text)) = try_describe(cluster, options);
     text
@@ -225,7 +225,7 @@ fn describe_partition(
     let _ = writeln!(out, "\tElr: {}\tLastKnownElr: {}", ids(&registration.elr), ids(&registration.last_known_elr));
 }
 
-/// What is not Kafka's built-in default: the topic's own settings, and what the whole cluster has.
+/// The `Configs:` field: the topic's own settings, and the cluster-wide defaults that it inherits.
 fn configs(image: &MetadataImage, name: &str) -> String {
     let settings_of = |resource: ConfigResource| {
         image.configs.iter().filter(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (name, value))
@@ -246,7 +246,7 @@ pub(crate) fn ids(brokers: &[BrokerId]) -> String {
 
 pub(crate) fn uuid(id: TopicId) -> String {
     let bits = (u128::from(Digest::of(&("topic", id))) << 64) | u128::from(Digest::of(&("id", id)));
-    // Kafka draws again while an id begins with a dash.
+    // Kafka's ids never begin with a dash, so a leading one is replaced.
     let text = uuid_text(bits);
     text.replacen('-', "_", usize::from(text.starts_with('-')))
 }

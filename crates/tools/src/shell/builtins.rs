@@ -10,7 +10,7 @@ use crate::text::{base_name, is_digits, join_lines};
 /// A built-in command. It takes its arguments and returns its standard output.
 pub type Builtin = fn(&[String], &mut Context<'_>) -> Outcome<String>;
 
-const MAX_NUMBERS: u64 = 100_000;
+const MAX_SEQ_NUMBERS: u64 = 100_000;
 const MAX_SLEEP_SECONDS: u64 = 600;
 
 pub static BUILTINS: [(&str, Builtin); 19] = [
@@ -52,7 +52,7 @@ fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     let mut values = args.iter();
     let (format, mut text) = (unescape(values.next().map_or("", String::as_str), ""), String::new());
     loop {
-        let (left, mut chars) = (values.len(), format.chars());
+        let (unused_before, mut chars) = (values.len(), format.chars());
         while let Some(c) = chars.next() {
             match (c == '%').then(|| chars.next()) {
                 None | Some(Some('%')) => text.push(c),
@@ -61,7 +61,7 @@ fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
             }
         }
         check_size(text.len())?;
-        if values.len() == 0 || values.len() == left {
+        if values.len() == 0 || values.len() == unused_before {
             return Ok(text);
         }
     }
@@ -73,8 +73,8 @@ fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
         [Some(first), Some(last)] => (first, last),
         _ => return Err(Failure::usage("seq [FIRST] LAST")),
     };
-    if last.saturating_sub(first) >= MAX_NUMBERS {
-        return Err(Failure::too_large("numbers", MAX_NUMBERS as usize));
+    if last.saturating_sub(first) >= MAX_SEQ_NUMBERS {
+        return Err(Failure::too_large("numbers", MAX_SEQ_NUMBERS as usize));
     }
     Ok((first..=last).map(|number| format!("{number}\n")).collect())
 }
@@ -82,13 +82,15 @@ fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
 /// Parses the argument of `sleep`, such as `1.5`, `10s` or `2m`, into µs.
 pub fn sleep_duration(args: &[String]) -> Outcome<u64> {
     let written = args.join(" ");
-    let (amount, unit) = written.strip_suffix('m').map_or((written.trim_end_matches('s'), 1), |amount| (amount, 60));
+    let (amount, seconds_per_unit) =
+        written.strip_suffix('m').map_or((written.trim_end_matches('s'), 1), |amount| (amount, 60));
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
     if !is_digits(&[whole, fraction].concat()) {
         return Err(Failure::usage("sleep SECONDS"));
     }
+    // Pad or cut the fraction to six digits, so that the digits read as millionths.
     let micros = [whole, &[fraction, "000000"].concat()[..6]].concat().parse::<u64>().unwrap_or(u64::MAX);
-    match micros.saturating_mul(unit) {
+    match micros.saturating_mul(seconds_per_unit) {
         micros if micros <= MAX_SLEEP_SECONDS * SECOND => Ok(micros),
         _ => Err(Failure::too_large("seconds", MAX_SLEEP_SECONDS as usize)),
     }

@@ -52,7 +52,9 @@ pub struct Execution<'a> {
     pub variables: &'a mut Variables,
     /// The clients that keep running, each with where its standard error goes.
     pub jobs: Vec<(Job, Sink)>,
+    /// A file that a command wants opened in the editor.
     pub draft: Option<Draft>,
+    /// The line's last command, if it is left for the caller to run.
     pub deferred: Option<Deferred>,
 }
 
@@ -63,6 +65,7 @@ impl Execution<'_> {
         for (index, command) in commands.iter().enumerate() {
             let is_piped_into = command.connector == "|";
             if !is_piped_into {
+                // `||` skips its pipeline after a success, and `&&` after a failure.
                 is_skipped = command.connector == if output.status == 0 { "||" } else { "&&" };
             }
             if is_skipped || (command.words.is_empty() && command.redirections.is_empty()) {
@@ -76,6 +79,7 @@ impl Execution<'_> {
                 is_last: outer.is_last && next.is_none(),
                 nesting: outer.nesting,
             };
+            // Where standard output and standard error go, in that order.
             let mut sinks =
                 [if feeds_pipe { Sink::Pipe } else { Sink::Inherit(Stream::Stdout) }, Sink::Inherit(Stream::Stderr)];
             let (mut printed, earlier_jobs) = (Output::default(), self.jobs.len());
@@ -171,7 +175,8 @@ impl Execution<'_> {
         }
     }
 
-    /// Tools take JSON in place of a file's name, so `<(command)` can stand for the command's output.
+    /// Runs the command of `<(command)` and returns its output. That can stand in for the file name which a real shell
+    /// would pass, because the tools here accept JSON in its place.
     fn capture(&mut self, script: &str, environment: &Environment, output: &mut Output) -> Outcome<String> {
         let inner = self.run_script(script, Environment { is_piped: true, ..environment.clone() })?;
         let (captured, status) = (inner.stdout(), inner.status);

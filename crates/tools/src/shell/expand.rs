@@ -11,6 +11,7 @@ pub type Variables = Map<String, String>;
 
 /// The arguments that a written word stands for: several if it has an unquoted variable with blanks.
 pub fn word(written: &str, variables: &Variables) -> Outcome<Vec<String>> {
+    // A Windows path and unquoted JSON are taken literally.
     if is_windows_path(written) || written.starts_with("{\"") {
         return Ok(vec![written.into()]);
     }
@@ -29,6 +30,7 @@ pub fn word(written: &str, variables: &Variables) -> Outcome<Vec<String>> {
             rest = after;
         } else if let Some((value, after)) = variable(rest, variables) {
             for (index, part) in value.split(char::is_whitespace).enumerate() {
+                // White space in the value ends the current argument.
                 arguments.extend(current.take_if(|_| index > 0));
                 if !part.is_empty() {
                     *current.get_or_insert_default() += part;
@@ -58,7 +60,7 @@ fn is_windows_path(word: &str) -> bool {
         && path.split('\\').all(|name| name.starts_with(is_word_char) && name.chars().all(is_name_char))
 }
 
-/// Word processors turn the two hyphens of a flag into a dash.
+/// The name of a flag whose two hyphens a word processor has turned into a dash.
 fn after_long_dash(word: &str) -> Option<&str> {
     let rest = word.strip_prefix('-').unwrap_or(word).strip_prefix(['–', '—', '−'])?;
     Some(rest.strip_prefix('-').unwrap_or(rest)).filter(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))

@@ -12,7 +12,7 @@ use crate::failure::{Failure, Outcome};
 use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
 use crate::text::{is_digits, join_lines, lines, split_while};
 
-/// Enough for an ordinary pattern on the largest file.
+/// The limit on regex operations in one grep: enough for an ordinary pattern on the largest file.
 const GREP_FUEL: usize = 100_000_000;
 
 /// One-letter flags and operands.
@@ -104,6 +104,7 @@ pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     if !args.has('q') {
         context.stdout(&if args.has('c') { format!("{count}\n") } else { join_lines(&printed) });
     }
+    // Without a match grep exits with status 1, and no message.
     if count == 0 { Err(Failure::default()) } else { Ok(String::new()) }
 }
 
@@ -135,6 +136,7 @@ fn leading_number(line: &str) -> i64 {
 pub fn uniq(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "cdu", "", "uniq [-cdu] [FILE]")?;
     let (text, mut output) = (input(&args.operands, context)?, String::new());
+    // `-d` drops the lines that occur once, and `-u` those that are repeated.
     for run in lines(&text).chunk_by(|a, b| a == b).filter(|run| !args.has(if run.len() == 1 { 'd' } else { 'u' })) {
         let count = if args.has('c') { format!("{:7} ", run.len()) } else { String::new() };
         output.extend([&count, run[0], "\n"]);
@@ -170,7 +172,7 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 /// `2`, `2-4`, `2-` or `-4`, counted from 1.
 fn parse_range(text: &str) -> Option<RangeInclusive<usize>> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
-    let bound = |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok() };
+    let bound = |text: &str, if_omitted| if text.is_empty() { Some(if_omitted) } else { text.parse().ok() };
     Some(bound(first, 1)?..=bound(last, usize::MAX)?)
         .filter(|range| *range.start() > 0 && !range.is_empty() && !matches!(text, "" | "-"))
 }

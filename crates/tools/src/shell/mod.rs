@@ -89,7 +89,7 @@ pub struct Editor {
     pub pending: Option<String>,
 }
 
-/// The last command of a line, if it may let much time pass. The page does it in slices, and only once.
+/// The last command of a line, if it may let much model time pass. The shell does not run it; the page does, in slices.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deferred {
     Line(String),
@@ -161,7 +161,8 @@ impl Shell {
     /// Continues with the `rest` of a reply.
     pub fn resume(&mut self, host: &mut dyn ConsoleHost, rest: &str) -> Reply {
         let mut reply = Reply::default();
-        self.run_paste(host, rest, true, &mut reply);
+        let waits_first = true;
+        self.run_paste(host, rest, waits_first, &mut reply);
         reply
     }
 
@@ -202,7 +203,7 @@ impl Shell {
             if line.is_empty() || line.starts_with('#') {
                 rest = line.split_once('\n').map_or("", |(_, rest)| rest);
             } else {
-                // At the limit of a run no time passes, and commands that only read still work.
+                // Ignore a failure to wait: at the limit of a run no time passes, but commands that only read still work.
                 let _ = std::mem::replace(&mut waits_first, true).then(|| wait_for_last_change(host));
                 rest = self.run_line(host, line, reply);
             }
@@ -273,7 +274,7 @@ impl Shell {
                 }
                 reply.deferred = deferred;
                 if let Some(draft) = draft {
-                    // Running `a; b` again for the sake of b would repeat a.
+                    // Run the line again after saving only if it is one pipeline: repeating `a; b` for b would repeat a.
                     let pipelines =
                         line.commands.iter().filter(|command| command.connector != "|" && !command.words.is_empty());
                     let command_to_repeat = if draft.is_awaited && pipelines.count() == 1 { command } else { "" };
@@ -334,7 +335,7 @@ impl Shell {
         let mut printed = context.output;
         printed.end(outcome);
         let mut output = Output { chunks: Vec::new(), status: printed.status };
-        // The pipe that its standard error went to has long been read.
+        // Only a redirection to a file outlasts the command line; a pipe is closed by now.
         let stderr =
             if let Sink::File(_) = running.stderr { running.stderr.clone() } else { Sink::Inherit(Stream::Stderr) };
         let routed =

@@ -66,6 +66,7 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
             }
             (rest, end_of_words) = (after, text.len() - after.len());
         } else if let Some(operator) = REDIRECTIONS.into_iter().find(|operator| rest.starts_with(operator)) {
+            // An empty target is filled by the next word. `2>&1` includes its target.
             command.redirections.push((operator, if operator == "2>&1" { "1" } else { "" }));
             rest = &rest[operator.len()..];
         } else if let Some(connector) = CONNECTORS.into_iter().find(|connector| rest.starts_with(connector)) {
@@ -147,7 +148,8 @@ fn skip_blank(text: &str) -> Option<&str> {
     skip_continuation(text).or(text.strip_prefix(">&2")).or(text.strip_prefix("1>&2"))
 }
 
-/// A line continuation in sh, cmd or PowerShell. Pasting can lose the line break or the mark, so a lone mark or line
+/// A line continuation in sh, cmd or PowerShell. Pasting can lose the line break or the mark before it
+/// (backslash, caret or backtick), so a lone mark or line
 /// break also counts if a flag follows.
 fn skip_continuation(text: &str) -> Option<&str> {
     let after_mark = text.strip_prefix(['\\', '^', '`', '\n'])?;
@@ -194,7 +196,7 @@ fn skip_process_substitution(text: &str) -> Option<&str> {
     Some(&rest[1..])
 }
 
-/// `<host:port>`
+/// A placeholder from documentation, such as `<host:port>`, which is not a redirection.
 fn skip_placeholder(text: &str) -> Option<&str> {
     let (name, rest) = split_while(text.strip_prefix('<')?, |c| is_name_char(c) || c == ':');
     rest.strip_prefix('>').filter(|_| !name.is_empty())

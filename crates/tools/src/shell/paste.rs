@@ -42,7 +42,7 @@ pub fn clean(pasted: &str) -> String {
     let text = text.trim();
     let in_backticks = text.strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
     let text = in_backticks.filter(|inner| !inner.contains('`')).unwrap_or(text);
-    // "# " is root's prompt only before a lone command. In a script it disables the line, which may well delete something.
+    // "# " is root's prompt only before a lone command. In a script it comments out a line, which must not run.
     let mut lines = text.split('\n');
     let calls_tool =
         lines.next().and_then(|first| first.split_once("kafka-")).is_some_and(|(_, rest)| rest.contains(' '));
@@ -51,7 +51,7 @@ pub fn clean(pasted: &str) -> String {
     text.strip_prefix("# ").filter(|_| calls_tool && is_lone).unwrap_or(text).into()
 }
 
-/// `bin/kafka-topics.sh` is `kafka-topics`.
+/// A program's name without its path and extension: `kafka-topics` for `bin/kafka-topics.sh`.
 pub fn program_name(word: &str) -> String {
     let name = base_name(word).to_ascii_lowercase();
     match name.rsplit_once('.') {
@@ -71,6 +71,7 @@ pub fn unwrap(words: &[String]) -> Unwrapped<'_> {
     if words.first().is_none_or(|first| !is_listed(WRAPPERS, &program_name(first))) {
         return Unwrapped::Words(words);
     }
+    // The words after `--`, or else after the wrapper's name.
     let inner = &words[words.iter().position(|word| word == "--").unwrap_or(0) + 1..];
     let follows = |index: usize, flags: &str| index > 0 && is_listed(flags, &inner[index - 1]);
     let has_blank = |index: usize| inner[index].contains(char::is_whitespace);

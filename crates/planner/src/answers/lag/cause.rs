@@ -1,4 +1,5 @@
-//! What keeps a group from catching up in one partition, as far as the text shows.
+//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The "saved offset" is
+//! the group's committed offset.
 
 use paste::group::{Group, Owner, Progress};
 
@@ -26,6 +27,7 @@ pub(super) enum Cause {
 
 /// What the paste says about a partition, apart from the group's offsets.
 pub(super) struct PartitionContext {
+    /// The group's partition of `__consumer_offsets` takes no writes.
     pub cannot_commit: bool,
     pub is_offline: bool,
     /// The first offset of a hanging transaction.
@@ -37,7 +39,7 @@ impl Cause {
     pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, context: PartitionContext) -> Cause {
         let lag = now.lag();
         let has_advanced = earlier.map(|earlier| now.committed > earlier.committed);
-        // A hanging transaction stops neither a reader that has passed it nor one that has yet to reach it. The saved offset
+        // A hanging transaction stops neither a consumer that has passed it nor one that has yet to reach it. The saved offset
         // may stand one marker before it.
         let is_at_hanging = context
             .hangs_at
@@ -64,6 +66,7 @@ impl Cause {
         }
     }
 
+    /// The severity. It relies on the order in which the causes are declared.
     pub fn tone(self) -> Tone {
         match self {
             _ if self <= Cause::StandsStill => Tone::Bad,

@@ -20,16 +20,16 @@ use crate::verdict::Draft;
 impl Planner {
     pub(crate) fn lag(&self, name: &str) -> Result<Draft<'_>, String> {
         let group = self.layout.groups.get(name).ok_or_else(|| format!("The text has no group {name}."))?;
-        let find = |topic: &str, number| Some(self.likely().partition(self.index_of(topic, number)?));
+        let pasted_partition = |topic: &str, number| Some(self.likely().partition(self.index_of(topic, number)?));
         let (broker, _) = crate::settings::process_configs(&self.layout);
         // The partition of __consumer_offsets that stores this group's commits, if the paste has it.
-        let offsets_partition = find(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker));
+        let offsets_partition = pasted_partition(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker));
         let offsets_partition = offsets_partition.as_ref();
         let mut causes: BTreeMap<Cause, Vec<&PartitionName>> = BTreeMap::new();
         for (partition, progress) in &group.partitions {
             let context = PartitionContext {
                 cannot_commit: offsets_partition.is_some_and(|found| !found.state.is_writable()),
-                is_offline: find(&partition.0, partition.1).is_some_and(|found| found.leader().is_none()),
+                is_offline: pasted_partition(&partition.0, partition.1).is_some_and(|found| found.leader().is_none()),
                 hangs_at: self.layout.hanging.get(partition).copied(),
             };
             causes.entry(Cause::of(group, progress, context)).or_default().push(partition);
@@ -58,9 +58,9 @@ impl Planner {
                 // that topic altogether, the story creates it.
                 let can_coordinate =
                     offsets_partition.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
-                let played =
-                    find(&partitions[0].0, partitions[0].1).filter(|found| can_coordinate && found.state.is_writable());
-                scenes.extend(played.and_then(|found| {
+                let playable_partition = pasted_partition(&partitions[0].0, partitions[0].1)
+                    .filter(|found| can_coordinate && found.state.is_writable());
+                scenes.extend(playable_partition.and_then(|found| {
                     let lines = play::lines(name, partitions[0], found.state.end, *cause)?;
                     Some(Scene::Group(
                         [found.index].into_iter().chain(offsets_partition.map(|found| found.index)).collect(),
@@ -88,6 +88,7 @@ impl Planner {
         Ok(Draft { scenes, ..Draft::new(answer) })
     }
 
+    /// Adds what the user should check or do about one cause. `partition` is the one with the highest lag among those with it.
     fn add_lag_steps(
         &self,
         answer: &mut Answer,

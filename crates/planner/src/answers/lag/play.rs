@@ -1,12 +1,13 @@
-//! Story lines that reproduce a cause of consumer lag on the pasted cluster. Each partition has a few assumed records.
+//! Story lines that reproduce a cause of consumer lag on the pasted cluster. A paste has no records, so the story
+//! gives each partition a few.
 
 use paste::group::PartitionName;
 
 use super::cause::Cause;
 use crate::story::caption;
 
-/// Longer than a group's first rebalance and an automatic commit together.
-const WAIT: &str = "run 12s\n";
+/// A story line that waits longer than a group's first rebalance and an automatic commit together.
+const WAIT_LINE: &str = "run 12s\n";
 
 /// `end` is the log end offset in the story. `None` if the cause cannot be played, or the group name is not a plain word.
 pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, cause: Cause) -> Option<String> {
@@ -15,12 +16,12 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
     let produce = |from| format!("produce {topic} partition={number} value=new count=2 from={from}\n");
     let transaction =
         format!("producer writer transactional.id=writer\ntransaction begin writer\n{}", produce("writer"));
-    // `commits` is the member's enable.auto.commit; `scene` is played after it has joined and read to the end.
-    let (commits, scene) = match cause {
+    // `auto_commit` is the member's enable.auto.commit; `scene` is played after it has joined and read to the end.
+    let (auto_commit, scene) = match cause {
         Cause::Marker => (
             false,
             format!(
-                "{transaction}transaction commit writer\n{WAIT}commit {partition} offset={} by=member\nrun 1s\n",
+                "{transaction}transaction commit writer\n{WAIT_LINE}commit {partition} offset={} by=member\nrun 1s\n",
                 end + 2
             ) + &say("answer", "Every record is read, and the lag is 1.", cause.words().1),
         ),
@@ -40,13 +41,13 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
         ),
         Cause::Hanging | Cause::StandsStill | Cause::Behind => (
             true,
-            format!("{transaction}{WAIT}")
+            format!("{transaction}{WAIT_LINE}")
                 + &say(
                     "answer",
                     "One way to stand still: an open transaction.",
                     "The member stops at the last stable offset. Lag is counted up to the high watermark.",
                 )
-                + &format!("transaction abort writer\n{WAIT}")
+                + &format!("transaction abort writer\n{WAIT_LINE}")
                 + &say(
                     "ended",
                     "The transaction has ended, and the lag is gone.",
@@ -56,10 +57,11 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
         _ => return None,
     };
     let is_plain = group.len() <= 60 && group.chars().all(paste::is_name_character);
-    let settings = format!("isolation.level=read_committed auto.offset.reset=earliest enable.auto.commit={commits}");
+    let settings =
+        format!("isolation.level=read_committed auto.offset.reset=earliest enable.auto.commit={auto_commit}");
     is_plain.then(|| {
         say("question", "This is your cluster, with a few assumed records.", "One member stands in for your group.")
-            + &format!("consumer member group.id={group} {settings}\nsubscribe {topic} by=member\n{WAIT}")
+            + &format!("consumer member group.id={group} {settings}\nsubscribe {topic} by=member\n{WAIT_LINE}")
             + &say(
                 "joined",
                 "The member has read to the end.",

@@ -34,7 +34,7 @@ pub(crate) fn details(cluster: &Cluster, group: &GroupSummary, show: Show, verbo
     }
 }
 
-/// A made-up id in the form that Kafka's has in the member's protocol.
+/// A made-up member id in Kafka's form: a base-64 UUID in the consumer protocol, `CLIENT-UUID` in the classic one.
 fn member_id(cluster: &Cluster, id: MemberId) -> String {
     let bits = (u128::from(Digest::of(&("member", id))) << 64) | u128::from(Digest::of(&id));
     if cluster
@@ -56,6 +56,7 @@ fn or_dash(value: Option<impl ToString>) -> String {
     value.map_or("-".into(), |value| value.to_string())
 }
 
+/// The value, or a dash if the group uses the classic protocol.
 fn unless_classic(group: &GroupSummary, value: impl ToString) -> String {
     or_dash((group.protocol != GroupProtocol::Classic).then_some(value))
 }
@@ -124,7 +125,7 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("CONSUMER-ID", 15, true),
         ("HOST", 15, true),
         ("CLIENT-ID", 15, true),
-        // The blank after this column is printed even if it is the last.
+        // Kafka prints a blank after this column even if it is the last, hence one more without `--verbose`.
         ("#PARTITIONS", if verbose { 15 } else { 16 }, true),
         ("CURRENT-EPOCH", 15, verbose),
         ("CURRENT-ASSIGNMENT", 20, verbose),

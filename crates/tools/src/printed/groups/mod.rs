@@ -26,6 +26,7 @@ use super::offsets::{self, Time};
 /// The default of `--timeout`, which the tool passes to every call. Source: ConsumerGroupCommandOptions.
 pub const TIMEOUT: Millis = Millis(30_000);
 
+/// A read-only call of the tool. In `List`, `state` and `protocol` add those columns; in `Describe`, no group means all.
 #[derive(Clone, PartialEq, Debug)]
 pub enum GroupsTool {
     List { state: bool, protocol: bool },
@@ -33,6 +34,7 @@ pub enum GroupsTool {
     DryRun(Reset),
 }
 
+/// Which table `--describe` prints.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Show {
     Offsets,
@@ -161,10 +163,12 @@ fn message(error: ErrorCode, call: &str) -> String {
     if error == ErrorCode::RequestTimedOut { timed_out_call(call) } else { error.message().into() }
 }
 
+/// What the tool prints when the Admin client's `call` fails.
 pub fn failed(error: ErrorCode, call: &str) -> String {
     execution_failed(error, &message(error, call))
 }
 
+/// What `--delete` prints for one group.
 pub fn deleted(group: &str, error: ErrorCode) -> String {
     if !error.is_error() {
         return format!("Deletion of requested consumer groups ('{group}') was successful.\n");

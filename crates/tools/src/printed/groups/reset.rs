@@ -17,6 +17,7 @@ pub struct Reset {
     /// Topics, or single partitions of them. Empty for `--all-topics`.
     pub scope: Vec<(String, Option<i32>)>,
     pub to: ResetTo,
+    /// False for a dry run.
     pub execute: bool,
 }
 
@@ -37,6 +38,7 @@ type NewOffsets = Vec<(NamedPartition, i64)>;
 pub(crate) enum ResetError {
     /// The tool still exits with status 0.
     Cluster(String),
+    /// The arguments do not fit the group, which the tool reports as a usage error.
     Usage(String),
 }
 
@@ -86,6 +88,7 @@ impl Reset {
         }
     }
 
+    /// The offsets to commit; none if the group is active. What the tool prints before its table goes to `notices`.
     pub(crate) fn new_offsets(&self, cluster: &Cluster, notices: &mut String) -> Result<NewOffsets, ResetError> {
         let group = look_up(cluster, &self.group)?;
         if let Some(state) = group.as_ref().and_then(|group| group.state).filter(|state| *state != GroupState::Empty) {

@@ -35,7 +35,7 @@ pub fn terminate_command(transactional_id: &str) -> String {
 }
 
 /// Builds the request that aborts the transaction which starts at `start_offset`.
-/// The marker carries the epochs that the partition knows, so the leader takes it as it would a coordinator's.
+/// The marker carries the epochs that the partition knows, so the leader accepts it like one from a coordinator.
 pub fn abort_request(cluster: &Cluster, name: &PartitionName, start_offset: i64) -> RequestOrError {
     let partition = cluster.partition_named(&name.topic, name.partition);
     let producers = producers(cluster, partition, None)
@@ -100,6 +100,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
 
 /// The command line that sends this marker, and the message that the tool prints if it fails.
 fn abort_texts(sent: &WritableTxnMarker, before: &Cluster, error: ErrorCode) -> Option<(String, String)> {
+    // The tool sends only abort markers of transaction version 0.
     let partition = *sent
         .partitions
         .first()

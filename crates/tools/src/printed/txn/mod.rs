@@ -36,6 +36,7 @@ pub struct HangingSearch {
     pub topic: Option<String>,
     pub partition: Option<i32>,
     pub broker: Option<BrokerId>,
+    /// `--max-transaction-timeout`: how long a transaction must have been idle to count as hanging.
     pub minutes: Option<i64>,
 }
 
@@ -110,12 +111,12 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
     if !cluster.brokers().any(|(broker, _)| is_responsive(cluster, broker)) {
         return Err(failure("list transactions", &timed_out("listTransactions(api=METADATA)")));
     }
-    // An id without a transaction has the start time -1, which is long ago on a real clock.
+    // An id without a transaction passes any duration filter: in Kafka its start time is -1, which is long ago.
     let is_listed = |known: &TxnDescription<'_>| {
         let age = known.metadata.started.map(|started| cluster.now.as_millis() - started.as_millis());
         age.zip(longer_than_ms).is_none_or(|(age, min)| age > min)
     };
-    // By coordinator and by partition of its log; within a partition, in the order of a hash map.
+    // Rows are sorted by coordinator and by partition of its log; within a partition, in the order of a hash map.
     // Source: TransactionStateManager.listTransactionStates; observed on 4.3.1.
     let all = txn::list(cluster);
     let mut ids = hash_order::string_set(all.iter().map(|known| &**known.transactional_id));
