@@ -3,14 +3,15 @@
 /// "512 B", "1.05 MB", "20 GB".
 pub fn bytes(bytes: u64) -> String {
     const UNITS: [&str; 7] = ["B", "KB", "MB", "GB", "TB", "PB", "EB"];
+    // Dividing by this leaves three digits, which are then rounded half up.
     let divisor = 10u64.pow(bytes.checked_ilog10().unwrap_or(0).saturating_sub(2));
     let digits = (bytes / divisor + u64::from(bytes % divisor >= divisor.div_ceil(2))).to_string();
     // Rounding can add a digit, so the length is taken afterwards.
-    let length = digits.len() + divisor.ilog10() as usize;
-    let unit = (length - 1) / 3;
-    let (whole, fraction) = digits.split_at(length - 3 * unit);
+    let total_digits = digits.len() + divisor.ilog10() as usize;
+    let unit_index = (total_digits - 1) / 3;
+    let (whole, fraction) = digits.split_at(total_digits - 3 * unit_index);
     let fraction = fraction.trim_end_matches('0');
-    [whole, if fraction.is_empty() { "" } else { "." }, fraction, " ", UNITS[unit]].concat()
+    [whole, if fraction.is_empty() { "" } else { "." }, fraction, " ", UNITS[unit_index]].concat()
 }
 
 /// "10 MB/s".

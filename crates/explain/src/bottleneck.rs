@@ -1,4 +1,4 @@
-//! The phrase that names a bottleneck, which the inspector, Why and the narration share.
+//! The phrase that names a bottleneck, which the inspector, the answers to "Why?" and the narration share.
 
 use view::board::{Bottleneck, BottleneckKind};
 

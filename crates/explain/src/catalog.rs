@@ -41,7 +41,7 @@ const SENTENCES: &[&str] = english![
 /// The sentences of one language.
 pub struct Catalog {
     sentences: Bundle,
-    words: Arc<Words>,
+    formats: Arc<Formats>,
 }
 
 impl fmt::Debug for Catalog {
@@ -55,19 +55,19 @@ impl Catalog {
         Catalog::with_sentences(SENTENCES)
     }
 
-    /// Other sentences, as Fluent source, with the English functions.
+    /// A catalog of the messages in `sources` (Fluent text). Durations, lists and process names are formatted in English.
     pub fn with_sentences(sources: &[&str]) -> Catalog {
-        let words = Arc::new(Words(bundle(FORMAT)));
+        let formats = Arc::new(Formats(bundle(FORMAT)));
         let mut sentences = bundle(sources);
         for (name, function) in FUNCTIONS {
-            let words = Arc::clone(&words);
+            let formats = Arc::clone(&formats);
             sentences
                 .add_function(name, move |values, options| {
-                    function(&words, values, options).unwrap_or(FluentValue::Error)
+                    function(&formats, values, options).unwrap_or(FluentValue::Error)
                 })
                 .expect("function names are distinct");
         }
-        Catalog { sentences, words }
+        Catalog { sentences, formats }
     }
 
     pub fn has(&self, id: &str) -> bool {
@@ -98,7 +98,7 @@ impl Catalog {
             Arg::Bool(flag) => flag.to_string(),
             Arg::Number(number) => number.to_string(),
             Arg::Text(text) => text.clone(),
-            Arg::List(items) if items.is_empty() => self.words.format_message("format-empty-list", []),
+            Arg::List(items) if items.is_empty() => self.formats.format_message("format-empty-list", []),
             Arg::List(items) => items.iter().map(|item| self.text(item)).collect::<Vec<_>>().join(", "),
             Arg::Message(message) => self.format(message),
         }
@@ -125,6 +125,7 @@ fn format(bundle: &Bundle, id: &str, args: &FluentArgs<'_>) -> String {
     text.into_owned()
 }
 
+/// A list as a Fluent value: `items` for functions such as `COUNT`, and `text` for printing it directly.
 #[derive(Clone, PartialEq, Debug)]
 struct List {
     items: Vec<String>,
@@ -146,18 +147,18 @@ impl FluentType for List {
 }
 
 /// Returns `None` for arguments of the wrong type.
-type Function = fn(&Words, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
+type Function = fn(&Formats, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
 
-/// `messages/en/format.ftl` describes them.
+/// The functions that messages can call. `messages/en/format.ftl` describes each.
 const FUNCTIONS: [(&str, Function); 9] = [
-    ("DURATION", |words, values, _| Some(words.duration(number(values.first()?)?).into())),
+    ("DURATION", |formats, values, _| Some(formats.duration(number(values.first()?)?).into())),
     ("CLOCK", |_, values, _| Some(clock(number(values.first()?)?).into())),
-    ("OFFSETS", |words, values, _| Some(words.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
-    ("NODE", |words, values, _| Some(words.nodes(values.first()?, false)?.into())),
-    ("CAPITAL_NODE", |words, values, _| Some(words.nodes(values.first()?, true)?.into())),
+    ("OFFSETS", |formats, values, _| Some(formats.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
+    ("NODE", |formats, values, _| Some(formats.nodes(values.first()?, false)?.into())),
+    ("CAPITAL_NODE", |formats, values, _| Some(formats.nodes(values.first()?, true)?.into())),
     ("CAPITALIZE", |_, values, _| Some(capitalize(text(values.first()?)?).into())),
     ("COUNT", |_, values, _| Some(list(values.first()?)?.len().into())),
-    ("AND", |words, values, _| Some(words.and(list(values.first()?)?).into())),
+    ("AND", |formats, values, _| Some(formats.and(list(values.first()?)?).into())),
     ("JOIN", |_, values, options| Some(list(values.first()?)?.join(text(options.get("separator")?)?).into())),
 ];
 
@@ -188,9 +189,9 @@ fn clock(micros: i64) -> String {
 }
 
 /// The messages of `format.ftl`. They have a bundle of their own, because a function cannot call the bundle that owns it.
-struct Words(Bundle);
+struct Formats(Bundle);
 
-impl Words {
+impl Formats {
     fn format_message<const N: usize>(&self, id: &str, args: [(&'static str, FluentValue<'_>); N]) -> String {
         format(&self.0, id, &args.into_iter().collect())
     }
@@ -203,6 +204,7 @@ impl Words {
             tenths if tenths >= 1000 || tenths % 10 == 0 => rounded(unit).to_string(),
             tenths => format!("{}.{}", tenths / 10, tenths % 10),
         };
+        // The bounds end in 950, so that a value that rounds up to 1 s or 120 s takes the next unit.
         match micros {
             ..1000 => self.format_message("format-microseconds", [("value", micros.into())]),
             1000..999_950 => self.format_message("format-milliseconds", [("value", in_units_of(1000).into())]),
@@ -226,16 +228,16 @@ impl Words {
     /// list.
     fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
         let names = list(value).map(<[String]>::to_vec).or_else(|| Some(vec![text(value)?.into()]))?;
-        let words = names.into_iter().enumerate().map(|(index, name)| {
+        let labels = names.into_iter().enumerate().map(|(index, name)| {
             let id = match Subject::process(&name) {
                 Subject::Broker { .. } => "format-broker",
                 Subject::Controller { .. } => "format-controller",
                 _ => return name,
             };
-            let words = self.format_message(id, [("id", name[1..].into())]);
-            if starts_sentence && index == 0 { capitalize(&words) } else { words }
+            let label = self.format_message(id, [("id", name[1..].into())]);
+            if starts_sentence && index == 0 { capitalize(&label) } else { label }
         });
-        Some(self.and(&Vec::from_iter(words)))
+        Some(self.and(&Vec::from_iter(labels)))
     }
 
     /// Joins items as in "a, b and c".

@@ -104,14 +104,15 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     Ok((text, runner))
 }
 
-/// `finish` plays the ending of a challenge as one act. Here its lines are played singly, so that each can be changed. As in
-/// the challenge, the ending goes on after a line that fails.
+/// Plays a challenge's ending (the lines that its `finish` command runs), and then `rest`. They are played singly, not as
+/// one act, so that each can be changed. As in the challenge, a line that fails does not stop the others.
 fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryError> {
     let Some(attempt) = runner.attempt.take() else { return Ok(()) };
     for line in attempt.challenge.ending.iter().chain(&rest) {
         let from = runner.mark();
         match runner.line(line, false) {
             Err(error) if exceeds_limit(&error) => return Err(error),
+            // A failed line that advanced the run is kept, so that the replay plays it too.
             Err(_) if runner.mark() != from => {
                 runner.executed.push(ExecutedLine {
                     line: line.clone(),
@@ -160,17 +161,18 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
         let (outcome, harmed) = outcomes[index].verdict();
         WhatIfSide { story, label: change.setting.label(&values[index]), outcome, harmed, facts }
     };
-    let [harmed, other_harmed] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
+    let [harmed, harmed_in_second] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
     Ok(WhatIfReport {
         headline: outcomes[0].headline(&outcomes[1]),
         summary: sentences(&summary),
         sides: stories.into_iter().enumerate().map(side).collect(),
         difference_time: difference.time,
-        partition: harmed.or(other_harmed).or(difference.partition),
+        partition: harmed.or(harmed_in_second).or(difference.partition),
         notes,
     })
 }
 
+/// The message that says why no comparison is possible.
 fn problem(error: StoryError) -> Message {
     if exceeds_limit(&error) { message!("compare-too-long") } else { cannot_compare(&reason(&error)) }
 }

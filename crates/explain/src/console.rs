@@ -30,17 +30,19 @@ pub struct OutputSpan {
     pub meaning: Option<Message>,
 }
 
+/// Adds the `spans` to a command's output.
 pub fn explain(view::tool_output::Printed { command, output, left_out, done }: view::tool_output::Printed) -> Printed {
     Printed { command, spans: spans(&output), output, left_out, done }
 }
 
+/// Splits a tool's output into pieces, each with its meaning if it has one.
 pub fn spans(output: &str) -> Vec<OutputSpan> {
     let explain =
         |Span { text, meaning, values }| OutputSpan { text, meaning: meaning.map(|kind| describe(kind, &values)) };
     annotate(output).into_iter().map(explain).collect()
 }
 
-/// `kind` and `values` are those of a `Span`.
+/// The meaning of a piece of output: `kind` is a `Span`'s `meaning`, and `values` are its values.
 pub fn describe(kind: &str, values: &[String]) -> Message {
     if let [topic, partition, offset] = values {
         return message!("console-offset", topic, partition, offset);

@@ -1,4 +1,4 @@
-//! The event log: one message per event, or per run of events that one sentence can tell.
+//! The event log: one message per event, or per group of adjacent events that one sentence can tell.
 
 mod act;
 
@@ -30,17 +30,17 @@ pub struct LogLine {
 /// Turns events into log lines. Equal responses to several followers share a line, and so do records that a producer
 /// gets at once.
 pub fn log(events: &[TimedEvent]) -> Vec<LogLine> {
-    let mut runs = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event)).peekable();
+    let mut groups = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event)).peekable();
     let mut lines = Vec::new();
-    while let Some(run) = runs.next() {
-        if runs.peek().is_none_or(|next| !is_repeated_by(&run[0], &next[0])) {
-            lines.push(line(run));
+    while let Some(group) = groups.next() {
+        if groups.peek().is_none_or(|next| !is_repeated_by(&group[0], &next[0])) {
+            lines.push(line(group));
         }
     }
     lines
 }
 
-/// Whether `next` says all that an act's own line would: "Broker 1 crashed".
+/// Whether `event` is an act that needs no line, because its effect `next` says the same: "Broker 1 crashed".
 pub(crate) fn is_repeated_by(event: &TimedEvent, next: &TimedEvent) -> bool {
     matches!(&event.event, Event::Acted { parsed, .. } if event.position == next.position && act::has_own_event(parsed))
 }
@@ -58,9 +58,9 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
     }
 }
 
-fn line(run: &[TimedEvent]) -> LogLine {
-    let (first, last) = (&run[0], &run[run.len() - 1]);
-    let message = describe(&first.event, &first.records, &run[1..]).about_its_arguments();
+fn line(group: &[TimedEvent]) -> LogLine {
+    let (first, last) = (&group[0], &group[group.len() - 1]);
+    let message = describe(&first.event, &first.records, &group[1..]).about_its_arguments();
     LogLine {
         position: first.position,
         last_position: last.position,
@@ -76,7 +76,7 @@ pub fn message(event: &Event) -> Message {
     describe(event, &[], &[]).about_its_arguments()
 }
 
-/// `names` are those of its records, and `merged` the later events that share the line. Every message names its partition,
+/// An event's message. `names` are those of its records, and `merged` the later events that share the line. Every message names its partition,
 /// also where the English does not.
 fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
     match event {
@@ -187,12 +187,13 @@ fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
         Event::LinkHeld { from, to } => message!("event-link-held", from, to),
         Event::LinkSlowed { from, to, latency } => message!("event-link-slowed", from, to, latency),
         Event::Finding { invariant, partition, text } => message!("event-finding", invariant, partition, text),
-        Event::Plain(event) => plain(&event.0, names),
+        Event::Plain(event) => describe_plain(&event.0, names),
     }
 }
 
-/// The id is `event-` plus the kind, and the arguments are the fields. Fluent cannot calculate, so a few kinds get more.
-fn plain(event: &Fields<Value>, names: &[String]) -> Message {
+/// The message for an event that is only a kind and named fields: the id is `event-` plus the kind, and the arguments are
+/// the fields. Fluent cannot calculate, so a few kinds get derived arguments too.
+fn describe_plain(event: &Fields<Value>, names: &[String]) -> Message {
     let arg = |value: &Value| match value {
         Value::Bool(flag) => flag.to_arg(),
         Value::Number(number) => number.to_arg(),
@@ -235,6 +236,7 @@ fn plain(event: &Fields<Value>, names: &[String]) -> Message {
     message
 }
 
+/// The message for records that the application hands to a producer, including those of the `merged` events.
 fn records_given(
     ProduceInput { producer, topic, key, records, rate, size }: &ProduceInput,
     merged: &[TimedEvent],

@@ -11,9 +11,9 @@ use crate::event::{self, LogLine, is_repeated_by};
 use crate::{Arg, Message, ToArg};
 
 /// The limit for events and for messages. A larger diagram is unreadable.
-const LIMIT: usize = 300;
+const MAX_SHOWN: usize = 300;
 /// Messages that are looked at, as most of them may turn out to be repeated fetches.
-const SEARCH_LIMIT: usize = 20 * LIMIT;
+const MAX_MESSAGES_SEARCHED: usize = 20 * MAX_SHOWN;
 
 /// A statement of a diagram, such as `n0->>n1: `, and the text that completes it.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -27,9 +27,9 @@ pub struct DiagramLine {
 
 /// The events after `from` and up to `to`, and whether there are more than the limit.
 fn events(view: &mut SessionView, from: u64, to: u64) -> (Vec<TimedEvent>, bool) {
-    let mut events = view.events_between(from, to, LIMIT + 1);
-    let is_truncated = events.len() > LIMIT;
-    events.truncate(LIMIT);
+    let mut events = view.events_between(from, to, MAX_SHOWN + 1);
+    let is_truncated = events.len() > MAX_SHOWN;
+    events.truncate(MAX_SHOWN);
     (events, is_truncated)
 }
 
@@ -64,7 +64,7 @@ pub fn text(view: &mut SessionView, from: u64, to: u64) -> Vec<Arg> {
 
 /// An arrow from the first process to the second, or without `arrow` a note over the processes. No process means all.
 struct Row {
-    /// Twice the position, plus one for a note, which follows the arrow that caused it.
+    /// The sort key: twice the position, plus one for a note, so that it follows the arrow that caused it.
     order: u64,
     processes: Vec<String>,
     arrow: Option<&'static str>,
@@ -75,7 +75,7 @@ struct Row {
 /// responses, repeated fetches, Metadata and ApiVersions are drawn only with `routine`.
 pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
     let (events, is_truncated) = events(view, from, to);
-    let max_traces = if routine { LIMIT + 1 } else { SEARCH_LIMIT };
+    let max_traces = if routine { MAX_SHOWN + 1 } else { MAX_MESSAGES_SEARCHED };
     let mut traces = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), max_traces);
     let is_truncated = is_truncated || traces.len() == max_traces;
     if !routine {
@@ -86,13 +86,13 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
     let actors = view.actors(&positions);
 
     let mut rows: Vec<Row> = Vec::new();
-    let arrows = traces.iter().take(LIMIT).map(|one| arrow(one, &traces, to));
+    let arrows = traces.iter().take(MAX_SHOWN).map(|one| arrow(one, &traces, to));
     let has_own_note = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
     let notes = (0..events.len()).filter(has_own_note).filter_map(|index| note(&events[index], &actors));
     for row in arrows.chain(notes) {
         rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
     }
-    if is_truncated || traces.len() > LIMIT {
+    if is_truncated || traces.len() > MAX_SHOWN {
         rows.push(Row { order: u64::MAX, processes: Vec::new(), arrow: None, text: message!("export-truncated") });
     }
     if rows.is_empty() {
@@ -151,9 +151,10 @@ fn is_routine(message: &MessageView) -> bool {
         || message.api == "ApiVersions"
 }
 
-/// Drops each Fetch that asks for the same as the one before it on its connection, and fares the same. The retry after an error
+/// Drops each Fetch that asks for the same as the one before it on its connection, and is likewise lost or delivered. The retry after an error
 /// stays.
 fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
+    // The last Fetch of each connection.
     let mut latest: Vec<MessageTrace> = Vec::new();
     traces.retain(|one| {
         let message = &one.message;
@@ -196,7 +197,7 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
     message.fields.iter().find(|field| field.name == name).map(|field| &*field.value)
 }
 
-/// What a message carries. Of several partitions the first stands for all.
+/// The text on a message's arrow. Of several partitions only the first is described. `all` is searched for a vote's request.
 fn label(message: &MessageView, all: &[MessageTrace]) -> Message {
     let api = &message.api;
     let Some(part) = message.parts.first() else {

@@ -1,4 +1,4 @@
-//! The inspector: each field of the selection under Kafka's name, with its value and meaning.
+//! The inspector, a panel that lists each field of the selected item under Kafka's name, with its value and meaning.
 
 mod capacity;
 mod client;
@@ -35,9 +35,11 @@ pub enum Selection {
         broker: i32,
         offset: i64,
     },
+    /// A request or response in flight.
     Message {
         key: String,
     },
+    /// A request that waits at a broker, in Kafka's purgatory.
     Parked {
         key: String,
     },

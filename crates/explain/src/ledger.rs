@@ -39,6 +39,7 @@ pub struct Problem {
 
 /// `expanded` is a producer and the number of one of its records.
 pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger {
+    // Folded records are those that have no row.
     let (count, harmed) = (ledger.folded, ledger.folded_harmed);
     ExplainedLedger {
         summary: summary(&ledger.counts),
@@ -111,6 +112,7 @@ fn producer_result(row: &LedgerRow) -> Message {
     }
 }
 
+/// Adds sentences that say which brokers have the record on disk, and which only in the page cache.
 fn push_holders(copies: &[LedgerCopy], steps: &mut Vec<Message>) {
     let [flushed, cached]: [Vec<Message>; 2] = [true, false].map(|flushed| {
         let copies = copies.iter().filter(|copy| copy.offset.is_some() && copy.flushed == flushed);
@@ -145,8 +147,8 @@ fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies
         RemovalCause::PowerLoss => message!("history-power-lost", broker, at),
         RemovalCause::DiskLoss => message!("history-disk-lost", broker, at),
     };
-    let is_back = copies.iter().any(|copy| copy.broker == *broker && copy.offset.is_some());
-    if is_back { message!("history-copied-again", removal) } else { removal }
+    let was_copied_again = copies.iter().any(|copy| copy.broker == *broker && copy.offset.is_some());
+    if was_copied_again { message!("history-copied-again", removal) } else { removal }
 }
 
 fn loss_problem(row: &LedgerRow) -> Option<Problem> {
@@ -163,7 +165,8 @@ fn loss_problem(row: &LedgerRow) -> Option<Problem> {
 }
 
 fn duplicate_problem(row: &LedgerRow) -> Option<Problem> {
-    let prevention = loss::remedies(row.once_with.as_ref()?, true);
+    // `once_with` lists the settings under which the record would have been stored once.
+    let prevention = loss::remedies(row.once_with.as_ref()?, /* promised */ true);
     let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
     let message = match row.told {
         ProducerResult::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),

@@ -1,4 +1,4 @@
-//! Why a record is lost, and which settings would have kept it. The ledger and Why both say this.
+//! Why a record is lost, and which settings would have kept it. Shared by the ledger and the answers to "Why?".
 
 use serde::Serialize;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
@@ -58,7 +58,8 @@ pub struct Remedy {
     pub reason: Message,
 }
 
-/// `promised`: the producer reported success.
+/// Each of `ways` is a combination of settings that would have prevented the harm; a setting without a value is a safety
+/// rule. `promised` says that the producer reported success.
 pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
     let title = match ways.len() {
         0 if !promised => message!("remedies-not-needed"),

@@ -74,6 +74,7 @@ impl Message {
         self.args.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
     }
 
+    /// The argument with this name, if it is text.
     pub fn text_arg(&self, name: &str) -> Option<&str> {
         if let Arg::Text(text) = self.arg(name)? { Some(text) } else { None }
     }
@@ -95,7 +96,7 @@ impl Message {
     }
 }
 
-/// `args` becomes an object. Empty `args` and `subjects` are left out.
+/// In JSON, `args` becomes an object. Empty `args` and `subjects` are left out.
 impl Serialize for Message {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         struct Args<'a>(&'a [(&'static str, Arg)]);

@@ -2,8 +2,8 @@
 
 use crate::Message;
 
-/// "record G", "records G and H" or "6 records from A to F". `names` are those of `TimedEvent::records`. `None` if they do
-/// not tell the records apart.
+/// "record G", "records G and H" or "6 records from A to F". `names` are those of `TimedEvent::records`. `None` if there are
+/// no names, or if the first and last of a range are the same.
 pub fn named(names: &[String], count: i64) -> Option<Message> {
     let (first, last) = (names.first()?, names.last()?);
     match names.len() as i64 == count {

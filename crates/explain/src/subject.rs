@@ -28,9 +28,9 @@ pub enum Subject {
 impl Subject {
     /// The process with this name: `b1` is a broker, `c1` a controller, and anything else a client.
     pub fn process(node: &str) -> Subject {
-        let number =
+        let digits_after =
             |prefix| node.strip_prefix(prefix).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()));
-        match (number('b').and_then(|digits| digits.parse().ok()), number('c')) {
+        match (digits_after('b').and_then(|digits| digits.parse().ok()), digits_after('c')) {
             (Some(id), _) => Subject::Broker { id },
             (_, Some(digits)) if !digits.is_empty() => Subject::Controller { node: node.to_string() },
             _ => Subject::Client { node: node.to_string() },

@@ -4,7 +4,8 @@ use ts_rs::{Config, TS};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/explain.ts");
 
-/// `Message` and `Arg` have serializers of their own. A field of type `Message` is declared as a `Sentence`.
+/// The start of the generated file. `Message` and `Arg` are declared by hand, as they do not derive `TS`.
+/// A field of type `Message` is declared as a `Sentence`.
 const HEAD: &str =
     "// The types of the engine's explanations. Written by `npm run bless` from crates/explain; do not edit.
 
@@ -16,6 +17,7 @@ export type Arg = null | boolean | number | string | Message | Array<Arg>;
 export type Sentence = Message | string;
 ";
 
+/// Makes generated types refer to a Rust type by a name that `HEAD` declares.
 macro_rules! declared_in_head {
     ($type:ty, $name:literal) => {
         impl TS for $type {

@@ -1,4 +1,4 @@
-//! The answers of Why as messages. `view::read_why` finds the causes.
+//! The answers to the user's "Why?" questions, as messages. `view::read_why` finds the causes.
 
 mod capacity;
 mod cause;
@@ -76,16 +76,18 @@ struct Records<'a> {
     names: Option<&'a Names<'a>>,
     /// The question's partition.
     partition: Option<&'a String>,
-    /// The name of the record that the question gives by its producer.
+    /// The name of the record asked about, if the question identifies it by producer and number.
     own: Option<String>,
 }
 
 impl Records<'_> {
+    /// The phrase for the record at an offset of `partition`, by default the question's.
     fn at(&self, partition: Option<&String>, offset: i64) -> Message {
         let name = partition.or(self.partition).and_then(|partition| self.names?.at(partition, offset));
         records::at(name.as_slice(), offset, 1)
     }
 
+    /// The phrase for the record asked about: its name, or "this record".
     fn own(&self) -> Message {
         records::named(self.own.as_slice(), 1).unwrap_or_else(|| message!("asked-this-record"))
     }

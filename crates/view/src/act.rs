@@ -44,7 +44,8 @@ pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
     resolve(&named_processes(&act.line.command), act, history)
 }
 
-/// The board's names of some of an act's processes. A role such as `active` stands for the controller that had it then.
+/// The board's names of some of an act's processes. A role such as `active` stands for the controller that had it
+/// when the act began.
 pub fn resolve(processes: &[NodeName], act: &ExecutedLine, history: &History) -> Vec<String> {
     let name = |process: &NodeName| match process {
         NodeName::Role(_) => {
@@ -133,7 +134,8 @@ pub fn new_topic(command: &Command) -> Option<String> {
 
 /// The line with only its most important arguments, short enough for a button.
 pub fn label(line: &Line) -> String {
-    let words = tokens(1, &line.text).unwrap_or_default();
+    let line_number = 1;
+    let words = tokens(line_number, &line.text).unwrap_or_default();
     let kept = words.iter().filter(|word| word.key.as_deref().is_none_or(|key| LABEL_KEYS.contains(&key)));
     let label = match line.tool {
         Some(_) => line.text.clone(),

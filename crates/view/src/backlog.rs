@@ -1,5 +1,7 @@
 //! A follower's backlog: how much it has to copy, what limits it, and when it will have caught up.
 //!
+//! An *episode* is an interval in which one follower is behind.
+//!
 //! Copying comes in bursts (one fetch at a time, and pauses when a quota is exceeded), so the state at one instant gives
 //! no useful rate. A `Forecast` therefore runs a clone of the cluster ahead and samples it. A follower that catches up
 //! within that run gets the time at which it did; for any other, the measured rates are extrapolated.
@@ -32,7 +34,7 @@ const PERIOD: u64 = 10 * SECOND;
 const HORIZON: u64 = 45 * SECOND;
 const MAX_STEPS: usize = 10_000;
 const SAMPLE_INTERVAL: u64 = SECOND / 20;
-/// A follower that has copied less than twice in this time counts as stalled.
+/// A follower counts as stalled if it has copied nothing for this long, or at most once in an episode this long.
 const STALLED_AFTER: u64 = 25 * SECOND;
 
 /// A broker's replication throttles, if it has any.
@@ -88,9 +90,12 @@ impl<'a> Follower<'a> {
     fn throttles(self) -> impl Iterator<Item = (Bottleneck, Throttle)> {
         let Follower { cluster, partition, leader, broker, .. } = self;
         let process = |id| as_broker(cluster.slot(NodeId::Broker(id))?);
-        let own = process(broker).and_then(|it| it.follower_throttle(partition, cluster.now));
-        let leaders = process(leader).and_then(|it| it.leader_throttle(partition, broker, cluster.now));
-        let all = [(broker, BottleneckKind::FollowerThrottle, own), (leader, BottleneckKind::LeaderThrottle, leaders)];
+        let follower_throttle_state = process(broker).and_then(|it| it.follower_throttle(partition, cluster.now));
+        let leader_throttle_state = process(leader).and_then(|it| it.leader_throttle(partition, broker, cluster.now));
+        let all = [
+            (broker, BottleneckKind::FollowerThrottle, follower_throttle_state),
+            (leader, BottleneckKind::LeaderThrottle, leader_throttle_state),
+        ];
         all.into_iter().filter_map(|(id, kind, throttle)| {
             throttle.map(|throttle| (Bottleneck { broker: id.0, kind, limit: throttle.limit }, throttle))
         })
@@ -318,6 +323,7 @@ impl ForecastCache {
         let after_act = choices.find(|(_, choice)| !matches!(choice.act, Act::Wait(_))).map_or(0, |(at, _)| at + 1);
         let period_start = cluster.now.0 / PERIOD * PERIOD;
         if self.latest.as_ref().is_none_or(|(key, _)| *key != (after_act, period_start)) {
+            // Start from the later of the period's start and the last act.
             history.seek_time(SimTime(period_start.saturating_sub(1)));
             let start = history.world_at(history.position().max(after_act));
             history.seek(position);

@@ -26,8 +26,9 @@ pub enum CapacityFact {
     /// A replication throttle holds a follower back.
     Throttled {
         throttle: Bottleneck,
-        /// The other replicas whose traffic counts towards the same quota, and are or are not in the ISR.
+        /// Of the other replicas whose traffic counts towards the same quota, how many are in the ISR.
         in_sync: u32,
+        /// How many of those other replicas are outside the ISR.
         out_of_sync: u32,
     },
     /// A message's records are crossing a limited network or disk.
@@ -79,6 +80,7 @@ pub enum CapacityFact {
         partition: String,
         bytes: u64,
         log_start_offset: i64,
+        /// The limit was `retention.bytes`, not `retention.ms`.
         by_size: bool,
         ago: i64,
     },

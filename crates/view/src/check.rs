@@ -18,7 +18,7 @@ fn output_of(text: &str) -> Result<String, LanguageError> {
     let story = Story::parse(text)?;
     let mut runner = run(&story)?;
     if let Some((position, violation)) = unexpected(&story, &mut runner.history).first() {
-        // A broken invariant belongs to the run, not to one line.
+        // A broken invariant belongs to the run, not to one line, so it is reported at line 1, column 1.
         let found = format!("at {}", violation_at_step(runner.history.world(), *position, violation));
         let expected = format!("if the story means to show that, add: expect finding {}", violation.invariant);
         return Err(LanguageError::new(Code::ExpectationFailed, (1, 1), found, expected));

@@ -116,8 +116,8 @@ fn bounds(kind: Kind) -> (String, String) {
     let (Kind::Millis { least, most } | Kind::Int { least, most }) = kind else {
         return (String::new(), String::new());
     };
-    let is_of_type = most == i64::MAX || most == i64::from(i32::MAX);
-    let most = if is_of_type { String::new() } else { most.to_string() };
+    let is_limit_of_type = most == i64::MAX || most == i64::from(i32::MAX);
+    let most = if is_limit_of_type { String::new() } else { most.to_string() };
     (least.to_string(), most)
 }
 
@@ -163,7 +163,7 @@ pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
 
 /// A process's settings that differ from Kafka's defaults.
 fn process(slot: &Slot) -> Option<(ConfigScope, Vec<ConfigValueView>)> {
-    let differs = |settings: &[Setting], get: &dyn Fn(&str) -> Option<String>| {
+    let non_default_values = |settings: &[Setting], get: &dyn Fn(&str) -> Option<String>| {
         let values = settings.iter().filter_map(|setting| {
             let value = get(setting.name)?;
             (value != setting.default).then(|| ConfigValueView { name: setting.name.to_string(), value })
@@ -172,16 +172,16 @@ fn process(slot: &Slot) -> Option<(ConfigScope, Vec<ConfigValueView>)> {
     };
     Some(match &slot.config.process {
         ProcessConfig::Broker(config) => {
-            (ConfigScope::Broker, differs(BrokerConfig::SETTINGS, &|name| config.get(name)))
+            (ConfigScope::Broker, non_default_values(BrokerConfig::SETTINGS, &|name| config.get(name)))
         }
         ProcessConfig::Controller(config) => {
-            (ConfigScope::Controller, differs(ControllerConfig::SETTINGS, &|name| config.get(name)))
+            (ConfigScope::Controller, non_default_values(ControllerConfig::SETTINGS, &|name| config.get(name)))
         }
         ProcessConfig::Producer(config) => {
-            (ConfigScope::Producer, differs(ProducerConfig::SETTINGS, &|name| config.get(name)))
+            (ConfigScope::Producer, non_default_values(ProducerConfig::SETTINGS, &|name| config.get(name)))
         }
         ProcessConfig::Consumer(config) => {
-            (ConfigScope::Consumer, differs(ConsumerConfig::SETTINGS, &|name| config.get(name)))
+            (ConfigScope::Consumer, non_default_values(ConsumerConfig::SETTINGS, &|name| config.get(name)))
         }
         ProcessConfig::Admin => return None,
     })

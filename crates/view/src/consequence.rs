@@ -1,7 +1,8 @@
 //! Finds the consequences of an act for the narration: elections, ISR changes, refusals and truncations, each with its
 //! reason, and the records that were lost.
 //!
-//! The history's track says in which steps these happened. Only those steps are replayed, and the results are cached.
+//! The history's track, its index of notable steps, says when these happened.
+//! Only those steps are replayed, and the results are cached.
 
 use std::sync::Arc;
 
@@ -23,11 +24,12 @@ use crate::internal;
 use crate::read_board::as_broker;
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
-/// ISR changes, deletions, refusals), only the first and the newest are read. Refusals are searched for among `MOMENTS` moments at
+/// ISR changes, deletions, refusals), only the first and the newest are read. Refusals are searched for among
+/// `MOMENTS_PER_END` moments at
 /// either end of the interval.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
-const MOMENTS: usize = 5000;
+const MOMENTS_PER_END: usize = 5000;
 /// The number of batches per producer that are checked for losses.
 const NEWEST_BATCHES: usize = 512;
 
@@ -158,7 +160,7 @@ impl Reader {
         all
     }
 
-    /// The records that are lost at the current position.
+    /// The records that are lost at the current position. Those that were not lost yet at `after` are flagged as new.
     pub fn losses(&mut self, history: &mut History, after: Position) -> Losses {
         let mut losses = lost_in(history.world(), history);
         if losses.batches.is_empty() {
@@ -205,8 +207,9 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         }
     }
     let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(current_position + 1).len());
-    let newest = track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS).min(MOMENTS));
-    for moment in track.moments_from(after + 1).take(count.min(MOMENTS)).chain(newest) {
+    let newest =
+        track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS_PER_END).min(MOMENTS_PER_END));
+    for moment in track.moments_from(after + 1).take(count.min(MOMENTS_PER_END)).chain(newest) {
         match moment.kind {
             Retention | FollowerRestarted => deletions.insert(moment.position),
             ControllerActivated | MetadataTruncated | ElrChanged | DiskFull | LogRecovery => {
@@ -456,8 +459,8 @@ impl<'a> StepSummary<'a> {
             // A quorum commits the fencing some steps after the session has expired.
             Reason::SessionEnded
         } else {
-            let limit = record.leader.and_then(slot).map(|slot| slot.config.broker().replica_lag_time_max.0);
-            Reason::Lagged(limit.unwrap_or_default() * 1000)
+            let lag_limit_ms = record.leader.and_then(slot).map(|slot| slot.config.broker().replica_lag_time_max.0);
+            Reason::Lagged(lag_limit_ms.unwrap_or_default() * 1000)
         }
     }
 }

@@ -106,6 +106,7 @@ pub struct Candidate {
 #[derive(Clone, Copy, Debug)]
 pub struct Cursor {
     pub position: u64,
+    /// The time on screen, if the first action has to wait for it.
     pub wait_until: Option<u64>,
 }
 

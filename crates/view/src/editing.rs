@@ -18,7 +18,7 @@ pub struct StoryCompletion {
     pub proposals: Vec<String>,
 }
 
-/// `text` is a story up to the caret.
+/// Proposes completions at the caret. `text` is the story up to the caret.
 pub fn complete(text: &str) -> StoryCompletion {
     let found = scenario::editing::complete::complete(text);
     StoryCompletion { command: found.command.map(|spec| spec.name), typed: found.typed, proposals: found.proposals }

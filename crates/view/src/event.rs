@@ -241,7 +241,7 @@ pub struct ProduceInput {
     pub size: Option<u64>,
 }
 
-/// Serialises like a variant of `Event`.
+/// An event that is only a kind and its fields. It serialises like a variant of `Event`.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PlainEvent(pub Fields<Value>);
 

@@ -12,7 +12,7 @@ use simulation::world::World;
 
 use crate::record_name::Names;
 
-/// Of more records than this, only the first and the last are named.
+/// If an event has more records than this, only the first and the last are named.
 const MOST_NAMED: i64 = 3;
 
 /// A record's id, with its key if that is known.
@@ -65,9 +65,9 @@ pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
 }
 
 /// The mentions of `count` consecutive records: all of them, or only the first and the last.
-fn sample_mentions(count: i64, at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
+fn sample_mentions(count: i64, mention_at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
     let stride = if count > MOST_NAMED { count - 1 } else { 1 };
-    (0..count).step_by(stride as usize).map(at).collect()
+    (0..count).step_by(stride as usize).map(mention_at).collect()
 }
 
 fn mentions_between<'a>(

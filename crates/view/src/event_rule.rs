@@ -40,8 +40,8 @@ mod tests {
             let same = rules.iter().filter(|other| other.name == rule.name);
             assert_eq!(same.count(), 1, "{}", rule.name);
             assert!(rule.says.ends_with('.'), "{}", rule.name);
-            let ours = ["by-hand", "must-hold"].contains(&rule.name);
-            assert_eq!(rule.source.is_empty(), ours, "{}", rule.name);
+            let is_not_kafkas = ["by-hand", "must-hold"].contains(&rule.name);
+            assert_eq!(rule.source.is_empty(), is_not_kafkas, "{}", rule.name);
         }
     }
 

@@ -16,6 +16,7 @@ pub enum GroupFact {
     PendingInTransaction {
         offset: i64,
     },
+    /// No consumer of the group owns or reads the partition.
     NobodyReads {
         partition: String,
         members: u32,
@@ -29,9 +30,11 @@ pub enum GroupFact {
         /// `None` without `enable.auto.commit`.
         due_in: Option<i64>,
     },
+    /// A commit is under way, or an automatic one waits for a coordinator.
     Committing {
         consumer: String,
     },
+    /// The consumer's last commit succeeded.
     Committed {
         consumer: String,
     },
@@ -52,6 +55,7 @@ pub enum GroupFact {
         member: Option<String>,
         ago: i64,
     },
+    /// A classic group's first rebalance waits for more members to join.
     InitialDelay {
         ends_in: i64,
     },
@@ -77,11 +81,12 @@ pub enum GroupFact {
         consumer: String,
         leaves_in: Option<i64>,
     },
+    /// The consumer's group membership has failed with this exception.
     Throws {
         consumer: String,
         exception: String,
     },
-    /// Why it does not fetch: its phase, or `stable` while it asks for committed offsets.
+    /// Why a consumer does not fetch: its phase of group membership, or `stable` while it asks for committed offsets.
     NotFetching {
         consumer: String,
         phase: String,

@@ -1,6 +1,6 @@
 //! A partition's health: under-replicated, under min ISR or offline.
 //!
-//! Kafka computes this on the leader; here it comes from the controller's record. Replicas that a reassignment is
+//! Kafka computes this on the leader; here it comes from the controller's metadata. Replicas that a reassignment is
 //! adding do not count, and `min.insync.replicas` is capped at the number of replicas.
 //!
 //! Source: Partition.isUnderReplicated, isUnderMinIsr, effectiveMinIsr; OngoingReassignmentState.replicationFactor.
@@ -30,6 +30,7 @@ impl Health {
         }
     }
 
+    /// The letter for a partition in `TopicView::health`.
     pub fn letter(self) -> char {
         match self {
             Health::Healthy => 'w',

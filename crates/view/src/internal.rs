@@ -11,7 +11,8 @@ pub fn unused(cluster: &Cluster) -> Set<TopicPartition> {
     if has(OFFSETS_TOPIC) || has(TRANSACTION_STATE_TOPIC) { coordinator::unused(cluster) } else { Set::new() }
 }
 
-/// Maps between a partition's index in the history's track and its index in the page's time line, which omits the
+/// A lane is a partition's row in the time line, and the track is the history's summary of all partitions.
+/// Maps between a partition's index in the track and its index in the page's time line, which omits the
 /// unused partitions.
 #[derive(Clone, Debug, Default)]
 pub struct LaneIndexes {
@@ -28,7 +29,7 @@ impl LaneIndexes {
 
     /// The page's index for an index of the track. `None` if the page omits that partition.
     pub fn on_page(&self, index: u32) -> Option<u32> {
-        self.omitted.binary_search(&index).err().map(|before| index - before as u32)
+        self.omitted.binary_search(&index).err().map(|omitted_before| index - omitted_before as u32)
     }
 
     /// The inverse of `on_page`.
@@ -55,10 +56,12 @@ mod coordinator {
             }
             _ => None,
         });
-        let wanted: Vec<_> = keys.filter_map(|(kind, key)| internal_partition(cluster, kind, key)).collect();
+        let used_by_clients: Vec<_> = keys.filter_map(|(kind, key)| internal_partition(cluster, kind, key)).collect();
         let unused = image.partitions.iter().filter(|(id, record)| {
             let mut logs = record.replicas.iter().filter_map(|broker| cluster.log(*broker, **id));
-            topics.contains(&Some(&id.topic)) && !wanted.contains(id) && logs.all(|log| log.log_end_offset().0 == 0)
+            topics.contains(&Some(&id.topic))
+                && !used_by_clients.contains(id)
+                && logs.all(|log| log.log_end_offset().0 == 0)
         });
         unused.map(|(id, _)| *id).collect()
     }

@@ -1,4 +1,4 @@
-//! The lanes of the time line, reduced to screen resolution.
+//! The lanes of the time line, reduced to screen resolution. A lane is one partition's row in it.
 //!
 //! The caller gives the position at which each pixel column starts. Changes within a column are merged, so the result's
 //! size depends on the screen and not on the length of the run.
@@ -8,10 +8,10 @@ use serde::Serialize;
 /// The pixel columns of the time line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Columns {
-    /// Time and position of each column edge, ascending. Edges repeat where playback holds. With none, nothing is
-    /// merged.
+    /// Time and position of each column edge, ascending. Edges repeat where playback stands still.
+    /// If the list is empty, nothing is merged.
     pub edges: Vec<(i64, u64)>,
-    /// Client marks within this many columns are merged into one, with a count.
+    /// Marks for clients' sends, results and reads within this many columns are merged into one, with a count.
     pub per_mark: u32,
 }
 

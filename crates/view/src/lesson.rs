@@ -1,4 +1,7 @@
 //! Questions, challenges and verdicts, as the page shows them.
+//!
+//! A challenge's *ending* is a fixed series of story lines that runs after the user's moves, before the goal is judged.
+//! A `Mark` is a point of the run.
 
 use replication::base::time::SimTime;
 use scenario::challenge;
@@ -93,7 +96,7 @@ fn clock(view: &SessionView) -> Clock {
     Clock { begin: SimTime(view.session().begin().time) }
 }
 
-/// The questions that the run has answered.
+/// The questions whose right answer the run has revealed.
 pub fn asks(view: &SessionView) -> Vec<Ask> {
     let asks = view.session().questions().iter().filter_map(|question| {
         let answers = question.answers.iter().map(|answer| AskAnswer {

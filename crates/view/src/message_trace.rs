@@ -24,51 +24,55 @@ pub struct MessageTrace {
 
 pub type Filter<'a> = &'a dyn Fn(&MessageView) -> bool;
 
-/// Up to `limit` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
+/// Up to `max_messages` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
 pub fn trace_messages(
     history: &mut History,
     clock: Clock,
     from: u64,
     to: u64,
     wanted: Filter<'_>,
-    limit: usize,
+    max_messages: usize,
 ) -> Vec<MessageTrace> {
     let original_position = history.position();
     history.seek(from);
     let mut before = history.world().cluster.clone();
     let mut interval = Interval::default();
-    interval.begin(messages(&before, clock, &Viewport::default(), &VisiblePartitions::everything()), wanted, limit);
+    interval.begin(
+        messages(&before, clock, &Viewport::default(), &VisiblePartitions::everything()),
+        wanted,
+        max_messages,
+    );
     for position in from..to.min(history.end()) {
         history.seek(position + 1);
         let after = history.world().cluster.clone();
-        interval.step(&before, &after, clock, wanted, limit);
+        interval.step(&before, &after, clock, wanted, max_messages);
         before = after;
     }
     history.seek(original_position);
-    interval.list
+    interval.traces
 }
 
 /// Collects the traces while the interval is replayed.
 #[derive(Default)]
 struct Interval {
-    list: Vec<MessageTrace>,
-    /// Index in `list` of each message in flight, by key.
+    traces: Vec<MessageTrace>,
+    /// Index in `traces` of each message in flight, by key.
     in_flight: Map<String, usize>,
 }
 
 impl Interval {
     /// Starts a trace for each wanted message, up to the limit.
-    fn begin(&mut self, messages: Vec<MessageView>, wanted: Filter<'_>, limit: usize) {
+    fn begin(&mut self, messages: Vec<MessageView>, wanted: Filter<'_>, max_messages: usize) {
         for message in messages {
-            if self.list.len() < limit && wanted(&message) {
-                self.in_flight.insert(message.key.clone(), self.list.len());
-                self.list.push(MessageTrace { message, ended: None, lost: false });
+            if self.traces.len() < max_messages && wanted(&message) {
+                self.in_flight.insert(message.key.clone(), self.traces.len());
+                self.traces.push(MessageTrace { message, ended: None, lost: false });
             }
         }
     }
 
     /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
-    fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, limit: usize) {
+    fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, max_messages: usize) {
         let mut links_before = before.network.links();
         let (viewport, visible) = (Viewport::default(), VisiblePartitions::everything());
         let messages_on = |cluster, link| messages_on(cluster, clock, link, &viewport, &visible);
@@ -87,7 +91,7 @@ impl Interval {
             let sent = messages_after
                 .into_iter()
                 .filter(|message| messages_before.iter().all(|other| other.key != message.key));
-            self.begin(sent.collect(), wanted, limit);
+            self.begin(sent.collect(), wanted, max_messages);
         }
     }
 
@@ -97,11 +101,11 @@ impl Interval {
             return;
         };
         let now = clock.time(after.now);
-        self.list[index].ended = Some(after.steps);
+        self.traces[index].ended = Some(after.steps);
         // A message that disappears before its arrival time, or while held, was not delivered.
         let is_early = message.deliver_at.is_none_or(|at| now < at);
         let is_receiver = |id| name::node(before, id) == message.to;
         let is_down = before.slots.keys().any(|id| before.node(*id).is_none() && is_receiver(*id));
-        self.list[index].lost = is_early || is_down;
+        self.traces[index].lost = is_early || is_down;
     }
 }

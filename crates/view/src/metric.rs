@@ -30,7 +30,8 @@ pub fn metrics(cluster: &Cluster, process: &str) -> Vec<MetricView> {
     all
 }
 
-/// The rates of a broker's throttles if it has any, and its state if its disk has a rate, so that recovery takes time.
+/// The measured rates of a broker's throttles, if it has any, and its `BrokerState`. The state is reported only if
+/// the disk has a rate, because only then does log recovery take time.
 /// Source: ReplicationQuotaManager.rateMetricName; KafkaBroker; BrokerState.
 fn capacity_metrics(cluster: &Cluster, id: BrokerId, slot: &Slot) -> Option<Vec<MetricView>> {
     let broker = as_broker(slot)?;

@@ -7,7 +7,7 @@ use replication::quorum::image::MetadataImage;
 pub use scenario::facts::node_name as node;
 pub use scenario::language::value::purpose_name as purpose;
 
-/// `orders.placed-0`. A topic that is not in the metadata any more keeps its number.
+/// `orders.placed-0`. A topic that is not in the metadata is named by its id, as in `topic 3-0`.
 pub fn partition(image: Option<&MetadataImage>, id: TopicPartition) -> String {
     match image.and_then(|image| image.topic_label(id.topic)) {
         Some(topic) => format!("{topic}-{}", id.partition),
@@ -23,6 +23,7 @@ pub fn find_partition(image: &MetadataImage, name: &str) -> Option<TopicPartitio
     image.partitions.contains_key(&id).then_some(id)
 }
 
+/// The brokers' ids as plain numbers.
 pub fn numbers<'a>(brokers: impl IntoIterator<Item = &'a BrokerId>) -> Vec<i32> {
     brokers.into_iter().map(|broker| broker.0).collect()
 }

@@ -1,4 +1,5 @@
-//! The facts with which "why?" explains a controller quorum. Times are lengths in µs.
+//! The facts with which "why?" explains a controller quorum. Times are durations in µs.
+//! `node` is the process that a fact is about, and `needed` the size of a majority.
 
 use serde::Serialize;
 
@@ -47,7 +48,7 @@ pub enum QuorumFact {
     KnowsNoLeader {
         node: String,
     },
-    /// The voter set names a disk that it no longer has.
+    /// The voter set lists this controller with a disk that it no longer has.
     OnAnotherDisk {
         node: String,
     },
@@ -61,6 +62,7 @@ pub enum QuorumFact {
         role: String,
         ends_in: i64,
     },
+    /// A controller holds back its answer until the quorum has committed `offset`.
     AnswerWaits {
         node: String,
         api: String,

@@ -2,6 +2,7 @@
 //!
 //! A partition's leader, ISR and ELR come from the controller's metadata. A replica's role and high watermark come from
 //! its broker's process, and its log from the broker's disk, which can be read while the process is down.
+//! A `record: &PartitionRegistration` is a partition's entry in the controller's metadata, not a record of its log.
 
 mod capacity;
 mod closed;
@@ -116,6 +117,7 @@ impl BoardReader<'_> {
         let registration = self.image.and_then(|image| image.brokers.get(&id));
         let fenced = registration.is_none_or(|registration| registration.fenced);
         let process = as_broker(slot);
+        // The state to show unless the process is down or paused.
         let running = match process.map(|broker| broker.lifecycle.state) {
             Some(BrokerState::Running) if fenced => ProcessState::Fenced,
             Some(BrokerState::Running) => ProcessState::Running,
@@ -125,7 +127,7 @@ impl BoardReader<'_> {
         let applied = process.map_or(0, |broker| broker.metadata.image.end_offset);
         let newest = self.image.map_or(0, |image| image.end_offset);
         let session = self.session(id);
-        let leads = self.image.into_iter().flat_map(|image| &image.partitions);
+        let all_partitions = self.image.into_iter().flat_map(|image| &image.partitions);
         BrokerView {
             node: name::node(self.cluster, NodeId::Broker(id)),
             id: id.0,
@@ -139,7 +141,7 @@ impl BoardReader<'_> {
             metadata_offset: applied,
             // An idle quorum keeps appending records that change nothing.
             metadata_behind: if applied < self.cluster.metadata_changed_at() { newest - applied } else { 0 },
-            leads: leads.filter(|(_, record)| record.leader == Some(id)).count() as u32,
+            leads: all_partitions.filter(|(_, record)| record.leader == Some(id)).count() as u32,
             slow_disk: slot.slow_disk.0 as i64,
             last_heartbeat: session.map(|(last_heartbeat, _)| self.clock.time(last_heartbeat)),
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
@@ -167,6 +169,7 @@ impl BoardReader<'_> {
         let view = |VisiblePartition { id, record, row, open }: &VisiblePartition<'_>| {
             let config = image.topic_config(id.topic);
             let ends = |broker: &BrokerId| self.cluster.log(*broker, *id).map(Log::log_end_offset);
+            // Lag is measured from the leader's log end, or without a leader from the longest log.
             let end = match &record.leader {
                 Some(leader) => ends(leader),
                 None => record.replicas.iter().filter_map(ends).max(),
@@ -446,16 +449,18 @@ impl BoardReader<'_> {
         views
     }
 
+    /// The broker that the consumer has chosen to fetch from, or else the leader in the controller's metadata.
     fn reads_from(&self, consumer: &Consumer, partition: &NamedPartition) -> Option<i32> {
-        let on_record = || {
+        let elected_leader = || {
             let name = format!("{}-{}", partition.topic, partition.partition);
             let id = name::find_partition(self.image?, &name)?;
             self.image?.partitions.get(&id)?.leader
         };
         let chosen_by_consumer = consumer.reads_from(partition, self.cluster.now);
-        chosen_by_consumer.or_else(on_record).map(|broker| broker.0)
+        chosen_by_consumer.or_else(elected_leader).map(|broker| broker.0)
     }
 
+    /// The Produce and Fetch requests that wait in a broker's purgatory.
     fn parked(&self) -> Vec<ParkedView> {
         let mut views = Vec::new();
         for (id, slot) in self.cluster.brokers() {
@@ -562,6 +567,7 @@ pub fn hosted_partition(cluster: &Cluster, broker: BrokerId, id: TopicPartition)
     as_broker(slot)?.partitions.get(&id).map(AsRef::as_ref)
 }
 
+/// `Down` or `Paused` if the process is, and otherwise the state given as `running`.
 pub fn process_state(slot: &Slot, running: ProcessState) -> ProcessState {
     match (slot.node(), slot.paused) {
         (None, _) => ProcessState::Down,
@@ -570,6 +576,7 @@ pub fn process_state(slot: &Slot, running: ProcessState) -> ProcessState {
     }
 }
 
+/// `None` while the client runs normally.
 fn client_state(slot: &Slot) -> Option<ProcessState> {
     Some(process_state(slot, ProcessState::Running)).filter(|state| *state != ProcessState::Running)
 }
@@ -601,6 +608,7 @@ fn membership(record: &PartitionRegistration, leading: Option<&Leader>, broker: 
     }
 }
 
+/// The value of `acks` as a configuration writes it.
 pub fn acks(acks: Acks) -> String {
     match acks {
         Acks::None => "0".into(),

@@ -138,6 +138,7 @@ impl EventReader<'_> {
                     partition: self.partition(*partition),
                     fetch_offset: asked_for.0,
                     knew: knew.0,
+                    // `knew` is the follower's previous fetch offset, which is negative before its first fetch.
                     learnt: match knew {
                         _ if *knew < Offset::ZERO => FetchProgress::First,
                         _ if knew < asked_for => FetchProgress::More,
@@ -296,6 +297,7 @@ impl EventReader<'_> {
         }
     }
 
+    /// The event for a response that a client hands to its application, or for the disconnection that replaces it.
     fn answered(&self, client: ClientId, answer: &Answer) -> Option<Event> {
         let StepKind::Arrived { connection, api, .. } = self.observed.step.kind else {
             return None;
@@ -341,6 +343,7 @@ impl EventReader<'_> {
             .collect()
     }
 
+    /// `from` and `to` are the link's conditions before and after the change.
     fn link_changed(&self, path: Path, from: Condition, to: Condition) -> Option<Event> {
         let (start, end) = (self.node(path.from), self.node(path.to));
         Some(if to.cut && !from.cut {

@@ -1,4 +1,6 @@
 //! Builds the lanes of the time line from the history's track, merging points that fall into the same pixel column.
+//! A lane is one partition's row. Its bands are the periods with the same leader and ISR. A client mark shows an
+//! activity such as sending or being acknowledged. The track is the history's summary of the run.
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -18,7 +20,7 @@ pub fn lanes(track: &Track, columns: &Columns, full: &[u32], others: &[u32], clo
             partition: index,
             bands: bands(&trace.leaders, columns, clock),
             offsets: match is_full {
-                true => offsets(&with_empty(trace), columns, clock),
+                true => offsets(&offsets_from_empty_log(trace), columns, clock),
                 false => Vec::new(),
             },
         })
@@ -96,7 +98,7 @@ fn severity(point: &LeaderPoint) -> (bool, i32) {
 }
 
 /// The lane's offsets, preceded by a point for the empty log at the partition's creation.
-fn with_empty(trace: &TrackLane) -> Vec<OffsetPoint> {
+fn offsets_from_empty_log(trace: &TrackLane) -> Vec<OffsetPoint> {
     let empty = trace.leaders.first().map(|point| OffsetPoint {
         position: point.position,
         at: point.at,
@@ -139,13 +141,13 @@ fn push_final_offsets(
     result: &mut Vec<(ColumnPoint, LaneOffsets)>,
     latest: Option<LaneOffsets>,
     columns: &Columns,
-    until: usize,
+    next_filled_column: usize,
 ) {
     let (Some((last, merged)), Some(latest)) = (result.last(), latest) else {
         return;
     };
     let differs = (merged.high_watermark, merged.log_end_offset) != (latest.high_watermark, latest.log_end_offset);
-    if let Some(at) = columns.next(*last).filter(|next| differs && next.column < until) {
+    if let Some(at) = columns.next(*last).filter(|next| differs && next.column < next_filled_column) {
         let (position, time) = (at.position, at.time);
         result.push((at, LaneOffsets { position, time, ..latest }));
     }
@@ -164,11 +166,12 @@ fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -
     for mark in track.clients().marks() {
         let time = clock.time(mark.at);
         let partition = mark.partition.as_ref().map(index_of);
+        // `Some(None)`: the mark belongs to a partition that was not asked for.
         if time < begin || partition == Some(None) {
             continue;
         }
         let partition = partition.flatten();
-        let bin = columns.of(time, mark.position).column / per_mark;
+        let column_group = columns.of(time, mark.position).column / per_mark;
         let is_same_kind = |(index, _): &(usize, usize)| {
             let known = &marks[*index];
             known.partition == partition && known.sign == mark.activity.name()
@@ -176,14 +179,14 @@ fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -
         let before = latest_marks.iter().position(is_same_kind);
         if let Some(n) = before {
             let (index, last) = latest_marks[n];
-            if last == bin {
+            if last == column_group {
                 marks[index].count += mark.count;
                 marks[index].records += mark.records;
                 continue;
             }
             latest_marks.swap_remove(n);
         }
-        latest_marks.push((marks.len(), bin));
+        latest_marks.push((marks.len(), column_group));
         marks.push(ClientMark {
             sign: mark.activity.name().to_string(),
             partition,
@@ -220,6 +223,7 @@ mod tests {
         }
     }
 
+    /// Each expected band is its time, its leader and the size of its ISR.
     fn check_bands(points: &[LeaderPoint], expected: &[(i64, Option<i32>, usize)]) {
         let bands = bands(points, &columns(10), CLOCK);
         let actual: Vec<_> = bands.iter().map(|band| (band.time, band.leader, band.isr.len())).collect();

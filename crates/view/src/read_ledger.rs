@@ -2,6 +2,7 @@
 //!
 //! Only the newest records, and older ones that are lost or duplicated, get a row; the others are counted. Keys and
 //! values come from the `send()` calls in the history, because a lost record may be in no log.
+//! A record is "harmed" if it is lost or duplicated, and "folded" if it is counted but has no row.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -60,13 +61,13 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTo
             shown.push(*entry);
         }
     }
-    let texts = send_arguments(history, shown.iter().map(|entry| entry.id).collect());
+    let arguments_by_record = send_arguments(history, shown.iter().map(|entry| entry.id).collect());
     Ledger {
         position: world.cluster.steps,
         counts,
         folded: counts.sent - shown.len() as u32,
         folded_harmed: harmed.saturating_sub(MAX_HARMED_ROWS) as u32,
-        rows: shown.iter().map(|entry| reader.row(entry, texts.get(&entry.id))).collect(),
+        rows: shown.iter().map(|entry| reader.row(entry, arguments_by_record.get(&entry.id))).collect(),
         costs: reader.costs(before),
     }
 }
@@ -216,6 +217,7 @@ impl<'a> LedgerReader<'a> {
         }
     }
 
+    /// Every append of the record by a leader. A retry can cause more than one.
     fn places(&self, batch: &'a BatchTruth, index_in_batch: i64) -> Vec<LedgerPlace> {
         let at_leader: Vec<_> = self.facts.appends_at_leader(batch).map(|(place, _)| *place).collect();
         appends(batch)
@@ -229,6 +231,7 @@ impl<'a> LedgerReader<'a> {
             .collect()
     }
 
+    /// One entry for each broker that is assigned the partition or still has the record.
     fn copies(&self, batch: &'a BatchTruth, partition: TopicPartition, index_in_batch: i64) -> Vec<LedgerCopy> {
         let leader = self.facts.acting_leader(partition).map(|(leader, _)| leader);
         let holders: Vec<_> = self.facts.holders(batch).collect();
@@ -366,7 +369,7 @@ fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
 
 /// The topic, key and value that were passed to `send()` for these records.
 fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendArguments> {
-    let mut texts = Map::new();
+    let mut arguments_by_record = Map::new();
     for choice in history.choices().range(..history.position()).map(|(_, choice)| choice) {
         let Act::Operate(Operation::Command { command, .. }) = &choice.act else {
             continue;
@@ -375,7 +378,7 @@ fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendAr
             if ids.contains(&id) {
                 let text =
                     SendArguments { topic: topic.cloned(), key: payload.key_of(id), value: payload.value_of(id) };
-                texts.insert(id, text);
+                arguments_by_record.insert(id, text);
             }
         };
         match command {
@@ -393,7 +396,7 @@ fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendAr
             Command::Txn(_) | Command::Group(_) | Command::Assign { .. } | Command::Save { .. } => {}
         }
     }
-    texts
+    arguments_by_record
 }
 
 fn fate(fate: FactFate) -> Fate {
@@ -407,6 +410,7 @@ fn fate(fate: FactFate) -> Fate {
     }
 }
 
+/// Converts the simulation's cause of a loss to the page's type.
 pub fn cause(cause: Cause) -> LossCause {
     match cause {
         Cause::NeverAppended { sent_to, rejected_by } => LossCause::NeverAppended {
@@ -449,6 +453,7 @@ pub fn cause(cause: Cause) -> LossCause {
     }
 }
 
+/// Converts alternative sets of settings to the page's type. The settings within one set are needed together.
 pub fn alternatives(alternatives: &[Vec<Setting>]) -> Vec<Vec<SettingValue>> {
     alternatives.iter().map(|together| together.iter().map(|setting| setting_value(*setting)).collect()).collect()
 }

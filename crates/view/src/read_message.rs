@@ -1,5 +1,6 @@
 //! Decodes the messages in flight for the board: their kind, their content per partition, and their fields under
 //! Kafka's names.
+//! A link is a connection, and a lane is one direction of it. A message's "part" is its content for one partition.
 
 mod group;
 mod group_heartbeat;
@@ -128,6 +129,7 @@ fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope
         |at: SimTime| (1000 * at.since(packet.sent_at).0 / packet.arrives_at.since(packet.sent_at).0.max(1)).min(1000);
     match current {
         Some(status) if is_first => {
+            // Progress is the fraction of bytes transferred, scaled to the share of the flight that the transfer takes.
             let at_last_byte = status.time_left.map_or(1000, |left| share_at(cluster.now + left));
             let progress = (at_last_byte * bytes.saturating_sub(status.bytes_left) / bytes.max(1)) as u32;
             let bottleneck = transfer_bottleneck(cluster, &status);
@@ -136,8 +138,10 @@ fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope
                 status.rate == 0,
             )
         }
+        // An earlier message is being transferred.
         Some(_) => (queued, true),
         None if is_queued => (queued, bytes > 0),
+        // All bytes are transferred, and only the latency remains.
         None => (queued.map(|it| TransferView { progress: share_at(cluster.now) as u32, bytes_left: 0, ..it }), false),
     }
 }
@@ -155,11 +159,11 @@ fn has_sized_record(body: &Body) -> bool {
 }
 
 /// The message with this key, if it is still in flight.
-pub fn find<'a>(cluster: &'a Cluster, sought: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
+pub fn find<'a>(cluster: &'a Cluster, sought_key: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
     cluster.network.links().find_map(|link| {
         [Direction::Request, Direction::Response].into_iter().find_map(|direction| {
             link.lane(direction).packets.iter().find_map(|packet| match &packet.content {
-                Content::Message(envelope) if key(cluster, link, envelope) == sought => {
+                Content::Message(envelope) if key(cluster, link, envelope) == sought_key => {
                     Some((link, direction, envelope.correlation))
                 }
                 _ => None,
@@ -377,8 +381,8 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
 }
 
 /// The fields of a message by Kafka's names, in Kafka's order.
-fn fields(image: Option<&MetadataImage>, envelope: &Envelope, limit: usize) -> Vec<FieldView> {
-    let mut fields = Fields { list: Vec::new(), image, limit };
+fn fields(image: Option<&MetadataImage>, envelope: &Envelope, max_fields: usize) -> Vec<FieldView> {
+    let mut fields = Fields { list: Vec::new(), image, max_fields };
     match &envelope.body {
         Body::Request(request) => fields.of_request(request),
         Body::Response(response) => fields.of_response(response),
@@ -388,21 +392,21 @@ fn fields(image: Option<&MetadataImage>, envelope: &Envelope, limit: usize) -> V
 
 /// The fields of an answer by Kafka's names, in Kafka's order.
 pub fn response_fields(image: Option<&MetadataImage>, response: &Response) -> Vec<FieldView> {
-    let mut fields = Fields { list: Vec::new(), image, limit: usize::MAX };
+    let mut fields = Fields { list: Vec::new(), image, max_fields: usize::MAX };
     fields.of_response(response);
     fields.list
 }
 
-/// Collects up to `limit` fields of one message. The submodules add the methods for further APIs.
+/// Collects up to `max_fields` fields of one message. The submodules add the methods for further APIs.
 struct Fields<'a> {
     list: Vec<FieldView>,
     image: Option<&'a MetadataImage>,
-    limit: usize,
+    max_fields: usize,
 }
 
 impl Fields<'_> {
     fn add(&mut self, name: &str, value: impl ToString) {
-        if self.list.len() >= self.limit {
+        if self.list.len() >= self.max_fields {
             return;
         }
         self.list.push(FieldView { name: name.to_string(), value: value.to_string() });
@@ -417,6 +421,7 @@ impl Fields<'_> {
         self.add(name, epoch.unwrap_or(LeaderEpoch::UNDEFINED));
     }
 
+    /// Who fetches. In Kafka's protocol, replica id -1 is a consumer and -2 a debugging client.
     fn reader(&mut self, reader: &Reader) {
         match reader {
             Reader::Replica { broker, broker_epoch } => {

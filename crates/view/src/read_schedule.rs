@@ -30,12 +30,14 @@ pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
             Event::Transfer(link, direction) => {
                 ("transfer", cluster.network.link(*link).receiver(*direction), None, false)
             }
+            // A feed is a producer's stream of records at a fixed rate.
             Event::Feed(number) => {
                 let Some(feeding) = cluster.feeds.get(number) else {
                     continue;
                 };
                 ("feed", NodeId::Client(feeding.client), None, false)
             }
+            // A call or signal that waited until its process was resumed.
             Event::Deferred(node, _) => ("late", *node, None, false),
         };
         if next.iter().all(|known| known.kind != kind) {

@@ -25,12 +25,12 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
     let begin = session.begin();
     let from = from.max(begin.position);
     let history = session.history_mut();
-    let last = history.world_at(history.end()).cluster;
-    let end = StoryMark { position: last.steps, time: last.now.0 };
-    let image = last.metadata();
+    let final_cluster = history.world_at(history.end()).cluster;
+    let end = StoryMark { position: final_cluster.steps, time: final_cluster.now.0 };
+    let image = final_cluster.metadata();
     let track = session.history().track();
-    let named = |id: &_| name::partition(image, *id);
-    *indexes = LaneIndexes::without(track.partitions(), &internal::unused(&last));
+    let partition_name = |id: &_| name::partition(image, *id);
+    *indexes = LaneIndexes::without(track.partitions(), &internal::unused(&final_cluster));
     TimelinePart {
         begin: mark(begin, clock),
         end: mark(end, clock),
@@ -39,7 +39,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
             .iter()
             .zip(0..)
             .filter(|(_, index)| indexes.on_page(*index).is_some())
-            .map(|(id, _)| named(id))
+            .map(|(id, _)| partition_name(id))
             .collect(),
         moments: moments(session, from, clock, indexes),
         captions: session
@@ -53,7 +53,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
                 headline: caption.headline.clone(),
                 text: caption.text.clone(),
                 focus: caption.focus.entities.clone(),
-                subjects: subjects::of_caption(caption, &last),
+                subjects: subjects::of_caption(caption, &final_cluster),
                 stop: caption.stop.map(|stop| mark(stop, clock)),
             })
             .collect(),
@@ -61,9 +61,10 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
             .acts()
             .filter(|act| act.from.position >= begin.position && act.from.position + 1 >= from)
             .map(|act| ActMark {
+                // `act.from` is the position before the act's step.
                 position: act.from.position + 1,
                 time: mark(act.from, clock).time,
-                line: match &last.quorum {
+                line: match &final_cluster.quorum {
                     Some(quorum) if act.line.group == Group::Processes || act.line.text.starts_with("isolate ") => {
                         without_aliases(&act.line.text, quorum)
                     }
@@ -117,6 +118,7 @@ fn violations(session: &Session, from: u64, image: Option<&MetadataImage>, clock
         .collect()
 }
 
+/// Converts a position and time to the page's clock, which starts at the story's `begin`.
 pub fn mark(mark: StoryMark, clock: Clock) -> Mark {
     Mark { position: mark.position, time: mark.time as i64 - clock.begin.0 as i64 }
 }

@@ -1,6 +1,7 @@
 //! Names records for the stage and captions. A name is the key, or a letter if the record has none.
 //!
 //! Letters are given in the order of the acts that send, so a record keeps its name whatever happens later.
+//! A feed is an act that sends a stream of records at a fixed rate.
 
 use replication::base::id::{ClientId, RecordId};
 use replication::base::offset::Offset;
@@ -84,6 +85,7 @@ impl<'a> Names<'a> {
         Names::up_to(history, history.position())
     }
 
+    /// The names of the records sent by the acts before `position`.
     pub fn up_to(history: &'a History, position: u64) -> Self {
         let (mut series, mut letters) = (Vec::new(), 0);
         for (position, choice) in history.choices().range(..position) {
@@ -112,16 +114,17 @@ impl<'a> Names<'a> {
     /// The series that contains a record, and the record's index in it. Explicit sends know their record numbers; the
     /// remaining numbers go to the feeds, in the order of the feeds.
     fn find(&self, id: RecordId) -> Option<(&Series<'a>, u64)> {
-        let own = self.series.iter().filter(|series| series.producer == id.producer);
+        let producers_series = self.series.iter().filter(|series| series.producer == id.producer);
+        // Subtracting the earlier explicit sends leaves the record's index among the records of feeds.
         let mut index = u64::from(id.n);
-        for series in own.clone().rev() {
+        for series in producers_series.clone().rev() {
             match series.source.first().and_then(|first| u64::from(id.n).checked_sub(first)) {
                 Some(within) if within < series.source.count() => return Some((series, within)),
                 Some(_) => index = index.saturating_sub(series.source.count()),
                 None => {}
             }
         }
-        own.filter(|series| series.source.first().is_none()).find_map(|series| {
+        producers_series.filter(|series| series.source.first().is_none()).find_map(|series| {
             let found = (index < series.source.count()).then_some((series, index));
             index = index.saturating_sub(series.source.count());
             found
@@ -138,6 +141,7 @@ impl<'a> Names<'a> {
         self.with_key(record.id, record.key().as_deref())
     }
 
+    /// Like `of_record`, for a record given by its id and key.
     pub fn with_key(&self, id: RecordId, key: Option<&str>) -> Option<String> {
         if id == RecordId::CONTROL {
             return None;

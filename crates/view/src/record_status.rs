@@ -1,5 +1,6 @@
 //! Adds the ledger's facts to a board: the names of records, what producers were told, what consumers have read, and which
 //! records are lost, duplicated or reordered.
+//! A mark is the `RecordMark` with which the page flags such a record.
 
 use std::borrow::Cow;
 
@@ -24,12 +25,12 @@ use crate::record_name::Names;
 use crate::time::Clock;
 
 /// A client lists this many of its newest records, and up to as many older ones that are marked.
-const LISTED: usize = 8;
+const LISTED_RECORDS: usize = 8;
 /// These limits keep the cost of the marks independent of the length of the run: the batches of each producer and the
 /// records of each consumer that are searched for marks, and the batches that may have overtaken a retried one.
 const SEARCHED_BATCHES: usize = 256;
 const SEARCHED_READS: usize = 64;
-const OVERTAKING: usize = 16;
+const SEARCHED_OVERTAKING_BATCHES: usize = 16;
 
 /// Logs and reads are annotated only for the partitions that have records on the board.
 pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
@@ -95,7 +96,7 @@ pub fn record_at(
     })
 }
 
-/// A record with the offset and epoch of its last append.
+/// A record with an offset and an epoch: those of its last append if it is lost, or those at which it was read.
 type LostRecord = (RecordId, Offset, LeaderEpoch);
 
 /// The last few lost records of a partition, by offset. Records that were never appended are left out.
@@ -103,13 +104,13 @@ fn lost_records(lost: &[Cow<'_, BatchTruth>], partition: TopicPartition) -> Vec<
     let mut all = Vec::new();
     for batch in lost.iter().filter(|batch| batch.partition == Some(partition)) {
         let Some(place) = appends(batch).next_back() else { continue };
-        for index in batch.records.saturating_sub(LISTED as u32)..batch.records {
+        for index in batch.records.saturating_sub(LISTED_RECORDS as u32)..batch.records {
             let id = RecordId { n: batch.first.n + index, ..batch.first };
             all.push((id, place.base_offset + i64::from(index), place.epoch));
         }
     }
     sort_by_key(&mut all, |(_, offset, _)| *offset);
-    all.split_off(all.len().saturating_sub(LISTED))
+    all.split_off(all.len().saturating_sub(LISTED_RECORDS))
 }
 
 /// The appends of a batch that this log still has.
@@ -140,7 +141,8 @@ impl<'a> StatusReader<'a> {
         }
         let sender = self.world.truth.senders.get(&batch.first.producer)?;
         let index = sender.records.get(batch.first.n as usize)?.batch? as usize;
-        let mut later = sender.batches.range(index + 1..sender.batches.len().min(index + 1 + OVERTAKING));
+        let mut later =
+            sender.batches.range(index + 1..sender.batches.len().min(index + 1 + SEARCHED_OVERTAKING_BATCHES));
         later
             .any(|other| other.first.n > batch.first.n && places_in(log, &other).any(|it| it.base_offset < first))
             .then_some(RecordMark::Reordered)
@@ -151,7 +153,7 @@ impl<'a> StatusReader<'a> {
         let loss = self.world.truth.losses.iter().rev().find(|it| (it.broker, it.partition) == (broker, partition))?;
         let records = loss.batches.iter().flat_map(|batch| batch.records.iter().zip(batch.base_offset.0..));
         let views = records
-            .take(LISTED)
+            .take(LISTED_RECORDS)
             .map(|(record, offset)| LostRecordView { name: self.names.of_record(record).unwrap_or_default(), offset });
         (loss.to == log.log_end_offset()).then(|| views.collect())
     }
@@ -200,7 +202,7 @@ impl<'a> StatusReader<'a> {
         marked: &[(Cow<'_, BatchTruth>, RecordMark)],
     ) -> Vec<SentRecordView> {
         let count = sender.records.len() as u32;
-        let first = count.saturating_sub(LISTED as u32);
+        let first = count.saturating_sub(LISTED_RECORDS as u32);
         let older = marked.iter().rev().flat_map(|(it, _)| (it.first.n..first.min(it.first.n + it.records)).rev());
         let view = |n| {
             let id = RecordId { producer, n };
@@ -237,7 +239,7 @@ impl<'a> StatusReader<'a> {
                 mark: batch.and_then(|batch| self.mark(batch)),
             })
         };
-        let mut all = Vec::from_iter((first..count).rev().chain(older.take(LISTED)).filter_map(view));
+        let mut all = Vec::from_iter((first..count).rev().chain(older.take(LISTED_RECORDS)).filter_map(view));
         all.reverse();
         all
     }
@@ -271,11 +273,12 @@ impl<'a> StatusReader<'a> {
                     |other: &LostRecord| other.0.producer == id.producer && other.0.n > id.n && other.1 < one.1;
                 earlier.iter().any(is_overtaken).then_some(RecordMark::Reordered)
             };
-            if mark.is_some() || index + LISTED >= delivered.len() {
+            if mark.is_some() || index + LISTED_RECORDS >= delivered.len() {
                 all.push(view(*one, mark));
             }
         }
         for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| delivered.iter().all(|it| it.0 != lost.0)) {
+            // The consumer passed this offset. In the lost record's epoch it read that record; in another it missed it.
             let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
             let mark = match covering.clone().any(|run| run.epoch == epoch) {
                 true => RecordMark::Lost,
@@ -284,6 +287,6 @@ impl<'a> StatusReader<'a> {
             };
             all.insert(all.iter().position(|it| it.offset >= offset.0).unwrap_or(all.len()), view(one, Some(mark)));
         }
-        all.split_off(all.len().saturating_sub(2 * LISTED))
+        all.split_off(all.len().saturating_sub(2 * LISTED_RECORDS))
     }
 }

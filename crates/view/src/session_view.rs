@@ -52,7 +52,7 @@ use crate::why::{Cause, Question};
 
 /// The number of steps whose events are cached.
 const CACHED_STEPS: usize = 512;
-/// The number of steps that are searched for the latest events. Steps at the same instant as the last one are added.
+/// The number of steps that are searched for the latest events. The search goes further only to finish an instant.
 const STEPS_PER_READ: usize = 64;
 
 /// An open story and the current position. Clones are independent.
@@ -111,9 +111,9 @@ impl SessionView {
         SessionView::finish(SessionLoader::new(text, wanted).map_err(|error| story_error(&error))?)
     }
 
-    /// Plays what is left of a story that was opened in slices.
-    pub fn finish(opening: SessionLoader) -> Result<SessionView, StoryError> {
-        let mut session = opening.finish().map_err(|error| story_error(&error))?;
+    /// Runs the rest of a story that `loader` has been running a slice at a time, and seeks to its `begin`.
+    pub fn finish(loader: SessionLoader) -> Result<SessionView, StoryError> {
+        let mut session = loader.finish().map_err(|error| story_error(&error))?;
         let begin = session.begin();
         session.history_mut().seek(begin.position);
         Ok(SessionView {
@@ -209,6 +209,7 @@ impl SessionView {
             }
         }
         let mut happened: Vec<TimedEvent> = Vec::new();
+        // The time of the `count`th event, once there are that many. A `count` of 0 wraps, and gives `None`.
         let cutoff_time = |happened: &[TimedEvent]| happened.get(count.wrapping_sub(1)).map(|last| last.time);
         // Almost every moment yields an event, so read as many steps at once as events are still needed.
         while let Some((_, next)) = positions.first().copied().filter(|_| count > 0) {
@@ -401,6 +402,7 @@ impl SessionView {
         let original_position = self.session.history().position();
         let end = play(&mut self.session);
         let due = self.session.history().world().cluster.next_due_at();
+        // Nothing happens until just before the next step is due.
         let idle_to = due.map_or(until, |due| due.0.saturating_sub(1).min(until));
         let over = due.is_none_or(|due| due.0 > limits::MODEL_TIME) || end.position >= limits::STEPS;
         self.session.history_mut().seek(original_position);

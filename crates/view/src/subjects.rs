@@ -32,7 +32,7 @@ pub fn of_caption(caption: &Caption, cluster: &Cluster) -> Subjects {
     Subjects { signs: caption.focus.signs.iter().map(|sign| sign.name()).collect(), ..Subjects::default() }
 }
 
-/// Patterns in lower case. `<` stands for the start of a word and `>` for its end. Those that highlight a sign count only
+/// Patterns in lower case. `<` stands for the start of a word and `>` for its end. The first six signs are looked for only
 /// in the headline.
 const KEYWORDS: [(Sign, &[&str]); 14] = [
     (Sign::Fetches, &["<fetch", "<ask>", "<asks>"]),
@@ -58,7 +58,7 @@ pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
     let mut subjects = Subjects::default();
     for (sign, patterns) in KEYWORDS {
         let patterns = match sign {
-            // Beside a quorum, "asks" and a bare "epoch" are about it, and not about a partition.
+            // With a controller quorum, "asks" (the third pattern) and a bare "epoch" are about the quorum.
             Sign::Fetches if cluster.quorum.is_some() => &patterns[..2],
             Sign::Epochs if cluster.quorum.is_some() => &["leader epoch"],
             _ => patterns,
@@ -80,6 +80,7 @@ pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
             (NodeId::Broker(id), _) => format!("broker {}", id.0),
             (NodeId::Controller(id), _) if cluster.quorum.is_some() => format!("controller {}", id.0),
             (NodeId::Controller(_), _) => "controller".into(),
+            // A bare "a" would match the English article.
             (_, ProcessConfig::Consumer(config)) if node == "a" && config.group_id.is_some() => "member a".into(),
             _ => node.clone(),
         };

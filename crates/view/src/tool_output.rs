@@ -35,7 +35,7 @@ impl ToolPrinter {
         *self = ToolPrinter::default();
     }
 
-    /// The last lines that a story line would print at the current position. An empty line selects the transcript of
+    /// The last `max_lines` lines that a story line would print at the current position. An empty line selects the transcript of
     /// all admin commands so far, and `reassign verify` without a plan verifies all requested moves.
     pub fn print(&mut self, session: &mut Session, line: &str, max_lines: usize) -> Result<Vec<Printed>, StoryError> {
         let position = session.history().position();
@@ -61,7 +61,8 @@ fn requested_moves(session: &Session, position: u64) -> Vec<(PartitionName, Vec<
         else {
             continue;
         };
-        for (name, replicas) in request.partitions.iter().filter_map(|of| Some((&of.partition, of.replicas.as_ref()?)))
+        for (name, replicas) in
+            request.partitions.iter().filter_map(|entry| Some((&entry.partition, entry.replicas.as_ref()?)))
         {
             let name = PartitionName { topic: name.topic.to_string(), partition: name.partition };
             plan.insert(name, Vec::from_iter(replicas.iter().map(|id| id.0)));

@@ -9,6 +9,7 @@ pub enum TxnFact {
         last_stable_offset: i64,
         high_watermark: i64,
     },
+    /// The transaction's state and producer epoch, as its coordinator has them.
     AtCoordinator {
         transactional_id: String,
         coordinator: i32,
@@ -21,14 +22,17 @@ pub enum TxnFact {
         producer_id: i64,
         transactional_id: Option<String>,
     },
+    /// The transaction is open, and is aborted if it times out.
     Ongoing {
         times_out_in: i64,
     },
+    /// The transaction is decided, but its marker is not in this partition yet.
     MarkerPending {
         coordinator: i32,
         partition: String,
         commits: bool,
     },
+    /// The marker is written, but is not below the high watermark yet.
     MarkerNotReplicated,
     /// No coordinator will ever write the transaction's marker.
     Hangs {
@@ -68,6 +72,7 @@ pub enum TxnFact {
         replication_factor: i32,
         brokers: u32,
     },
+    /// The broker holds a request until the coordinator confirms the transaction.
     AwaitsVerification {
         broker: i32,
         transactional_id: String,
@@ -75,6 +80,7 @@ pub enum TxnFact {
     NotVerified {
         error: String,
     },
+    /// The coordinator's write of `state` to `__transaction_state` is not committed yet.
     StateNotReplicated {
         coordinator: i32,
         state: String,

@@ -144,7 +144,7 @@ fn declarations() -> String {
     text + &events(&config) + &moment_labels()
 }
 
-/// The view's own events, and those that come straight from their definitions.
+/// The TypeScript union of all events: the variants of `Event`, and the simulation's changes that are passed on as is.
 fn events(config: &Config) -> String {
     let plain = Change::field_types().map(|event| {
         let fields = event.fields.iter().map(|(name, typescript)| format!(" {name}: {typescript},"));

@@ -62,8 +62,11 @@ impl Default for Viewport {
 #[derive(Debug)]
 pub struct VisiblePartition<'a> {
     pub id: TopicPartition,
+    /// Its entry in the controller's metadata.
     pub record: &'a Arc<PartitionRegistration>,
+    /// `None` if its topic is collapsed or a filter hides it.
     pub row: Option<u32>,
+    /// Whether its logs are shown.
     pub open: bool,
 }
 
@@ -73,6 +76,7 @@ pub struct VisiblePartitions<'a> {
     pub partitions: Vec<VisiblePartition<'a>>,
     pub topics: Vec<TopicView>,
     pub partition_count: u32,
+    /// Makes `has` true for every partition.
     everything: bool,
 }
 

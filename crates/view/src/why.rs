@@ -94,7 +94,8 @@ impl From<Because> for Cause {
     }
 }
 
-/// A fact. Those listed under "Roots" can end a chain.
+/// A fact. Those listed under "Roots" can end a chain. A variant's "it" is the record, message or broker that
+/// the question is about. "On record" means in the controller's metadata.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum Because {
@@ -146,11 +147,13 @@ pub enum Because {
         high_watermark: i64,
         position: Option<i64>,
     },
+    /// The producer has no result for the record yet.
     NotToldYet {
         producer: String,
         acks: String,
         sent_ago: i64,
     },
+    /// The producer reported a failure, `after` µs after `send()`.
     ToldFailed {
         producer: String,
         error: String,
@@ -164,6 +167,7 @@ pub enum Because {
         offset: i64,
         epoch: i32,
         ago: i64,
+        /// The number of duplicates.
         again: u32,
     },
     /// A replica lost it.
@@ -199,6 +203,7 @@ pub enum Because {
         high_watermark: i64,
         counted: Vec<ReplicaPosition>,
     },
+    /// The high watermark cannot move while the ISR is smaller than `min.insync.replicas`.
     HighWatermarkFrozen {
         partition: String,
         high_watermark: i64,
@@ -230,6 +235,7 @@ pub enum Because {
         partition: String,
         high_watermark: i64,
         leader: i32,
+        /// The leader's high watermark.
         leaders: i64,
     },
 
@@ -301,11 +307,13 @@ pub enum Because {
         log_end_offset: i64,
         caught_up_ago: Option<i64>,
     },
+    /// To join the ISR, the follower must reach the high watermark.
     NeedsHighWatermark {
         broker: i32,
         log_end_offset: i64,
         high_watermark: i64,
     },
+    /// To join the ISR, the follower must reach the start of the leader's epoch.
     NeedsEpochStart {
         broker: i32,
         log_end_offset: i64,
@@ -524,7 +532,7 @@ pub enum Because {
         /// It was the leader, but refused the request anyway.
         leads: bool,
     },
-    /// The request had leader epoch `epoch`, but the broker was in the epoch that `brokers` gives.
+    /// The request had leader epoch `epoch`, but the broker's own leader epoch was `brokers`.
     SpokeOfEpoch {
         node: String,
         partition: String,

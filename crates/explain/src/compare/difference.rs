@@ -12,12 +12,13 @@ use view::session_view::SessionView;
 use super::is_internal;
 use crate::{Arg, Message, event};
 
-/// In µs. The second applies if the first finds nothing: the runs may still differ in how long something takes.
+/// How far apart in time an event and its counterpart may be, in µs: coarse, then fine. The fine one is tried only if the
+/// coarse one finds no difference.
 const TOLERANCES: [i64; 2] = [1_000_000, 10_000];
 /// The number of events that are read from each run.
 const MAX_EVENTS: usize = 10_000;
 /// The arguments of an event's message that identify it.
-const COMPARED: &str =
+const IDENTIFYING_ARGS: &str =
     "acks base_offset broker consumer error from invariant leader log_end_offset partition position producer to";
 
 pub struct Difference {
@@ -42,9 +43,10 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
         horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCES[0]));
         Vec::from_iter(events.into_iter().filter_map(entry))
     });
-    // A set-up of another length shifts every heartbeat, and with it every election. That is no effect of the setting.
-    let shift = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
-    let tolerances = if shift < TOLERANCES[1] { &TOLERANCES[..] } else { &TOLERANCES[..1] };
+    // If the set-ups (the lines before `begin`) differ in length, every heartbeat and election shifts. That is no effect
+    // of the setting, so only the coarse tolerance is used then.
+    let set_up_difference = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
+    let tolerances = if set_up_difference < TOLERANCES[1] { &TOLERANCES[..] } else { &TOLERANCES[..1] };
     let (tolerance, until) = (tolerances[tolerances.len() - 1], (horizon < i64::MAX).then_some(horizon.max(0)));
     tolerances.iter().find_map(|tolerance| first_unmatched(&entries, horizon, *tolerance)).unwrap_or_else(|| {
         Difference {
@@ -98,8 +100,8 @@ fn entry(happened: TimedEvent) -> Option<Entry> {
         _ => false,
     };
     let mut identity = has_consequences.then(|| event::message(&happened.event))?;
-    identity.args.retain(|(name, _)| COMPARED.split(' ').any(|compared| compared == *name));
-    // With other copies every ISR has other members. What counts is its direction, and whether it is large enough.
+    identity.args.retain(|(name, _)| IDENTIFYING_ARGS.split(' ').any(|compared| compared == *name));
+    // Another replication factor changes every ISR's members. So compare only whether it grows, and is under the minimum.
     if let IsrChanged { from, to, under_min_isr, .. } = &happened.event {
         identity.args.retain(|(name, _)| *name == "partition");
         identity.args.extend([("grows", Arg::Bool(to.len() > from.len())), ("small", Arg::Bool(*under_min_isr))]);

@@ -4,7 +4,7 @@
 use replication::base::id::RecordId;
 use replication::base::map::Map;
 use replication::base::sort::sort;
-use simulation::ground_truth::{BatchTruth, Outcome as Told};
+use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger, appends};
 use view::name;
@@ -15,7 +15,8 @@ use super::is_internal;
 use crate::message::sentences;
 use crate::{Message, records};
 
-/// What can go wrong with a record, the worst first. The names select the variants of `compare-harm`.
+/// What can go wrong with a record, the worst first. The names select the variants of the message
+/// `compare-harm`; "read" means lost after a consumer had read it.
 const HARMS: [&str; 7] = ["lost", "read", "duplicated", "reordered", "failed", "unanswered", "uncommitted"];
 /// More records than this are counted and not named.
 const MAX_NAMES: usize = 3;
@@ -23,7 +24,7 @@ const MAX_NAMES: usize = 3;
 /// The summary of one run.
 #[derive(Default)]
 pub struct Outcome {
-    /// For each of `HARMS`: how many records, and the names of the first.
+    /// For each of `HARMS`: how many records, and the names of the first `MAX_NAMES`.
     harms: [(u32, Vec<String>); HARMS.len()],
     pub harmed_partition: Option<String>,
     broken_invariant: Option<&'static str>,
@@ -99,13 +100,13 @@ impl Outcome {
 
     /// Names the worst thing in which two outcomes differ.
     pub fn headline(&self, other: &Outcome) -> Message {
-        let differs = |(a, b): (u64, u64)| a.abs_diff(b) > a.max(b) / 2;
+        let differ_by_half = |(a, b): (u64, u64)| a.abs_diff(b) > a.max(b) / 2;
         let longest = |outcome: &Outcome| outcome.waits.last().copied().unwrap_or(0);
         let what = match (0..HARMS.len()).find(|harm| self.harms[*harm] != other.harms[*harm]) {
             Some(harm) => HARMS[harm],
             None if self.broken_invariant.is_some() != other.broken_invariant.is_some() => "invariant",
-            None if differs((longest(self), longest(other))) => "wait",
-            None if differs((self.leaderless.0, other.leaderless.0)) => "leaderless",
+            None if differ_by_half((longest(self), longest(other))) => "wait",
+            None if differ_by_half((self.leaderless.0, other.leaderless.0)) => "leaderless",
             None => "nothing",
         };
         message!("compare-headline", what)
@@ -134,11 +135,11 @@ impl Outcome {
     }
 }
 
-/// Which of `HARMS` apply to the records of a batch.
+/// Which of `HARMS` apply to the records of a batch, in the order of `HARMS`.
 fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; HARMS.len()] {
     let (fate, result) = (ledger.fate(batch), batch.result.map(|result| result.outcome));
     let is_acknowledged = result.is_some_and(is_success);
-    let is_unanswered = matches!(result, None | Some(Told::Unknown));
+    let is_unanswered = matches!(result, None | Some(ProducerResult::Unknown));
     let was_read = || {
         let readers = |place| Some(ledger.readers(batch.partition?, place, place.base_offset));
         appends(batch).filter_map(readers).any(|readers| !readers.is_empty())
@@ -154,8 +155,8 @@ fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; 
     ]
 }
 
-fn is_success(result: Told) -> bool {
-    matches!(result, Told::Acknowledged { .. })
+fn is_success(result: ProducerResult) -> bool {
+    matches!(result, ProducerResult::Acknowledged { .. })
 }
 
 /// The largest total time (µs) that one partition had no leader since `begin`, and whether it still has none. This
@@ -165,6 +166,7 @@ fn leaderless(history: &History, begin: u64) -> (u64, bool) {
     let mut longest = (0, false);
     for (partition, lane) in history.track().lanes() {
         let (mut total, mut until) = (0, cluster.now.0);
+        // Newest first: each entry of the partition's leader history lasts until the one after it.
         for point in lane.leaders.iter().rev() {
             let from = point.at.0.max(begin);
             total += if point.leader.is_none() { until - from } else { 0 };

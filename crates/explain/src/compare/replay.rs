@@ -25,14 +25,17 @@ use crate::Message;
 const SECOND: u64 = 1_000_000;
 /// How far the end of a wait may be from its time in the first run.
 const SLACK: u64 = SECOND / 4;
-/// The set-up is not shown, so it may take this much longer.
+/// The set-up (the lines before `begin`) is not shown, so it may take this much longer.
 const SET_UP_SLACK: u64 = 15 * SECOND;
 /// How long both runs go on after a user's last act. A follower that has fallen behind leaves the ISR within 45 s.
-const TAIL: u64 = 50 * SECOND;
-/// A producer gives up after `delivery.timeout.ms`, 120 s by default.
+const MIN_TAIL_AFTER_USER_ACT: u64 = 50 * SECOND;
+/// The longest that both runs go on after the last line. A producer gives up after `delivery.timeout.ms`, 120 s by default.
 const LONGEST_TAIL: u64 = 130 * SECOND;
 /// The work budget of each run for the time after the last line.
 const TAIL_WORK: u64 = 30_000;
+
+/// For a line that may take any time.
+const NO_DEADLINE: u64 = u64::MAX;
 
 /// Plays the first run's lines on a second cluster, and collects those that work.
 struct Replay<'a> {
@@ -50,11 +53,11 @@ struct Replay<'a> {
 
 /// The changed story, its run, and the notes about its acts.
 pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Message>), Message> {
-    let producers = sends(first).into_iter().filter_map(|done| match &done.line.command {
+    let producers = sends(first).into_iter().filter_map(|executed_line| match &executed_line.line.command {
         Command::Produce(produce) => Some(produce.from.name.as_str()),
         _ => None,
     });
-    let seed = first.executed.iter().find_map(|done| match &done.line.command {
+    let seed = first.executed.iter().find_map(|executed_line| match &executed_line.line.command {
         Command::Cluster(cluster) => Some(cluster.seed),
         _ => None,
     });
@@ -69,72 +72,72 @@ pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Me
         played: Vec::new(),
     };
     replay.runner.budget = WorkBudget::new(Some(WORK_LIMIT));
-    first.executed.iter().try_for_each(|done| replay.follow(done)).map_err(problem)?;
-    replay.note_idle_acts();
+    first.executed.iter().try_for_each(|executed_line| replay.follow(executed_line)).map_err(problem)?;
+    replay.note_ineffective_acts();
     Ok((replay.lines.join("\n"), replay.runner, replay.notes))
 }
 
 impl<'a> Replay<'a> {
     /// Plays the counterpart of one line of the first run.
-    fn follow(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
+    fn follow(&mut self, executed_line: &'a ExecutedLine) -> Result<(), StoryError> {
         let Change { setting, value } = self.rewriter.change;
-        match &done.line.command {
+        match &executed_line.line.command {
             Command::Begin => {
-                self.shift = self.now().wrapping_sub(done.to.time);
-                self.try_line("begin", u64::MAX)
+                self.shift = self.now().wrapping_sub(executed_line.to.time);
+                self.try_line("begin", NO_DEADLINE)
             }
             Command::Cluster(_) => {
-                self.try_line(&done.line.text, u64::MAX)?;
+                self.try_line(&executed_line.line.text, NO_DEADLINE)?;
                 match setting {
                     Setting::Rule(rule) if value == "off" => {
-                        self.try_line(&format!("rule {} off", rule.name()), u64::MAX)
+                        self.try_line(&format!("rule {} off", rule.name()), NO_DEADLINE)
                     }
                     _ => Ok(()),
                 }
             }
             Command::Rule { rule, .. } if *setting == Setting::Rule(*rule) => {
                 if !self.is_in_set_up() {
-                    self.note(message!("compare-note-overridden", line = done.line.text));
+                    self.note(message!("compare-note-overridden", line = executed_line.line.text));
                 }
                 Ok(())
             }
-            _ if done.line.group.acts() => self.act(done),
-            _ => self.wait(done),
+            _ if executed_line.line.group.acts() => self.act(executed_line),
+            _ => self.wait(executed_line),
         }
     }
 
     /// Lets as much time pass as the line took in the first run.
-    fn wait(&mut self, done: &ExecutedLine) -> Result<(), StoryError> {
-        let due = self.in_second_run(done.to.time);
-        let deadline = match done.line.command {
+    fn wait(&mut self, executed_line: &ExecutedLine) -> Result<(), StoryError> {
+        let due = self.in_second_run(executed_line.to.time);
+        let deadline = match executed_line.line.command {
             Command::RunUntil { .. } | Command::Settle { .. } if self.is_in_set_up() => due + SET_UP_SLACK,
             Command::RunUntil { .. } | Command::Settle { .. } => due + SLACK,
             // A short pause counts from the event before it. A long one brings the two clocks together again.
             Command::Run(time) if time < 2 * SLACK => due + SLACK,
             Command::RunTo { .. } => due,
-            _ if done.to.time > done.from.time => return self.run_to(due),
+            _ if executed_line.to.time > executed_line.from.time => return self.run_to(due),
             _ => return Ok(()),
         };
-        let is_kept = self.try_line(&done.line.text, deadline).is_ok();
+        let is_kept = self.try_line(&executed_line.line.text, deadline).is_ok();
         if !is_kept || self.now() + SLACK < due {
             return self.run_to(due);
         }
         // The rest of the set-up counts from here, so that the followers' long polls are in the same phase at `begin`.
         if self.is_in_set_up() {
-            self.shift = self.now().wrapping_sub(done.to.time);
+            self.shift = self.now().wrapping_sub(executed_line.to.time);
         }
         Ok(())
     }
 
     /// Plays the counterpart of an act. An act that would undo the change, or is impossible now, is left out with a
     /// note.
-    fn act(&mut self, done: &'a ExecutedLine) -> Result<(), StoryError> {
-        let (line, Change { setting, value }) = (&done.line.text, self.rewriter.change);
-        if *setting == Setting::UncleanElection && value == "false" && elects_uncleanly(&done.line) {
+    fn act(&mut self, executed_line: &'a ExecutedLine) -> Result<(), StoryError> {
+        let (line, Change { setting, value }) = (&executed_line.line.text, self.rewriter.change);
+        if *setting == Setting::UncleanElection && value == "false" && elects_uncleanly(&executed_line.line) {
             self.note(message!("compare-note-overridden", line));
-            return self.wait(done);
+            return self.wait(executed_line);
         }
-        if let Command::Lose(LinksName::One(link)) = &done.line.command
+        if let Command::Lose(LinksName::One(link)) = &executed_line.line.command
             && let NodeName::Client(client) = &link.to
             && (*setting, value.as_str()) == (Setting::Acks, "0")
             && self.rewriter.producers.contains(&client.as_str())
@@ -142,34 +145,34 @@ impl<'a> Replay<'a> {
             self.note(message!("compare-note-no-answer", line));
             return Ok(());
         }
-        let delay = self.now().saturating_sub(self.in_second_run(done.from.time));
+        let delay = self.now().saturating_sub(self.in_second_run(executed_line.from.time));
         let changes_producers = matches!(setting, Setting::Acks | Setting::Idempotence);
-        let texts = with_explicit_producer(&done.line).filter(|_| changes_producers);
+        let texts = with_explicit_producer(&executed_line.line).filter(|_| changes_producers);
         if texts.is_some() && self.is_in_set_up() {
-            self.keep_order_of_sends(&done.line);
+            self.keep_order_of_sends(&executed_line.line);
         }
         for text in texts.unwrap_or_else(|| vec![line.clone()]) {
             match self.act_as_changed(&text) {
                 Ok(()) => {}
                 Err(error) if exceeds_limit(&error) => return Err(error),
                 // Without its topic or its given state, the rest of the story would mean nothing.
-                Err(error) if self.is_in_set_up() && matches!(done.line.command, Command::Restore { .. }) => {
+                Err(error) if self.is_in_set_up() && matches!(executed_line.line.command, Command::Restore { .. }) => {
                     return Err(error);
                 }
                 Err(error) => {
                     self.note(message!("compare-note-left-out", line, reason = reason(&error)));
-                    return self.wait(done);
+                    return self.wait(executed_line);
                 }
             }
         }
         if !self.is_in_set_up() {
-            self.played.push((done, self.runner.executed.len() - 1));
+            self.played.push((executed_line, self.runner.executed.len() - 1));
             if delay > SLACK {
                 self.note(message!("compare-note-late", line, delay));
             }
         }
         // An act such as `roll` takes time, and may be over sooner here.
-        let due = self.in_second_run(done.to.time);
+        let due = self.in_second_run(executed_line.to.time);
         if self.now() + SLACK < due { self.run_to(due) } else { Ok(()) }
     }
 
@@ -177,14 +180,14 @@ impl<'a> Replay<'a> {
     fn act_as_changed(&mut self, text: &str) -> Result<(), StoryError> {
         let Some(parsed) = line(1, text, &mut self.declared.clone())? else { return Ok(()) };
         let Some(changed) = self.rewriter.rewrite(&parsed, self.declared.brokers()) else {
-            return self.try_line(text, u64::MAX);
+            return self.try_line(text, NO_DEADLINE);
         };
-        match self.try_line(&changed, u64::MAX) {
+        match self.try_line(&changed, NO_DEADLINE) {
             Ok(())
                 if self.is_in_set_up() || !matches!(parsed.command, Command::Admin(_) | Command::Configure { .. }) => {}
             Ok(()) => self.note(message!("compare-note-rewritten", line = text, changed)),
             Err(error) => {
-                self.try_line(text, u64::MAX)?;
+                self.try_line(text, NO_DEADLINE)?;
                 self.note(message!("compare-note-unchanged", line = text, reason = reason(&error)));
             }
         }
@@ -194,7 +197,7 @@ impl<'a> Replay<'a> {
     /// An idempotent producer first waits for its id, so sends of one instant would reach the log in another order, and the
     /// two stages would begin with different logs. A send of the set-up therefore waits for another producer's before it.
     fn keep_order_of_sends(&mut self, send: &Line) {
-        let previous = self.runner.executed.last().map(|done| &done.line.command);
+        let previous = self.runner.executed.last().map(|executed_line| &executed_line.line.command);
         let (Some(Command::Produce(previous)), Command::Produce(next)) = (previous, &send.command) else { return };
         let (cluster, name) = (&self.runner.history.world().cluster, &previous.from.name);
         if let Some(client) = cluster.client_named(name).filter(|_| *name != next.from.name) {
@@ -205,18 +208,18 @@ impl<'a> Replay<'a> {
 
     /// Notes the acts that were played, but that the controller refused, that lose another message, or that aim at a broker
     /// without a copy.
-    fn note_idle_acts(&mut self) {
+    fn note_ineffective_acts(&mut self) {
         let holds_copy = |run: &Runner, broker: i32| {
             let mut lanes = run.history.track().lanes().values();
             lanes.any(|lane| lane.leaders.iter().any(|point| point.isr.contains(&BrokerId(broker))))
         };
-        for (done, index) in std::mem::take(&mut self.played) {
-            let line = &done.line.text;
+        for (executed_line, index) in std::mem::take(&mut self.played) {
+            let line = &executed_line.line.text;
             let error = refusal(&self.runner, &self.runner.executed[index]);
-            if let Some(error) = error.filter(|_| error != refusal(self.first, done)) {
+            if let Some(error) = error.filter(|_| error != refusal(self.first, executed_line)) {
                 self.note(message!("compare-note-refused", line, error));
             }
-            if let Command::Lose(LinksName::One(link)) = &done.line.command
+            if let Command::Lose(LinksName::One(link)) = &executed_line.line.command
                 && let NodeName::Client(client) = &link.to
                 && has_retried(self.first, client)
                 && !has_retried(&self.runner, client)
@@ -224,7 +227,7 @@ impl<'a> Replay<'a> {
                 self.note(message!("compare-note-no-retry", line));
             }
             if self.rewriter.change.setting == Setting::Copies {
-                let processes = view::act::processes(done, &self.first.history);
+                let processes = view::act::processes(executed_line, &self.first.history);
                 let mut brokers = processes.iter().filter_map(|name| name.strip_prefix('b')?.parse().ok());
                 if let Some(broker) = brokers.find(|id| holds_copy(self.first, *id) && !holds_copy(&self.runner, *id)) {
                     self.note(message!("compare-note-no-copy", line, broker));
@@ -259,7 +262,7 @@ impl<'a> Replay<'a> {
         if time <= self.now() {
             Ok(())
         } else {
-            self.try_line(&run_to_line(time - self.runner.context.begin_time), u64::MAX)
+            self.try_line(&run_to_line(time - self.runner.context.begin_time), NO_DEADLINE)
         }
     }
 
@@ -291,11 +294,13 @@ fn has_retried(run: &Runner, producer: &str) -> bool {
 }
 
 /// The error with which the controller answered an administrator's request.
-fn refusal(run: &Runner, done: &ExecutedLine) -> Option<&'static str> {
-    let Command::Admin(_) = done.line.command else { return None };
-    let tag = (done.from.position..done.to.position).rev().find_map(|position| match run.history.act_at(position) {
-        Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
-        _ => None,
+fn refusal(run: &Runner, executed_line: &ExecutedLine) -> Option<&'static str> {
+    let Command::Admin(_) = executed_line.line.command else { return None };
+    let tag = (executed_line.from.position..executed_line.to.position).rev().find_map(|position| {
+        match run.history.act_at(position) {
+            Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
+            _ => None,
+        }
     })?;
     let Answer::Response(response) = run.history.track().answer(tag, run.history.end())? else { return None };
     response.errors().iter().find(|(error, _)| error.is_error()).map(|(error, _)| error.name())
@@ -305,26 +310,27 @@ fn refusal(run: &Runner, done: &ExecutedLine) -> Option<&'static str> {
 pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
     let elapsed = |run: &Runner| run.mark().time - run.context.begin_time;
     let mut end = elapsed(first).max(elapsed(second));
-    // A story waits for the consequences of its acts. What a user did ends with the last act.
-    let is_placed = |done: &ExecutedLine| matches!(done.line.command, Command::RunTo { steps: Some(_), .. });
-    let is_by_hand =
-        first.executed.iter().any(is_placed) || first.executed.last().is_some_and(|done| done.line.group.acts());
-    let (earliest, latest) = (if is_by_hand { end + TAIL } else { end }, end + LONGEST_TAIL);
+    // A written story waits for the consequences of its acts. A user's run stops at the last act, so it gets extra time.
+    let positions_a_user_act =
+        |executed_line: &ExecutedLine| matches!(executed_line.line.command, Command::RunTo { steps: Some(_), .. });
+    let is_by_hand = first.executed.iter().any(positions_a_user_act)
+        || first.executed.last().is_some_and(|executed_line| executed_line.line.group.acts());
+    let (earliest, latest) = (if is_by_hand { end + MIN_TAIL_AFTER_USER_ACT } else { end }, end + LONGEST_TAIL);
     (first.budget, second.budget) = (WorkBudget::new(Some(TAIL_WORK)), WorkBudget::new(Some(TAIL_WORK)));
     let mut run_both = |time: u64| {
-        let mut is_open = false;
+        let mut either_undecided = false;
         for run in [&mut *first, &mut *second] {
             let command = Command::RunTo { time, steps: None };
             let line = Line { command, group: Group::Time, ..(*run.executed[0].line).clone() };
             run.line(&line, false).ok()?;
-            is_open |= is_undecided(run);
+            either_undecided |= is_undecided(run);
         }
-        Some(is_open)
+        Some(either_undecided)
     };
-    let mut is_open = run_both(end) == Some(true);
-    while end < latest && (is_open || end < earliest) {
-        let Some(still_open) = run_both(end + SECOND) else { break };
-        (end, is_open) = (end + SECOND, still_open);
+    let mut either_undecided = run_both(end) == Some(true);
+    while end < latest && (either_undecided || end < earliest) {
+        let Some(still_undecided) = run_both(end + SECOND) else { break };
+        (end, either_undecided) = (end + SECOND, still_undecided);
     }
     run_to_line(end)
 }

@@ -22,7 +22,7 @@ impl Rewriter<'_> {
     pub fn rewrite(&self, line: &Line, brokers: &[i32]) -> Option<String> {
         let (setting, value) = (self.change.setting, self.change.value.as_str());
         let name = setting.name();
-        let original = Words::new(&without_tool(line)?);
+        let original = Words::new(&as_story_command(line)?);
         let mut words = original.clone();
         let creates_topic = words.begin_with(&["topic"]) || words.begin_with(&["given", "topic"]);
         match (setting, &line.command) {
@@ -37,6 +37,7 @@ impl Rewriter<'_> {
                 words.replace(name, value)
             }
             (Setting::Acks, Command::Request { request: RawRequest::Produce { .. }, .. }) => words.set(name, value),
+            // A line about an internal topic stays as it is.
             _ if words.0.iter().any(|word| is_internal(&word.text)) => {}
             (Setting::MinIsr | Setting::UncleanElection, _) if creates_topic => words.set(name, value),
             (Setting::MinIsr | Setting::UncleanElection, Command::Admin(_)) => words.replace(name, value),
@@ -61,7 +62,7 @@ impl Rewriter<'_> {
     }
 }
 
-/// `produce … acks=1` may start a sibling such as `shop-acks-1`, which later lines can name. So that every producer keeps its
+/// `produce … acks=1` may start a second producer such as `shop-acks-1`, which later lines can name. So that every producer keeps its
 /// name whatever acks it gets, such a line is split: a `producer` line if the producer is new, and a `produce` that names it.
 pub fn with_explicit_producer(line: &Line) -> Option<Vec<String>> {
     let Command::Produce(produce) = &line.command else { return None };
@@ -96,23 +97,24 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
     let is_plan = words.begin_with(&["reassign", "plan"]) || words.begin_with(&["reassign", "verify"]);
     for word in &mut words.0 {
         let Some(key) = word.key.as_deref().filter(|key| !is_internal(key)) else { continue };
+        // In a reassignment plan the keys are partitions, such as `orders-0`. A `/` separates the lists of partitions.
         if matches!(key, "assignment" | "replicas") || is_plan && key.ends_with(|last: char| last.is_ascii_digit()) {
             word.text = Vec::from_iter(word.text.split('/').map(resize)).join("/");
         }
     }
     // In a `given partition`, a removed replica leaves every other list, and an added one is in sync.
     let new_replicas = words.get("replicas").unwrap_or_default().to_string();
-    let has = |list: &str, id: &str| list.split(',').any(|known| known == id);
+    let list_contains = |list: &str, id: &str| list.split(',').any(|known| known == id);
     for key in ["leader", "isr", "elr", "last-known-elr", "adding", "removing"] {
         let Some(list) = words.get(key).filter(|list| !matches!(*list, "" | "none")) else { continue };
-        let added = new_replicas.split(',').filter(|id| key == "isr" && !has(&old_replicas, id));
-        let kept = Vec::from_iter(list.split(',').filter(|id| has(&new_replicas, id)).chain(added)).join(",");
+        let added = new_replicas.split(',').filter(|id| key == "isr" && !list_contains(&old_replicas, id));
+        let kept = Vec::from_iter(list.split(',').filter(|id| list_contains(&new_replicas, id)).chain(added)).join(",");
         words.set(key, &kept);
     }
 }
 
 /// The line's text. For a call of one of Kafka's tools it is the story command that does the same, if that can hold a setting.
-fn without_tool(line: &Line) -> Option<String> {
+fn as_story_command(line: &Line) -> Option<String> {
     if line.tool.is_none() {
         return Some(line.text.clone());
     }

@@ -18,12 +18,15 @@ const MAX_COPIES: usize = 8;
 pub enum Setting {
     Acks,
     MinIsr,
+    /// The replication factor.
     Copies,
     Idempotence,
     UncleanElection,
+    /// One of Kafka's safety rules, which the model can switch off.
     Rule(Rule),
 }
 
+/// A setting with the value that the second run gives it.
 #[derive(Debug)]
 pub struct Change {
     pub setting: Setting,
@@ -79,7 +82,7 @@ impl Setting {
     /// The setting with the values that the user may choose. `None` if the run has nothing that it applies to.
     pub fn offer(self, run: &Runner) -> Option<WhatIfSetting> {
         let in_use = self.in_use(run);
-        let brokers = run.executed.iter().find_map(|done| match &done.line.command {
+        let brokers = run.executed.iter().find_map(|executed_line| match &executed_line.line.command {
             Command::Cluster(cluster) => Some(cluster.brokers.len()),
             _ => None,
         })?;
@@ -105,8 +108,8 @@ impl Setting {
         let mut values = Set::new();
         let mut add = |value: &str| _ = values.insert(value.to_string());
         let flag = |on: bool| if on { "true" } else { "false" };
-        for done in sends(run) {
-            match (self, &done.line.command) {
+        for executed_line in sends(run) {
+            match (self, &executed_line.line.command) {
                 (Setting::Acks, Command::Produce(produce)) => add(acks_word(produce.config.acks)),
                 (Setting::Acks, Command::Request { request: RawRequest::Produce { acks, .. }, .. }) => {
                     add(acks_word(*acks))
@@ -115,15 +118,18 @@ impl Setting {
                 _ => {}
             }
         }
-        if self == Setting::UncleanElection && run.executed.iter().any(|done| elects_uncleanly(&done.line)) {
+        if self == Setting::UncleanElection
+            && run.executed.iter().any(|executed_line| elects_uncleanly(&executed_line.line))
+        {
             add("true");
         }
         if !matches!(self, Setting::Acks | Setting::Idempotence) {
             let mut history = run.history.clone();
             // Only a request to the controller or a `rule` line changes these, so the state before each is enough.
-            let may_change =
-                |done: &&ExecutedLine| matches!(done.line.command, Command::Admin(_) | Command::Rule { .. });
-            let changes = lines_after_begin(run).filter(may_change).map(|done| done.from.position);
+            let may_change = |executed_line: &&ExecutedLine| {
+                matches!(executed_line.line.command, Command::Admin(_) | Command::Rule { .. })
+            };
+            let changes = lines_after_begin(run).filter(may_change).map(|executed_line| executed_line.from.position);
             for position in changes.chain([history.end()]) {
                 let cluster = history.world_at(position).cluster;
                 if let Setting::Rule(rule) = self {
@@ -150,22 +156,29 @@ impl Setting {
 
 /// The lines after `begin`.
 fn lines_after_begin(run: &Runner) -> impl Iterator<Item = &ExecutedLine> {
-    let begin = run.executed.iter().position(|done| matches!(done.line.command, Command::Begin));
+    let begin = run.executed.iter().position(|executed_line| matches!(executed_line.line.command, Command::Begin));
     run.executed[begin.unwrap_or(0)..].iter()
 }
 
-/// The lines that send records while the run is shown. If there are none, those of the set-up.
+/// The lines that send records after `begin`, including continuous sends started before it. If there are none, the
+/// sends before `begin`.
 pub fn sends(run: &Runner) -> Vec<&ExecutedLine> {
-    let is_send = |done: &&ExecutedLine| {
-        matches!(done.line.command, Command::Produce(_) | Command::Request { request: RawRequest::Produce { .. }, .. })
+    let is_send = |executed_line: &&ExecutedLine| {
+        matches!(
+            executed_line.line.command,
+            Command::Produce(_) | Command::Request { request: RawRequest::Produce { .. }, .. }
+        )
     };
     let begin = run.begin.map_or(0, |begin| begin.position);
-    let is_shown = |done: &&ExecutedLine| {
-        done.from.position >= begin
-            || matches!(&done.line.command, Command::Produce(produce) if produce.every.is_some())
+    let is_shown = |executed_line: &&ExecutedLine| {
+        executed_line.from.position >= begin
+            || matches!(&executed_line.line.command, Command::Produce(produce) if produce.every.is_some())
     };
-    let any_shown = run.executed.iter().filter(is_send).any(|done| is_shown(&done));
-    run.executed.iter().filter(|done| is_send(done) && (!any_shown || is_shown(done))).collect()
+    let any_shown = run.executed.iter().filter(is_send).any(|executed_line| is_shown(&executed_line));
+    run.executed
+        .iter()
+        .filter(|executed_line| is_send(executed_line) && (!any_shown || is_shown(executed_line)))
+        .collect()
 }
 
 pub fn elects_uncleanly(line: &Line) -> bool {

@@ -10,7 +10,7 @@ use view::act::{command_name, main_command};
 use crate::narration::act::{device, link, setting};
 use crate::{Message, ToArg, amount};
 
-/// Whether the act's immediate effect is an event that says the same.
+/// Whether the act's immediate effect is logged as an event, such as "Broker 1 crashed", so that the act needs no line.
 pub fn has_own_event(line: &Line) -> bool {
     use Command::*;
     matches!(main_command(line), Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
@@ -23,10 +23,12 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
         return message!("event-tool-run", program = tool.program());
     }
     let nothing = None::<bool>;
-    let pair = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
+    let name_and_value = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
     let (name, value) = match main_command(line) {
-        Command::Bandwidth { rate, network, disk, .. } => pair(&device(*network, *disk), &rate.map(amount::rate)),
-        Command::Capacity { bytes, .. } => pair(&nothing, &bytes.map(amount::bytes)),
+        Command::Bandwidth { rate, network, disk, .. } => {
+            name_and_value(&device(*network, *disk), &rate.map(amount::rate))
+        }
+        Command::Capacity { bytes, .. } => name_and_value(&nothing, &bytes.map(amount::bytes)),
         Command::Split(sides) => {
             let [side, other] = sides.each_ref().map(|side| Vec::from_iter(side.iter().map(ToString::to_string)));
             return message!(
@@ -39,43 +41,47 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
             );
         }
         Command::VerifyReassignment { plan, .. } => {
-            pair(&Vec::from_iter(plan.iter().map(|(name, _)| name.to_string())), &nothing)
+            name_and_value(&Vec::from_iter(plan.iter().map(|(name, _)| name.to_string())), &nothing)
         }
-        Command::SlowDisk { per_append: by, .. } | Command::Slow { by, .. } => pair(&nothing, by),
-        Command::HoldRequests(_) => pair(&nothing, &true),
-        Command::Step { count, .. } => pair(&nothing, count),
-        Command::Rate { every, .. } => pair(&nothing, every),
-        Command::Rule { rule, on } => pair(&rule.name(), on),
-        Command::Retention { partition, below, .. } => pair(&partition.to_string(), below),
+        Command::SlowDisk { per_append: by, .. } | Command::Slow { by, .. } => name_and_value(&nothing, by),
+        Command::HoldRequests(_) => name_and_value(&nothing, &true),
+        Command::Step { count, .. } => name_and_value(&nothing, count),
+        Command::Rate { every, .. } => name_and_value(&nothing, every),
+        Command::Rule { rule, on } => name_and_value(&rule.name(), on),
+        Command::Retention { partition, below, .. } => name_and_value(&partition.to_string(), below),
         Command::Consume { partition, .. } | Command::Request { partition, .. } => {
-            pair(&partition.to_string(), &nothing)
+            name_and_value(&partition.to_string(), &nothing)
         }
-        Command::HoldReplica { partition, .. } => pair(&partition.as_ref().map(ToString::to_string), &nothing),
+        Command::HoldReplica { partition, .. } => {
+            name_and_value(&partition.as_ref().map(ToString::to_string), &nothing)
+        }
         Command::Configure { settings, .. } => {
-            pair(&nothing, &Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value))))
+            name_and_value(&nothing, &Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value))))
         }
-        Command::Group(GroupCommand::Subscribe { topics, .. }) => pair(topics, &nothing),
-        Command::Group(GroupCommand::ResetOffsets(reset)) => pair(&reset.group, &nothing),
-        Command::Group(GroupCommand::Delete { group }) => pair(group, &nothing),
+        Command::Group(GroupCommand::Subscribe { topics, .. }) => name_and_value(topics, &nothing),
+        Command::Group(GroupCommand::ResetOffsets(reset)) => name_and_value(&reset.group, &nothing),
+        Command::Group(GroupCommand::Delete { group }) => name_and_value(group, &nothing),
         Command::Admin(admin) => match &admin.request {
-            Request::CreateTopics(request) => pair(&request.topics.first().map(|topic| &*topic.name), &nothing),
-            Request::CreatePartitions(request) => pair(&&*request.topic, &request.count),
-            Request::DeleteTopics(request) => pair(&&*request.topic, &nothing),
-            Request::ElectLeaders(request) => pair(&nothing, &(request.election == ElectionType::Unclean)),
+            Request::CreateTopics(request) => {
+                name_and_value(&request.topics.first().map(|topic| &*topic.name), &nothing)
+            }
+            Request::CreatePartitions(request) => name_and_value(&&*request.topic, &request.count),
+            Request::DeleteTopics(request) => name_and_value(&&*request.topic, &nothing),
+            Request::ElectLeaders(request) => name_and_value(&nothing, &(request.election == ElectionType::Unclean)),
             Request::AlterPartitionReassignments(request) => {
                 let names = Vec::from_iter(request.partitions.iter().map(|one| one.partition.to_string()));
                 let target = request.partitions.first().and_then(|one| one.replicas.as_ref());
-                pair(&names, &target.map(view::name::numbers))
+                name_and_value(&names, &target.map(view::name::numbers))
             }
             Request::AlterConfigs(request) => {
                 let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
                 let all =
                     request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-                pair(&topic, &Vec::from_iter(all))
+                name_and_value(&topic, &Vec::from_iter(all))
             }
-            _ => pair(&nothing, &nothing),
+            _ => name_and_value(&nothing, &nothing),
         },
-        _ => pair(&nothing, &nothing),
+        _ => name_and_value(&nothing, &nothing),
     };
     let command = command_name(line);
     let command = if command.starts_with("request ") { "request".into() } else { command.replace(' ', "-") };

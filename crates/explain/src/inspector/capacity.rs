@@ -7,6 +7,7 @@ use super::Inspection;
 use crate::amount::{bytes, rate};
 use crate::bottleneck;
 
+/// Adds a broker's log recovery, disk space, bandwidth and throttles to `out`.
 #[inline(never)]
 pub(super) fn broker(broker: &BrokerView, now: i64, out: &mut Inspection) {
     if let Some(recovery) = &broker.recovery {
@@ -43,6 +44,7 @@ pub(super) fn broker(broker: &BrokerView, now: i64, out: &mut Inspection) {
     }
 }
 
+/// Adds a replica's size and its backlog (the bytes that it has yet to copy from the leader) to `out`.
 #[inline(never)]
 pub(super) fn replica(replica: &ReplicaView, now: i64, out: &mut Inspection) {
     if let Some(size) = replica.log_bytes {
@@ -64,6 +66,7 @@ pub(super) fn replica(replica: &ReplicaView, now: i64, out: &mut Inspection) {
     }
 }
 
+/// Adds a message's size and the progress of its transfer to `out`.
 #[inline(never)]
 pub(super) fn message(message: &MessageView, out: &mut Inspection) {
     let Some(total) = message.bytes else { return };

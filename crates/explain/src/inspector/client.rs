@@ -15,8 +15,8 @@ pub(super) fn producer(producer: &ProducerView) -> Inspection {
     out.field(&message!("label-failed"), &records(producer.failed), message!("means-failed"));
     out.field(&message!("label-in-accumulator"), &records(producer.waiting), message!("means-in-accumulator"));
     out.field(&message!("label-in-flight"), &records(producer.in_flight), message!("means-in-flight"));
-    if let Some(found) = &producer.transaction {
-        transaction(found, &mut out);
+    if let Some(transaction_view) = &producer.transaction {
+        transaction(transaction_view, &mut out);
     }
     out
 }
@@ -28,12 +28,16 @@ fn transaction(transaction: &TransactionView, out: &mut Inspection) {
     if let Some(exception) = &transaction.exception {
         out.field(&"exception", exception, message!("means-exception"));
     }
-    let Some(stored) = &transaction.coordinated else { return };
-    out.section(&message!("inspect-at-coordinator", broker = stored.broker));
-    out.field(&"TransactionState", &stored.state, message!("means-transaction-state", partition = stored.stored_in));
-    out.field(&"ProducerId", &stored.producer_id, message!("means-producer-id"));
-    out.field(&"ProducerEpoch", &stored.producer_epoch, message!("means-producer-epoch"));
-    out.field(&"TopicPartitions", &stored.partitions, message!("means-transaction-partitions"));
+    let Some(at_coordinator) = &transaction.coordinated else { return };
+    out.section(&message!("inspect-at-coordinator", broker = at_coordinator.broker));
+    out.field(
+        &"TransactionState",
+        &at_coordinator.state,
+        message!("means-transaction-state", partition = at_coordinator.stored_in),
+    );
+    out.field(&"ProducerId", &at_coordinator.producer_id, message!("means-producer-id"));
+    out.field(&"ProducerEpoch", &at_coordinator.producer_epoch, message!("means-producer-epoch"));
+    out.field(&"TopicPartitions", &at_coordinator.partitions, message!("means-transaction-partitions"));
 }
 
 pub(super) fn consumer(consumer: &ConsumerView) -> Inspection {
@@ -41,11 +45,11 @@ pub(super) fn consumer(consumer: &ConsumerView) -> Inspection {
     let mut out = Inspection::new(&consumer.node);
     out.note(message!("inspect-consumer"));
     out.field(&"isolation.level", isolation, message!("means-isolation", isolation));
-    for read in &consumer.partitions {
-        out.section(&read.partition);
-        out.field(&"position", &or_not_known(&read.position), message!("means-position"));
-        out.field(&message!("label-saved"), &or(&read.saved, &message!("value-nothing")), message!("means-saved"));
-        out.field(&"records-lag", &or_not_known(&read.lag), message!("means-records-lag", isolation));
+    for progress in &consumer.partitions {
+        out.section(&progress.partition);
+        out.field(&"position", &or_not_known(&progress.position), message!("means-position"));
+        out.field(&message!("label-saved"), &or(&progress.saved, &message!("value-nothing")), message!("means-saved"));
+        out.field(&"records-lag", &or_not_known(&progress.lag), message!("means-records-lag", isolation));
     }
     out
 }

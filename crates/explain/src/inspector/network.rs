@@ -1,4 +1,4 @@
-//! The inspector's fields for messages in flight, parked requests and connections.
+//! The inspector's fields for messages in flight, parked requests (waiting in a broker's purgatory) and connections.
 
 use view::board::{Board, FieldView, LinkState, LinkView, MessageKind, MessageView, ParkedKind, ParkedView};
 
@@ -24,6 +24,7 @@ pub(super) fn message(message: &MessageView, now: i64) -> Inspection {
     out.field(&message!("label-arrives"), &arrives, meaning);
     capacity::message(message, &mut out);
     for FieldView { name, value } in &message.fields {
+        // The fields are a flat list, in which a topic or partition starts a new section.
         match name.as_str() {
             "partition" => out.section(value),
             "topic" | "partitionIndex" => out.section(&format!("{name} {value}")),
@@ -71,7 +72,7 @@ pub(super) fn parked(parked: &ParkedView, now: i64) -> Inspection {
 }
 
 pub(super) fn connection(board: &Board, selection: &Selection, from: &str, to: Option<&str>) -> Inspection {
-    // A client's name keeps its case.
+    // The title capitalises "Broker 1", but a client's name keeps its case.
     let first = match Subject::process(from) {
         Subject::Client { .. } => from.to_arg(),
         _ => message!("inspect-process", node = from).to_arg(),

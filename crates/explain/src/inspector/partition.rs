@@ -29,6 +29,7 @@ pub(super) fn partition(partition: &PartitionView) -> Inspection {
 pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64) -> Inspection {
     let (broker, epoch) = (replica.broker, partition.leader_epoch);
     let mut out = Inspection::new(&message!("inspect-replica-title", partition = partition.name, broker));
+    // `named`: the controller's metadata names this replica as the leader. `role` is what the broker itself believes.
     if replica.named {
         out.note(message!("inspect-replica-leads", broker, epoch));
     } else {
@@ -64,6 +65,7 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
         out.field(&"lastStableOffset", &offset, message!("means-last-stable-offset"));
     }
     out.field(&"recoveryPoint", &replica.flushed, message!("means-recovery-point"));
+    // The follower's log end offset as the leader knows it; negative until the leader has heard from it.
     if let Some(offset) = replica.leader_knows {
         let value = if offset < 0 { message!("value-not-heard").to_arg() } else { offset.to_arg() };
         out.field(&message!("label-leader-knows"), &value, message!("means-leader-knows"));

@@ -66,32 +66,33 @@ fn why_no_session(board: &Board, broker: &BrokerView) -> Message {
 /// What the broker leads, follows, does not host, and wrongly believes that it leads.
 fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
     let id = broker.id;
-    let select =
+    let partitions_where =
         |wanted: &dyn Fn(&PartitionView) -> bool| Vec::from_iter(board.partitions.iter().filter(|one| wanted(one)));
     let first_names = |all: &[&PartitionView]| Vec::from_iter(all.iter().take(MAX_LISTED).map(|one| one.name.clone()));
 
     // A large board contains only the visible partitions, so the total comes from the broker.
-    let names = first_names(&select(&|partition| partition.leader == Some(id)));
+    let names = first_names(&partitions_where(&|partition| partition.leader == Some(id)));
     out.note(match broker.leads as usize {
         0 => message!("inspect-leads-nothing", broker = id),
         total => message!("inspect-leads", broker = id, names, partitions = total.saturating_sub(names.len())),
     });
 
-    let followed = select(&|partition| partition.assigned.contains(&id) && partition.leader != Some(id));
+    let followed = partitions_where(&|partition| partition.assigned.contains(&id) && partition.leader != Some(id));
     if !followed.is_empty() {
         let led_by = |one: &&PartitionView| message!("inspect-led-by", partition = one.name, leader = one.leader);
         let others = Vec::from_iter(followed.iter().take(MAX_LISTED).map(led_by));
         out.note(message!("inspect-does-not-lead", others, more = followed.len() - others.len()));
     }
 
-    let elsewhere = select(&|partition| !partition.assigned.contains(&id));
-    if !elsewhere.is_empty() {
-        let names = first_names(&elsewhere);
-        out.note(message!("inspect-no-replica", names, partitions = elsewhere.len() - names.len()));
+    let not_hosted = partitions_where(&|partition| !partition.assigned.contains(&id));
+    if !not_hosted.is_empty() {
+        let names = first_names(&not_hosted);
+        out.note(message!("inspect-no-replica", names, partitions = not_hosted.len() - names.len()));
     }
 
     for partition in &board.partitions {
         let mut replicas = partition.replicas.iter();
+        // A stale leader believes that it leads, though the controller has not `named` it.
         if replicas.any(|one| one.broker == id && one.standing == RoleStatus::BelievesToLead && !one.named) {
             out.note(message!("inspect-stale-leader", partition = partition.name));
         }

@@ -1,4 +1,5 @@
-//! The caption of the act itself: what was done, and what to watch.
+//! The caption of the act itself: what was done, and what to watch. A caption is a headline, a text and signs, which are
+//! the details of the stage to highlight.
 
 use replication::base::config::ConfigResource;
 use replication::base::set::Set;
@@ -38,6 +39,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         }
         _ => None,
     };
+    // Whether the controller has accepted the act's request. A refusal returns its own caption at once.
     let done = match answer {
         Some(Answer::Response(response)) if has_changed_a_move(response) => true,
         Some(Answer::Response(response)) => match response.errors().first() {
@@ -83,6 +85,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
     if situation.board.position < act.to.position || act.from.time == act.to.time {
         return None;
     }
+    // Start with every broker of the move, then remove each that has answered the request for its throttle.
     let mut unanswered = Set::new();
     for entry in &plan.partitions {
         let cluster = situation.cluster();
@@ -123,7 +126,7 @@ fn refused(text: Message) -> Caption {
 /// The caption of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     // A headline names a rack as a whole.
-    let (nodes, targets) = (&situation.processes, rack::targets(situation, false));
+    let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
@@ -186,7 +189,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 }
 
 /// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
-/// and `name` turns some of those into an argument for `NODE`.
+/// and `name` turns some of those into an argument for the Fluent function `NODE`.
 pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
     Some(match view::act::links(view::act::main_command(line))? {
         LinksName::One(link) => {
@@ -375,6 +378,7 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     })
 }
 
+/// The phrase for one changed setting. An empty value means its default.
 pub fn setting(name: &str, value: &str) -> Message {
     message!("narration-setting", name, value, is_default = value.is_empty())
 }

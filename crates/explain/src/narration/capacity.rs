@@ -11,7 +11,7 @@ use super::caption::{Caption, Rank};
 use super::situation::{Situation, broker_of};
 use crate::{Message, amount, bottleneck};
 
-/// A broker that has halted since the act, or else one that the act has started and that is still recovering.
+/// The caption for brokers that have halted since the act, or else for one that the act has started and that is still recovering.
 #[inline(never)]
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let since_act = |kind, id| situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(id));
@@ -33,8 +33,8 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     Some(Caption::new(Rank::Recovering, message!("narration-recovering", broker), text, &[]).waiting())
 }
 
-/// Adds what limits the follower with the largest backlog, and what retention has done since the act. Only a caption about
-/// an act that can cause these gets them. The sentences have no figures that change with every fetch.
+/// Adds what limits the follower with the largest backlog, and what retention has done since the act. Adds nothing if the
+/// act cannot cause either. The sentences have no figures that change with every fetch.
 #[inline(never)]
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
@@ -75,6 +75,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
 /// What limits the records that are now being transferred from one process to another, if that takes at least 50 ms.
 pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<Message> {
     let cluster = situation.cluster();
+    // `bytes / rate` is at least a twentieth of a second.
     let is_slow = |it: &TransferStatus| it.bytes.saturating_mul(20) >= it.rate;
     let transfer = cluster.transfers().into_iter().find(|it| (it.from, it.to) == (from, to) && is_slow(it))?;
     let [from, to] = [from, to].map(|node| view::name::node(cluster, node));

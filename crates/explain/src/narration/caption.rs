@@ -20,12 +20,15 @@ pub enum Rank {
     UnderMinIsr,
     /// An ISR member is down, and the controller has not noticed yet.
     Unnoticed,
+    /// A partition of an internal topic has no leader.
     InternalLeaderless,
+    /// The act's request was refused.
     Refused,
+    /// A restarted broker is in the ISR again.
     BackInSync,
     /// A restarted broker is up again.
     Back,
-    /// A restarted broker has records that the leader lacks.
+    /// A restarted broker has, or has just truncated, records that the leader lacks.
     BackWithTail,
     Elected,
     LeaderDown,
@@ -37,6 +40,7 @@ pub enum Rank {
     Client,
     /// A broker's disk is full.
     Halted,
+    /// Records have been lost.
     Lost,
 }
 

@@ -12,9 +12,10 @@ use super::situation::Situation;
 use crate::Message;
 
 const MAX_SENTENCES: usize = 30;
-/// Further partitions of one sentence are counted.
+/// A sentence names at most this many partitions, and only counts the rest.
 const MAX_NAMED_PARTITIONS: usize = 6;
 
+/// Sentences for the lost records, then for at most `MAX_SENTENCES` other changes, then one that counts the rest.
 pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
     let mut unlisted = 0;
@@ -37,8 +38,9 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     all
 }
 
-/// One sentence for each partition and cause.
+/// The records lost since the act: one sentence for each partition and cause.
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
+    // The partition and cause, the name of one of the records, and their number.
     let mut groups: Vec<(_, String, u32)> = Vec::new();
     let newly_lost = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
     if newly_lost.is_empty() {
@@ -65,6 +67,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));
     let other = change.other.map(|broker| broker.0);
+    // Only some reasons set these: the lag limit in µs, and the first offset and number of removed records.
     let (mut limit, mut first, mut count) = (0, 0, 0);
     // `why` selects a variant of the Fluent message. For a refusal it is the name of the error.
     let why = match &change.reason {

@@ -10,6 +10,7 @@ use super::caption::{Caption, Rank};
 use super::situation::Situation;
 
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
+    // Whether the act should bring the consumer into the group, rather than out of it.
     let joins = match situation.command() {
         Command::Start(_) | Command::Resume(_) | Command::Group(GroupCommand::Subscribe { .. }) => true,
         Command::Group(GroupCommand::Polling { on, .. }) => *on,
@@ -33,6 +34,7 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         Some(_) => Some("paused"),
         None => (!member.polling).then_some("not-polling"),
     };
+    // `listed`: the coordinator counts the consumer as a member.
     if let Some(silence) = silence.filter(|_| member.listed) {
         caption_of(
             message!("narration-silent-member", node, silence),

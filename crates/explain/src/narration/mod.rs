@@ -55,6 +55,7 @@ pub struct SentId {
 /// The narration at the session's current position. `None` while there is no act to tell of.
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let situation = &Situation::read(view, audience)?;
+    // An `attempt` is a challenge in progress, which gets no suggestions.
     let urgent = suggestion::urgent(situation).filter(|_| situation.session.attempt().is_none());
     let mut caption = choose(situation, urgent.is_some());
     rack::add_to(&mut caption, situation);
@@ -78,8 +79,8 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     })
 }
 
-/// What is worth trying next at the session's current position. It has been run on a clone, and did what it promises.
-/// A challenge has hints instead.
+/// What is worth trying next at the session's current position. It was tried on a copy of the run, and worked there.
+/// `None` in a challenge, which has its own hints.
 pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     if view.session().attempt().is_some() {
         return None;
@@ -87,7 +88,7 @@ pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     suggestion::next(&Situation::read(view, Audience::Page)?)
 }
 
-/// `is_at_risk`: a crash of the leader now would lose the user's record.
+/// The caption with the highest rank; the earlier one wins a tie. `is_at_risk`: a crash of the leader now would lose the user's record.
 fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
     let mut best = act::caption(situation);
     let mut consider = |caption: Option<Caption>| {

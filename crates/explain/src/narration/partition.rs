@@ -41,6 +41,7 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     {
         return None;
     }
+    // `named`: the leader according to the controller's metadata.
     let Some(leader) = partition.replicas.iter().find(|replica| replica.named) else {
         return Some(leaderless(situation, partition));
     };
@@ -87,8 +88,8 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
 
 fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Caption {
     let is_by_this_act = is_crash && situation.names_broker(broker);
-    let is_one = situation.processes.len() == 1;
-    let headline = match (is_by_this_act, is_one) {
+    let names_one_process = situation.processes.len() == 1;
+    let headline = match (is_by_this_act, names_one_process) {
         (true, true) => message!("narration-crashed-leader"),
         (true, false) => message!("narration-crashed-several", nodes = super::rack::targets(situation, false)),
         (false, _) => message!("narration-leader-down", broker),
@@ -99,7 +100,7 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
     } else {
         Caption::new(Rank::LeaderDown, headline, message!("narration-no-controller"), &[Controller])
     };
-    if is_by_this_act && !is_one {
+    if is_by_this_act && !names_one_process {
         caption.subjects.processes.clone_from(&situation.processes);
     }
     caption
@@ -161,7 +162,7 @@ fn membership(
         return Some(Caption::new(Rank::Unnoticed, headline, text, &[Isr, Controller]).waiting());
     }
     // Only current replicas count, so that one that was reassigned away is not reported as a failure.
-    let moved_brokers = |kind, is_in_now| {
+    let brokers_that = |kind, is_in_now| {
         let since = situation.since(kind, partition);
         let replicas = partition.replicas.iter().map(|replica| replica.broker);
         Vec::from_iter(
@@ -172,7 +173,7 @@ fn membership(
         true => under_min_isr_sentence(partition),
         false => record::progress_sentence(situation, partition).unwrap_or(otherwise),
     };
-    let mut brokers = moved_brokers(Kind::LeftIsr, false);
+    let mut brokers = brokers_that(Kind::LeftIsr, /* is_in_now */ false);
     if !brokers.is_empty() {
         sort(&mut brokers);
         let rank = if partition.under_min_isr { Rank::UnderMinIsr } else { Rank::LeftIsr };
@@ -180,7 +181,7 @@ fn membership(
         let caption = Caption::new(rank, message!("narration-left-isr", brokers), text, &[Isr]);
         return Some(caption.preceded_by(lagged(situation, partition)));
     }
-    let brokers = moved_brokers(Kind::JoinedIsr, true);
+    let brokers = brokers_that(Kind::JoinedIsr, /* is_in_now */ true);
     let could_lead = |replica: &ReplicaView| is_in_isr(&replica.broker) && !situation.is_down(replica.broker);
     let (headline, text) = match partition.replicas.iter().all(could_lead) {
         _ if brokers.is_empty() => return None,
@@ -237,18 +238,20 @@ fn restarted_replica(
 /// Whether no other broker has ever had the record that this one has, or last had, at an offset.
 fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64) -> bool {
     let Some(id) = situation.partition_id(partition) else { return false };
-    // A leader epoch and an offset identify a record. Newest first for each broker.
+    // A leader epoch and an offset identify a record, so collect each broker's epochs at this offset: first those in the
+    // logs, then those of removed batches, newest first.
     let mut copies = Vec::new();
     for (holder, log) in situation.cluster().logs(id) {
         copies.extend(log.batch_at(Offset(offset)).map(|batch| (holder.0, batch.leader_epoch)));
     }
-    let in_logs = copies.len();
+    let first_removed = copies.len();
     for loss in situation.world().truth.losses.iter().rev().filter(|loss| loss.partition == id) {
         let batch = loss.batches.iter().rfind(|batch| batch.base_offset.0 <= offset && offset < loss.from.0);
         copies.extend(batch.map(|batch| (loss.broker.0, batch.leader_epoch)));
     }
     // After its truncation the broker's log has the leader's record there, so look among the removed batches.
-    let has_tail = partition.replicas.iter().any(|replica| replica.broker == broker && replica.diverges_at.is_some());
-    let own = copies[if has_tail { 0 } else { in_logs }..].iter().find(|(holder, _)| *holder == broker);
+    let is_yet_to_truncate =
+        partition.replicas.iter().any(|replica| replica.broker == broker && replica.diverges_at.is_some());
+    let own = copies[if is_yet_to_truncate { 0 } else { first_removed }..].iter().find(|(holder, _)| *holder == broker);
     own.is_some_and(|(_, epoch)| copies.iter().all(|(holder, other)| *holder == broker || other != epoch))
 }

@@ -14,7 +14,7 @@ fn named_racks<'a>(situation: &'a Situation<'_>) -> impl Iterator<Item = &'a Rac
     situation.board.racks.iter().flatten().filter(|rack| situation.act.line.racks.contains(&rack.name))
 }
 
-/// The act's processes for `NODE`, with "rack a" in place of the brokers of a rack that the line names.
+/// The act's processes as an argument for the Fluent function `NODE`, with "rack a" in place of the brokers of a rack that the line names.
 pub fn targets(situation: &Situation<'_>, starts_sentence: bool) -> Vec<Arg> {
     with_racks(situation, &situation.processes, starts_sentence)
 }
@@ -45,16 +45,18 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
     };
     let mut caption = Caption::new(Rank::Act, headline, message!("narration-split-text"), &[Controller]);
     if let Some(controller) = situation.board.controllers.iter().find(|controller| controller.active) {
+        // The index is that of the side without the controller.
         let is_cut_off = |node: &&String| sides[usize::from(sides[0].contains(&controller.node))].contains(node);
-        let has_side = sides.iter().any(|side| side.contains(&controller.node));
-        let brokers = situation.board.brokers.iter().filter(|broker| has_side && is_cut_off(&&broker.node));
+        let is_controller_on_a_side = sides.iter().any(|side| side.contains(&controller.node));
+        let brokers =
+            situation.board.brokers.iter().filter(|broker| is_controller_on_a_side && is_cut_off(&&broker.node));
         let brokers = Vec::from_iter(brokers.map(|broker| broker.id));
         caption.text.push(message!("narration-split-controller", node = controller.node, brokers));
     }
     caption
 }
 
-/// After a fault of whole racks, shows them and says how many partitions have no replica elsewhere.
+/// After a fault of whole racks, highlights the racks on the stage and says how many partitions have no replica elsewhere.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let racks = named_racks(situation);

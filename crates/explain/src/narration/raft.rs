@@ -28,14 +28,13 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
             }
             _ => election(quorum, active),
         };
-        let matters = names_controller || is_fault || matches!(situation.command(), Command::Admin(_));
-        return matters.then(|| Caption::new(Rank::NoController, headline, text, &[]));
+        let concerns_quorum = names_controller || is_fault || matches!(situation.command(), Command::Admin(_));
+        return concerns_quorum.then(|| Caption::new(Rank::NoController, headline, text, &[]));
     };
     // The caption of a split already says which side has the active controller.
     let is_split = matches!(situation.command(), Command::Split(_));
-    if !(names_controller && is_fault && !is_split)
-        && situation.consequences.iter().all(|one| one.kind != Kind::ControllerElected)
-    {
+    let is_fault_of_controller = names_controller && is_fault && !is_split;
+    if !is_fault_of_controller && situation.consequences.iter().all(|one| one.kind != Kind::ControllerElected) {
         return None;
     }
     let epoch = quorum.members.iter().find(|member| member.node == *node)?.epoch;
@@ -48,6 +47,7 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
 /// The headline and text during an election. `former` still considers itself active, but cannot reach a majority.
 fn election(quorum: &QuorumView, former: Option<&String>) -> (Message, Message) {
     let with_role = |role| quorum.members.iter().filter(move |member| member.role == Some(role));
+    // A new leader whose election record is not committed yet.
     let winner = with_role("leader").find(|member| {
         let last = member.batches.last();
         Some(&member.node) != former

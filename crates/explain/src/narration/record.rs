@@ -9,7 +9,7 @@ use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
 use scenario::runner::ExecutedLine;
 use simulation::act::Operation;
-use simulation::ground_truth::{BatchTruth, Outcome as Told};
+use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
 use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
@@ -27,9 +27,9 @@ use crate::message::acks_arg;
 use crate::{Arg, Message};
 
 /// A follower that has not confirmed a record after this long (µs) is late. In free play it takes up to 0.6 s.
-const LATE: u64 = 1_000_000;
+const LATE_AFTER_MICROS: u64 = 1_000_000;
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
-const SLOW_DISK: i64 = 500_000;
+const SLOW_DISK_MICROS: i64 = 500_000;
 
 /// The state of the last record that the user sent.
 pub struct SentRecord {
@@ -48,7 +48,7 @@ pub struct SentRecord {
     pub holders: Vec<i32>,
     /// How often the leader's log has it.
     pub copies_at_leader: usize,
-    /// It was sent with *Lose the answer*, and then sent again without being appended again.
+    /// The user had the broker's response dropped, and the producer sent it again without its being appended again.
     pub is_resent: bool,
     /// It is the newest of a stream of records.
     pub is_streamed: bool,
@@ -81,6 +81,7 @@ impl SentRecord {
         let batch = batch.map(std::borrow::Cow::into_owned);
         let ledger = Ledger::new(world, history.track());
         let producer = name::node(cluster, NodeId::Client(id.producer));
+        // The `lose` line that drops the response is one of the last two acts, at the same instant as the `produce`.
         let is_answer_lost = acts.iter().rev().take(2).any(|other| {
             matches!(&other.line.command, Command::Lose(LinksName::One(link)) if !link.both_ways)
                 && other.from.time == act.from.time
@@ -88,9 +89,11 @@ impl SentRecord {
         });
         let topic = &produce.topic;
         let expected_partition = || {
-            let is_only = cluster.partition_named(topic, 1).is_none();
-            let index =
-                produce.partition.or(is_only.then_some(0)).or_else(|| view.partition_for(topic, key.as_deref()?))?;
+            let has_one_partition = cluster.partition_named(topic, 1).is_none();
+            let index = produce
+                .partition
+                .or(has_one_partition.then_some(0))
+                .or_else(|| view.partition_for(topic, key.as_deref()?))?;
             cluster.partition_named(topic, index)
         };
         let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(expected_partition);
@@ -111,7 +114,7 @@ impl SentRecord {
         })
     }
 
-    pub fn result(&self) -> Option<Told> {
+    pub fn result(&self) -> Option<ProducerResult> {
         Some(self.batch.as_ref()?.result?.outcome)
     }
 
@@ -133,7 +136,7 @@ impl SentRecord {
     }
 
     fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
-        let own = (
+        let of_this_record = (
             Kind::ProduceRefused,
             Some(NodeId::Client(self.id.producer)),
             self.batch.as_ref().and_then(|it| it.partition),
@@ -141,7 +144,7 @@ impl SentRecord {
         situation
             .consequences
             .iter()
-            .filter(|one| (one.kind, one.process, one.partition) == own)
+            .filter(|one| (one.kind, one.process, one.partition) == of_this_record)
             .map(|one| &one.reason)
             .collect()
     }
@@ -240,7 +243,7 @@ fn of_fate(
             let headline = message!("narration-duplicate", name, count = record.copies_at_leader);
             caption_of(headline, message!("narration-duplicate-why"), &[])
         }
-        (Fate::Committed, Some(Told::Acknowledged { .. }), _)
+        (Fate::Committed, Some(ProducerResult::Acknowledged { .. }), _)
             if record.is_resent && record.refusals(situation).is_empty() =>
         {
             caption_of(message!("narration-written-once", name), message!("narration-written-once-why"), &[])
@@ -252,10 +255,10 @@ fn of_fate(
             let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
             caption_of(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
         }
-        (_, Some(Told::Failed(SendError::Timeout { .. })), _) => {
+        (_, Some(ProducerResult::Failed(SendError::Timeout { .. })), _) => {
             caption_of(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
         }
-        (_, Some(Told::Failed(error)), _) => {
+        (_, Some(ProducerResult::Failed(error)), _) => {
             caption_of(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
         }
         (Fate::Undecided, ..) => {
@@ -304,6 +307,7 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     if partition.under_min_isr {
         return caption_of(message!("narration-stands-still"));
     }
+    // The followers that the high watermark waits for: the leader does not know yet that they have the record.
     let counted = partition.replicas.iter().filter(|replica| replica.counts && replica.leader_knows <= record.offset);
     let brokers = Vec::from_iter(counted.clone().map(|it| it.broker).filter(|broker| situation.is_down(*broker)));
     if !brokers.is_empty() {
@@ -313,7 +317,7 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
         return caption_of(message!("narration-at-risk", acks = record.acks()));
     }
     let appended = record.batch.as_ref().and_then(|batch| ledger::appends(batch).next_back());
-    let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE);
+    let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE_AFTER_MICROS);
     let leader = BrokerId(partition.leader.unwrap_or_default());
     let to_follower = |id| capacity::transfer(situation, NodeId::Broker(leader), NodeId::Broker(BrokerId(id)));
     if let Some(transfer) = counted.clone().find_map(|replica| to_follower(replica.broker)) {
@@ -357,7 +361,7 @@ fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -
         (has(LinkState::Cut), "cut"),
         (has(LinkState::Held), "held"),
         (broker.state == ProcessState::Paused, "paused"),
-        (broker.slow_disk >= SLOW_DISK, "slow-disk"),
+        (broker.slow_disk >= SLOW_DISK_MICROS, "slow-disk"),
     ];
     all.into_iter().find_map(|(applies, name)| applies.then_some(name))
 }

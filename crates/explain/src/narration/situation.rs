@@ -18,7 +18,7 @@ use view::viewport::Viewport;
 use super::record::SentRecord;
 
 /// How many partitions `relevant_partitions` picks by each of its three criteria.
-const CANDIDATES: usize = 4;
+const PARTITIONS_PER_CRITERION: usize = 4;
 
 /// Who reads the narration, which decides whose acts are narrated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,12 +47,14 @@ pub struct Situation<'a> {
 }
 
 impl<'a> Situation<'a> {
+    /// `None` if there is no act to narrate at the view's position.
     pub fn read(view: &'a mut SessionView, audience: Audience) -> Option<Situation<'a>> {
         let (session, position) = (view.session(), view.session().history().position());
         let acts = narrated_acts(session, audience);
         let act = *acts.last()?;
         let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
-        // A challenge's ending brings its own captions.
+        // On the page, a story caption after this position replaces the narration. `finish`, which ends a challenge, plays
+        // lines with captions, so for it even a caption after its first step counts.
         let first_narrated = act.from.position + u64::from(act.line.command != Command::Finish);
         if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
@@ -92,8 +94,8 @@ impl<'a> Situation<'a> {
     /// tool that did nothing (no time passed), and the console consumer, which does more than that command.
     pub fn command(&self) -> &'a Command {
         let ExecutedLine { line, from, to, .. } = self.act;
-        let differs = from.time == to.time || matches!(line.command, Command::Consumer { .. });
-        if line.tool.is_some() && differs { &Command::KafkaTool } else { view::act::main_command(line) }
+        let is_unlike_story_command = from.time == to.time || matches!(line.command, Command::Consumer { .. });
+        if line.tool.is_some() && is_unlike_story_command { &Command::KafkaTool } else { view::act::main_command(line) }
     }
 
     pub fn partition(&self, name: &str) -> Option<&PartitionView> {
@@ -124,6 +126,7 @@ impl<'a> Situation<'a> {
         self.consequences.iter().filter(|one| one.kind == kind && one.partition == id).collect()
     }
 
+    /// Whether the act names this broker.
     pub fn names_broker(&self, broker: i32) -> bool {
         self.processes.contains(&BrokerId(broker).to_string())
     }
@@ -172,12 +175,12 @@ fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
 fn relevant_partitions(cluster: &Cluster, processes: &[String], consequences: &[Consequence]) -> Vec<String> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
     let named = Vec::from_iter(cluster.brokers().map(|(id, _)| id).filter(|id| processes.contains(&id.to_string())));
-    let mut all = Vec::from_iter(consequences.iter().filter_map(|one| one.partition).take(CANDIDATES));
+    let mut all = Vec::from_iter(consequences.iter().filter_map(|one| one.partition).take(PARTITIONS_PER_CRITERION));
     for leads in [true, false] {
         let with_named = image.partitions.iter().filter(|(_, record)| {
             named.iter().any(|id| if leads { record.leader == Some(*id) } else { record.replicas.contains(id) })
         });
-        all.extend(with_named.map(|(id, _)| *id).take(CANDIDATES));
+        all.extend(with_named.map(|(id, _)| *id).take(PARTITIONS_PER_CRITERION));
     }
     all.into_iter().map(|id| name::partition(Some(image), id)).collect()
 }

@@ -1,5 +1,5 @@
 //! What is worth trying next in free play. Followed one after another, the suggestions show a failover, a lost record and
-//! a refusal. Each is run on a clone, and offered only if it reaches its goal there.
+//! a refusal. Each has a trial: it is run on a clone of the world, and offered only if it reaches its goal there.
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
@@ -18,7 +18,7 @@ use super::situation::Situation;
 use crate::Message;
 
 /// A trial gives up after this much model time (µs), which is more than two broker sessions, or after so many steps.
-const TRIAL_TIME: u64 = 20_000_000;
+const TRIAL_MICROS: u64 = 20_000_000;
 const TRIAL_STEPS: usize = 10_000;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -55,8 +55,8 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed && record.fate == Fate::Uncommitted)?;
     let (batch, partition) = (record.batch.as_ref()?, situation.partition(record.partition.as_ref()?)?);
     let (leader, id) = (partition.leader?, batch.partition?);
-    let is_done = matches!(record.result()?, simulation::ground_truth::Outcome::Acknowledged { .. });
-    if !is_done || record.holders != [leader] || partition.isr.len() < 2 {
+    let is_acknowledged = matches!(record.result()?, simulation::ground_truth::Outcome::Acknowledged { .. });
+    if !is_acknowledged || record.holders != [leader] || partition.isr.len() < 2 {
         return None;
     }
     let track = situation.session.history().track();
@@ -65,7 +65,7 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
     };
     let suggestion =
         suggest_line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
-    // Playback waits only once, and that is kept for the lesson about acks=1.
+    // Playback pauses only for an acks=1 record, and only until a record has been lost.
     Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
 }
 
@@ -75,27 +75,27 @@ pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
     let sent_to = || situation.partition(situation.record.as_ref()?.partition.as_ref()?);
     let partition = unhealthy.or_else(sent_to).or_else(|| situation.user_partitions().next())?;
     let id = situation.partition_id(partition)?;
-    let leads = situation.cluster().acting_leader(id).is_some();
-    let refusal = || {
+    let has_leader = situation.cluster().acting_leader(id).is_some();
+    let provoke_refusal = || {
         let is_refused =
             |_: &World, step: &Step, _| step.explained.iter().any(|why| matches!(why, Why::NotEnoughReplicas { .. }));
-        let is_due = leads && partition.under_min_isr && matches!(situation.command(), Command::Crash(_));
-        is_due.then(|| suggest_send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
+        let applies = has_leader && partition.under_min_isr && matches!(situation.command(), Command::Crash(_));
+        applies.then(|| suggest_send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
     };
     // A follower that is cut off or slow falls behind only when there is something to copy.
-    let lag = || {
+    let provoke_lag = || {
         let is_appended =
             |world: &World, _: &Step, record| batch_of(world, record).is_some_and(|it| it.append.is_some());
-        let is_due = leads && matches!(situation.command(), Command::Cut(_) | Command::Slow { .. });
-        is_due
+        let applies = has_leader && matches!(situation.command(), Command::Cut(_) | Command::Slow { .. });
+        applies
             .then(|| suggest_send(situation, message!("narration-try-send-to-copy"), partition, "all", &is_appended))?
     };
     restore_majority(situation)
         .or_else(|| commit_transaction(situation, partition))
-        .or_else(refusal)
-        .or_else(lag)
+        .or_else(provoke_refusal)
+        .or_else(provoke_lag)
         .or_else(|| suggest_restart(situation, partition, id))
-        .or_else(|| leads.then(|| next_lesson(situation, partition, id))?)
+        .or_else(|| has_leader.then(|| next_lesson(situation, partition, id))?)
 }
 
 fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
@@ -103,7 +103,7 @@ fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
     let down = situation.board.controllers.iter().filter(|controller| controller.state == ProcessState::Down);
     let down = Vec::from_iter(down.map(|controller| controller.node.clone()));
     // The majority has to last: a pending request to remove a voter can end it again.
-    let until = situation.cluster().now.0 + TRIAL_TIME * 3 / 4;
+    let until = situation.cluster().now.0 + TRIAL_MICROS * 3 / 4;
     suggest_start(situation, &down, &|world, _| {
         world.cluster.now.0 >= until && world.cluster.working_controller().is_some()
     })
@@ -123,7 +123,7 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
     })?
 }
 
-/// Starts brokers that are down, so that they are active and the partition has a leader.
+/// Suggests starting brokers that are down, so that they are active and the partition has a leader.
 fn suggest_restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
     // A broker that halted would halt again at its next append, unless it has been given room.
     let has_room = |broker: &BrokerView| broker.disk.as_ref().is_none_or(|disk| disk.used < disk.capacity / 2);
@@ -240,7 +240,7 @@ fn world_after(situation: &Situation<'_>, line: &str) -> Option<World> {
 
 /// Runs a clone until it reaches the goal or a limit.
 fn reaches_goal(mut world: World, goal: Goal<'_>) -> bool {
-    let until = world.cluster.now.0 + TRIAL_TIME;
+    let until = world.cluster.now.0 + TRIAL_MICROS;
     for _ in 0..TRIAL_STEPS {
         if world.cluster.next_due_at().is_none_or(|due| due.0 > until) {
             break;

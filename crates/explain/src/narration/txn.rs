@@ -24,8 +24,9 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         holders.any(|holder| holder.node.as_ref() == Some(node))
     });
     let held = held.map(|partition| &partition.name);
-    let coordinated = transaction.coordinated.as_ref().map_or("", |coordinated| coordinated.state);
-    // The coordinator never hears of an empty transaction, and still has the outcome of the one before.
+    let coordinator_state = transaction.coordinated.as_ref().map_or("", |stored| stored.state);
+    // The coordinator never hears of an empty transaction, and still has the outcome of the one before. So its state is
+    // ignored where it contradicts the call that the act made.
     let has_called =
         |wanted: TxnCall| matches!(situation.command(), Txn(TxnCommand::Call { call, .. }) if *call == wanted);
     // `producer.state` is present only while the process is down or paused.
@@ -42,13 +43,13 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         (.., "abortable-error" | "fatal-error") => {
             (message!("narration-txn-failed", node), message!("narration-txn-failed-text"))
         }
-        (.., state) if state != "ready" || coordinated.starts_with("Prepare") => {
+        (.., state) if state != "ready" || coordinator_state.starts_with("Prepare") => {
             (message!("narration-txn-ending", node), message!("narration-txn-ending-text"))
         }
-        _ if coordinated == "CompleteCommit" && !has_called(TxnCall::Abort) => {
+        _ if coordinator_state == "CompleteCommit" && !has_called(TxnCall::Abort) => {
             (message!("narration-txn-committed"), message!("narration-txn-committed-text"))
         }
-        _ if coordinated == "CompleteAbort" && !has_called(TxnCall::Commit) => {
+        _ if coordinator_state == "CompleteAbort" && !has_called(TxnCall::Commit) => {
             (message!("narration-txn-aborted"), message!("narration-txn-aborted-text"))
         }
         _ => (message!("narration-txn-ready", node), message!("narration-txn-ready-text")),

@@ -9,14 +9,16 @@ use crate::{Message, bottleneck};
 
 pub fn message(fact: &CapacityFact) -> Message {
     match fact {
-        CapacityFact::Backlog { broker, partition, bytes: backlog, outlook, rate: copied, write_rate, ends_in } => {
+        CapacityFact::Backlog { broker, partition, bytes: backlog, outlook, rate: copy_rate, write_rate, ends_in } => {
             let behind = message!("why-backlog", broker, partition, bytes = bytes(*backlog)).about_its_arguments();
             let (is_written, written) = (*write_rate > 0, rate(*write_rate));
             let outlook = match outlook {
                 Outlook::Unknown => return behind,
-                Outlook::CatchingUp => message!("why-catches-up", rate = rate(*copied), is_written, written, ends_in),
-                Outlook::NotCatchingUp if *copied == 0 => message!("why-copies-nothing"),
-                Outlook::NotCatchingUp => message!("why-does-not-catch-up", rate = rate(*copied), written),
+                Outlook::CatchingUp => {
+                    message!("why-catches-up", rate = rate(*copy_rate), is_written, written, ends_in)
+                }
+                Outlook::NotCatchingUp if *copy_rate == 0 => message!("why-copies-nothing"),
+                Outlook::NotCatchingUp => message!("why-does-not-catch-up", rate = rate(*copy_rate), written),
             };
             Message { subjects: behind.subjects.clone(), ..sentences(&[behind, outlook]) }
         }
@@ -68,12 +70,11 @@ pub fn message(fact: &CapacityFact) -> Message {
             next_check_in,
         } => {
             let by_size = retention_bytes.map(|limit| message!("why-retention-bytes", bytes = bytes(limit as u64)));
-            let by_time = retention_time.map(|time| message!("why-retention-time", time, days = time / DAY));
+            let by_time = retention_time.map(|time| message!("why-retention-time", time, days = time / MICROS_PER_DAY));
             let limits = Vec::from_iter(by_size.into_iter().chain(by_time));
             message!("why-retention", partition, limits, bytes = bytes(*size), segments, next_check_in)
         }
     }
 }
 
-/// In µs.
-const DAY: i64 = 86_400_000_000;
+const MICROS_PER_DAY: i64 = 86_400_000_000;

@@ -127,6 +127,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
         Because::LeaderHasOtherIsr { leader, isr, on_record } => {
             message!("why-leader-has-other-isr", leader, isr, on_record)
         }
+        // A negative epoch means that the broker has no role in the partition.
         Because::ActsInEpoch { broker, partition, epoch: ..0, on_record } => {
             message!("why-acts-without-role", broker, partition, on_record)
         }
@@ -318,6 +319,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
     message.about_its_arguments()
 }
 
+/// One or two sentences as one message, with the subjects of the first.
 fn followed_by(first: Message, second: Option<Message>) -> Message {
     match second {
         Some(second) => {
@@ -327,7 +329,7 @@ fn followed_by(first: Message, second: Option<Message>) -> Message {
     }
 }
 
-/// The brokers that the leader counts, and their positions in the same order.
+/// The brokers that the leader counts, and their log end offsets in the same order. A negative one is unknown.
 fn positions(counted: &[ReplicaPosition]) -> (Vec<i32>, Vec<Arg>) {
     let position =
         |offset| if offset < 0 { Arg::Message(Box::new(message!("not-known"))) } else { Arg::Number(offset) };

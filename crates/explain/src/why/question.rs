@@ -20,7 +20,7 @@ pub struct SuggestedQuestion {
     pub title: Message,
 }
 
-/// The most relevant comes first. Titles name their partition only if the questions concern several.
+/// The questions about a selection, the most relevant first. Titles name their partition only if the questions concern several.
 pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQuestion> {
     let questions = questions(board, selection);
     let mut partitions = questions.iter().filter_map(partition_of);
@@ -88,6 +88,7 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
             all.push(Question::Metadata { broker: *id });
             for hosted in board.partitions.iter().filter(|partition| partition.assigned.contains(id)).take(MAX_PER_KIND)
             {
+                // Only the most relevant question about each replica.
                 all.push(about_replica(board, &hosted.name, *id).swap_remove(0));
             }
             all.push(Question::LastRefusal { node: format!("b{id}") });
@@ -133,8 +134,8 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
             }
         }
         Selection::Connection { .. } => {
-            let on_it = board.messages.iter().filter(|MessageView { from, to, .. }| selection.connects(from, to));
-            all.extend(on_it.take(MAX_PER_KIND).map(|message| Question::Message { key: message.key.clone() }));
+            let in_flight = board.messages.iter().filter(|MessageView { from, to, .. }| selection.connects(from, to));
+            all.extend(in_flight.take(MAX_PER_KIND).map(|message| Question::Message { key: message.key.clone() }));
         }
     }
     all
@@ -184,6 +185,7 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     if has_throttle || partition.replicas.iter().any(|replica| replica.adding || replica.removing) {
         all.push(Question::Reassignment { partition: name.into() });
     }
+    // A `holder` is an open transaction that holds back the last stable offset.
     if partition.replicas.iter().any(|replica| replica.holder.is_some()) {
         all.push(Question::LastStableOffset { partition: name.into() });
     }
@@ -283,6 +285,6 @@ pub(super) fn heading(question: &Question, first: Option<&Because>, records: &Re
         (Q::Reassignment { partition }, Some(B::Capacity { fact: CapacityFact::Moving { .. } })) => {
             message!("asked-still-moving", partition)
         }
-        _ => title(question, false, &[]),
+        _ => title(question, /* name_partition */ false, &[]),
     }
 }

@@ -30,7 +30,7 @@ fn read_all(folder: &Path) -> Vec<String> {
         .collect()
 }
 
-/// What a message of the catalog needs.
+/// The variables and the other messages that a Fluent message refers to. The methods collect them from its syntax tree.
 #[derive(Default)]
 struct Needs {
     variables: BTreeSet<String>,
@@ -98,6 +98,7 @@ fn parse_catalog(sources: &[String]) -> BTreeMap<String, Needs> {
 /// A message id with the names of its arguments.
 type Call = (String, Vec<String>);
 
+/// Collects the `message!` calls in Rust source.
 fn find_calls(source: TokenStream, calls: &mut Vec<Call>) {
     let tokens = Vec::from_iter(source);
     for (index, token) in tokens.iter().enumerate() {
@@ -113,7 +114,7 @@ fn find_calls(source: TokenStream, calls: &mut Vec<Call>) {
     }
 }
 
-/// Events that the engine passes on unchanged get their id at run time, so each kind is described once.
+/// The messages of plain events have no `message!` call: their ids are built at run time. So one of each kind is built.
 fn plain_event_calls() -> impl Iterator<Item = Call> {
     Change::field_types().map(|Fields { kind, fields }| {
         let fields = fields.into_iter().map(|(name, _)| (name, Value::Number(0))).collect();

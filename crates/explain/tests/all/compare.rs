@@ -51,7 +51,7 @@ fn run_alone(text: &str) -> (u64, LedgerCounts) {
 
 /// Makes two stories by replacing `?` with each of `variants`. Changing either into the other must give the same
 /// outcome as running that other story alone. Returns the report for the change from the first to the second.
-fn check(story: &str, variants: [&str; 2], changes: [&str; 2], expected: [&str; 2]) -> WhatIfReport {
+fn compare_both_ways(story: &str, variants: [&str; 2], changes: [&str; 2], expected: [&str; 2]) -> WhatIfReport {
     let stories = variants.map(|variant| story.replace('?', variant));
     let [_, forwards] = [[1, 0], [0, 1]].map(|order| {
         let report = report(&stories[order[0]], changes[order[1]]);
@@ -75,7 +75,7 @@ fn acks_1_loses_what_only_the_crashed_leader_had_and_acks_all_sends_it_again() {
 produce t warm from=app\nrun 1s\nbegin\nhold b1>b2:fetch\nhold b1>b3:fetch\nrun 1s
 produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
     let lost = "Record D is lost, although its send succeeded.";
-    let report = check(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
+    let report = compare_both_ways(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
     assert_eq!(english(&report.headline), "The same acts. One change decides what is lost.");
     assert_eq!([0, 1].map(|side| english(&report.sides[side].label)), ["acks=1", "acks=all"]);
     // linger.ms is 5 ms; the new leader is named when the session of 9 s has ended.
@@ -93,7 +93,8 @@ fn min_insync_replicas_decides_whether_a_lone_leader_takes_a_record() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=?\nproducer app retries=0
 begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
     let failed = "The producer got an error for record D.";
-    let report = check(story, ["1", "2"], ["min.insync.replicas=1", "min.insync.replicas=2"], [NO_HARM, failed]);
+    let report =
+        compare_both_ways(story, ["1", "2"], ["min.insync.replicas=1", "min.insync.replicas=2"], [NO_HARM, failed]);
     assert_eq!(fact(&report, "Sends that succeeded"), ["1 of 1", "0 of 1"]);
 }
 
@@ -102,7 +103,7 @@ fn a_single_copy_is_lost_with_its_disk() {
     let story = "cluster brokers=3\ntopic t assignment=?\nproducer app
 begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2\nrun 15s";
     let lost = "Record D is lost, although its send succeeded.";
-    let report = check(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
+    let report = compare_both_ways(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
     assert_eq!(report.partition.as_deref(), Some("t-1"));
     assert_eq!(fact(&report, "Time without a leader")[0], "none");
 }
@@ -114,7 +115,12 @@ const TWICE: &str = "Record D is stored more than once.";
 fn without_idempotence_a_retry_is_a_duplicate() {
     let story =
         format!("cluster brokers=3\ntopic t assignment=1,2,3\nproducer app enable.idempotence=?\n{LOST_ANSWER}");
-    check(&story, ["true", "false"], ["enable.idempotence=true", "enable.idempotence=false"], [NO_HARM, TWICE]);
+    compare_both_ways(
+        &story,
+        ["true", "false"],
+        ["enable.idempotence=true", "enable.idempotence=false"],
+        [NO_HARM, TWICE],
+    );
 }
 
 #[test]
@@ -122,7 +128,12 @@ fn an_unclean_election_trades_a_record_for_a_leader() {
     let story = "cluster brokers=2\ntopic t assignment=1,2 unclean.leader.election.enable=?\nproducer app
 begin\nstop b2\nrun 5s\nproduce t D from=app\nrun 1s\ncrash b1\nrun 1s\nstart b2\nrun 30s\nstart b1\nrun 10s";
     let changes = ["unclean.leader.election.enable=false", "unclean.leader.election.enable=true"];
-    let report = check(story, ["false", "true"], changes, [NO_HARM, "Record D is lost, although its send succeeded."]);
+    let report = compare_both_ways(
+        story,
+        ["false", "true"],
+        changes,
+        [NO_HARM, "Record D is lost, although its send succeeded."],
+    );
     assert_eq!(fact(&report, "Time without a leader")[1], "none");
 }
 
@@ -131,7 +142,7 @@ fn without_a_rule_its_invariant_breaks() {
     let story = format!("cluster brokers=3\n?\ntopic t assignment=1,2,3\nproducer app\n{LOST_ANSWER}");
     let changes = ["duplicates-are-recognised=on", "duplicates-are-recognised=off"];
     let broken = format!("{TWICE} The invariant I-23 was violated.");
-    let report = check(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
+    let report = compare_both_ways(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
     assert!(english(&report.summary).ends_with("is not Kafka."));
 }
 
@@ -276,12 +287,14 @@ fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
     for story in STORIES.iter().step_by(if all { 1 } else { 5 }) {
         let offered = what_if(story.text, "");
         assert_eq!(offered.problem, None, "{}", story.name);
+        // A rule that can only be switched off is on, so switching it on must change nothing.
         let unused_rule = offered.settings.iter().find(|setting| setting.values == ["off"]).unwrap();
         let same = report(story.text, &format!("{}=on", unused_rule.name));
         assert_eq!((same.difference_time, notes(&same)), (None, vec![]), "{}", story.name);
         assert_eq!(run_alone(&same.sides[0].story), run_alone(&same.sides[1].story), "{}", story.name);
 
         for setting in offered.settings.iter().filter(|setting| !setting.is_rule || setting.values != ["off"]) {
+            // The second value on offer, or the only one.
             let change = format!("{}={}", setting.name, setting.values[usize::from(setting.values.len() > 1)]);
             let result = what_if(story.text, &change);
             let Some(report) = result.report else {

@@ -5,6 +5,7 @@ use explain::{Catalog, Subject};
 use view::event::{Event, OutOfSyncView, TimedEvent};
 use view::session_view::SessionView;
 
+/// The English log of events that all happen in one step.
 fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
     let happened = events.into_iter().map(|event| TimedEvent {
         position: 7,
@@ -18,7 +19,7 @@ fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
 }
 
 /// The log's lines about these story lines, without what follows from them.
-fn acts(story_lines: &[&str]) -> Vec<String> {
+fn act_lines(story_lines: &[&str]) -> Vec<String> {
     let cluster =
         "cluster brokers=1\ntopic t assignment=1\nproducer one\nproducer other\nproducer producer\nsettle\nbegin\n";
     let mut session = SessionView::open(&format!("{cluster}{}", story_lines.join("\n"))).unwrap();
@@ -103,7 +104,7 @@ fn one_response_to_several_followers_is_one_line() {
 #[test]
 fn records_given_to_one_producer_at_once_are_one_line() {
     assert_eq!(
-        acts(&[
+        act_lines(&[
             "produce t k1 value=\"a b\" from=one",
             "produce t key=k2 from=one",
             "produce t k3 from=other",
@@ -116,7 +117,7 @@ fn records_given_to_one_producer_at_once_are_one_line() {
         ]
     );
     assert_eq!(
-        acts(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
+        act_lines(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
         ["producer was given 7 records for t, keys a and b.", "producer is given 100 records for t, 10 a second."]
     );
 }
@@ -133,7 +134,7 @@ fn a_users_text_is_never_taken_for_a_missing_value() {
 #[test]
 fn an_act_is_a_sentence_and_is_not_told_twice() {
     assert_eq!(
-        acts(&[
+        act_lines(&[
             "config topic t min.insync.replicas=2",
             "slow-disk b1 by=20ms",
             "reset one-b1",
@@ -154,8 +155,9 @@ fn an_act_is_a_sentence_and_is_not_told_twice() {
 #[test]
 fn every_command_of_a_menu_has_its_own_sentence() {
     let sentences = crate::catalog::read("messages/en/events.ftl");
-    let acts = scenario::language::registry::COMMANDS.iter().filter(|spec| spec.group.acts() && !spec.menu.is_empty());
-    for name in acts.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
+    let commands =
+        scenario::language::registry::COMMANDS.iter().filter(|spec| spec.group.acts() && !spec.menu.is_empty());
+    for name in commands.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
         assert!(sentences.contains(&format!("[{name}]")), "event-acted lacks {name}");
     }
 }

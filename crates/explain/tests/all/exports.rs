@@ -10,6 +10,7 @@ fn diagram(story: &str, routine: bool) -> Vec<String> {
     let lines = export::diagram(&mut session, timeline.begin.position, timeline.end.position, routine);
     let (participants, rows) = lines.split_at(lines.partition_point(|line| line.statement.starts_with("participant")));
     let named = rows.iter().map(|row| {
+        // In reverse, so that `n10` is replaced before `n1`.
         let aliases = participants.iter().enumerate().rev();
         let name = |text: String, (index, one): (usize, &export::DiagramLine)| {
             text.replace(&format!("n{index}"), &format!("[{}]", catalog.format(&one.text)))
@@ -28,6 +29,7 @@ fn a_note_stands_over_the_process_that_its_sentence_is_about() {
                 continue;
             };
             let sentence = note.split_once("  ").map_or(note, |(_, sentence)| sentence).to_lowercase();
+            // The first two words after the time and the partition's name.
             let words = Vec::from_iter(sentence.split(' ').skip_while(|word| word.ends_with(':')).take(2));
             match words[..] {
                 ["broker" | "controller", _] => assert_eq!(words.join(" "), over, "{line}"),
@@ -104,7 +106,7 @@ fn a_long_interval_is_cut_and_says_so() {
     let end = session.timeline(0).end.position;
     let catalog = Catalog::english();
     let text = Vec::from_iter(export::text(&mut session, 0, end).iter().map(|line| catalog.text(line)));
-    // 300 events, and in a diagram 300 messages besides.
+    // 300 events, and in a diagram 300 messages besides; then the notice, which in the text follows an empty line.
     for (lines, most) in [(text, 302), (diagram(story, false), 601)] {
         assert!(lines.len() <= most && lines[lines.len() - 1].ends_with("too long to show in full."), "{lines:#?}");
     }

@@ -11,7 +11,7 @@ use crate::catalog::read;
 const CLUSTER: &str =
     "cluster brokers=3\ntopic a assignment=1,2,3\ntopic b assignment=2,1\ntopic c assignment=3,2\nbegin\n";
 
-fn at_end(story: &str, viewport: &Viewport, selection: &Selection) -> explain::inspector::InspectorContent {
+fn inspect_at_end(story: &str, viewport: &Viewport, selection: &Selection) -> explain::inspector::InspectorContent {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
     inspect(&session.board(end, viewport), selection)
@@ -19,7 +19,13 @@ fn at_end(story: &str, viewport: &Viewport, selection: &Selection) -> explain::i
 
 fn notes(story: &str, viewport: &Viewport, selection: Selection) -> Vec<String> {
     let catalog = Catalog::english();
-    at_end(story, viewport, &selection).inspection.unwrap().notes.iter().map(|note| catalog.format(note)).collect()
+    inspect_at_end(story, viewport, &selection)
+        .inspection
+        .unwrap()
+        .notes
+        .iter()
+        .map(|note| catalog.format(note))
+        .collect()
 }
 
 #[test]
@@ -51,14 +57,14 @@ fn a_deposed_leader_that_has_not_heard_of_it_is_not_called_the_leader() {
 
 #[test]
 fn what_is_not_on_the_board_has_no_inspection() {
-    let gone = at_end(CLUSTER, &Viewport::default(), &Selection::Message { key: "gone".into() });
+    let gone = inspect_at_end(CLUSTER, &Viewport::default(), &Selection::Message { key: "gone".into() });
     assert_eq!((gone.inspection, gone.questions), (None, Vec::new()));
 }
 
 #[test]
 fn the_first_question_about_a_follower_is_its_membership_and_about_a_leader_its_leadership() {
     let first = |broker| {
-        at_end(CLUSTER, &Viewport::default(), &Selection::Replica { partition: "a-0".into(), broker })
+        inspect_at_end(CLUSTER, &Viewport::default(), &Selection::Replica { partition: "a-0".into(), broker })
             .questions
             .remove(0)
             .question
@@ -67,15 +73,15 @@ fn the_first_question_about_a_follower_is_its_membership_and_about_a_leader_its_
     assert_eq!(first(2), Question::Membership { partition: "a-0".into(), broker: 2 });
 }
 
-/// The string literals that directly follow `opening` in a source file.
-fn literals_after(path: &str, opening: &str) -> Vec<String> {
+/// The string literals that directly follow `prefix` in a source file.
+fn literals_after(path: &str, prefix: &str) -> Vec<String> {
     let source = read(path);
     let literals =
-        source.split(opening).skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next());
+        source.split(prefix).skip(1).filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next());
     literals.map(String::from).collect()
 }
 
-/// The names for which a message that selects by name has no sentence.
+/// The names for which message `id`, given the name as `variable`, yields no sentence.
 fn unexplained(id: &'static str, variable: &'static str, mut names: Vec<String>) -> Vec<String> {
     assert!(names.len() > 20, "the source was not understood: {names:?}");
     let catalog = Catalog::english();

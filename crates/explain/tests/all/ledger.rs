@@ -13,6 +13,7 @@ use crate::catalog::read;
 fn history_of_newest(story: &str) -> (Vec<String>, String) {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
+    // Seeks to the end.
     session.board(end, &Viewport::default());
     let ledger = session.ledger(1);
     let newest = ledger.rows[0].clone();
@@ -78,6 +79,7 @@ fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
 #[test]
 fn every_setting_that_the_ledger_can_name_has_a_reason() {
     let source = read("crates/view/src/read_ledger.rs");
+    // The names are read from the match arms of `setting_value`. `remedies` drops a setting that has no reason.
     let names = source[source.find("fn setting_value(").unwrap()..]
         .split("=> (\"")
         .skip(1)

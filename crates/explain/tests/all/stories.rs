@@ -1,4 +1,4 @@
-//! Formats what can be said of the shipped stories. Formatting panics on an argument of the wrong type, which the
+//! Formats every event, inspector field and answer of the shipped stories. Formatting panics on an argument of the wrong type, which the
 //! comparison of sources in `catalog.rs` cannot see.
 
 use explain::inspector::{Selection, inspect};
@@ -75,6 +75,7 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
         sentences.extend(session.ledger(20).rows.iter().flat_map(|row| explain::ledger::history(row).steps));
         for message in sentences {
             let text = catalog.format(&message);
+            // Traces of a missing argument ("broker none" in either case), or of the fallback for an act without a sentence.
             let is_broken = ["  ", " .", "roker none", "ran its command"].iter().any(|part| text.contains(part));
             assert!(text.ends_with(['.', '?', ':']) && !is_broken, "{}: {message:?}: {text}", story.name);
         }

@@ -6,6 +6,7 @@ use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session_view::SessionView;
 use view::why::{Because, Question, ReplicaPosition};
 
+/// The sentence for one cause. The question does not affect it.
 fn english(because: Because) -> String {
     Catalog::english().format(&answer(&Question::Quorum, &[because.into()]).chain[0].message)
 }
@@ -70,6 +71,7 @@ fn a_record_is_named_as_on_the_stage_and_a_reused_offset_gets_the_new_name() {
     let story = "cluster brokers=2\ntopic t assignment=1,2\nbegin\ncut b1-b2\nproduce t old acks=1\nrun 1s
         say a \"A.\" \"a\"\ncrash b1\nrun 12s\nproduce t new\nrun 2s\nsay b \"B.\" \"b\"";
     let mut session = SessionView::open(story).unwrap();
+    // The title and the first cause at caption a, then the same at caption b.
     let mut said = Vec::new();
     for caption in session.timeline(0).captions {
         session.seek(caption.position);

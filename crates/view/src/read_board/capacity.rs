@@ -51,6 +51,7 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
     }
 }
 
+/// The µs from `send()` to acknowledgement of the producer's newest acknowledged record.
 fn latest_latency(world: &World, producer: &str, clock: Clock) -> Option<i64> {
     let sender = world.truth.senders.get(&world.cluster.client_named(producer)?)?;
     let count = sender.batches.len();
@@ -69,7 +70,7 @@ pub fn has_halted(cluster: &Cluster, truth: &GroundTruth, broker: BrokerId) -> b
     cluster.node(node).is_none() && truth.last_end(node) == Some(End::Halted)
 }
 
-/// `None` if the disk has no capacity.
+/// `None` if the disk's size is unlimited.
 pub fn disk(cluster: &Cluster, broker: BrokerId) -> Option<DiskView> {
     let disk = &cluster.slot(NodeId::Broker(broker))?.disk;
     let capacity = disk.capacity?;
@@ -85,6 +86,7 @@ fn bandwidth(cluster: &Cluster, broker: BrokerId, transfers: &[TransferStatus]) 
             [TransferKind::Produce, TransferKind::Replication, TransferKind::Consume].map(rate);
         Some(ResourceView { limit: limits.of(resource)?, produce, replication, consume })
     };
+    // A broker with neither limit has no bandwidth view.
     limits.network.or(limits.disk)?;
     let [network_in, network_out, disk] = [Resource::NetworkIn, Resource::NetworkOut, Resource::Disk].map(view);
     Some(BandwidthView { network_in, network_out, disk })

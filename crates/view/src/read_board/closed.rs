@@ -11,6 +11,7 @@ use crate::name;
 pub fn remove_closed_clients(board: &mut Board, history: &History) {
     let was_closed = |node: &str, state| {
         let acts = history.choices().iter().rev().filter(|(at, _)| **at < board.position);
+        // Each end of a process, newest first: the process, and whether it was closed rather than crashed.
         let mut ends = acts.filter_map(|(_, choice)| match choice.act {
             Act::Operate(Operation::Stop(id)) => Some((id, true)),
             Act::Operate(Operation::Crash(id)) => Some((id, false)),

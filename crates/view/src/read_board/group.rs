@@ -39,6 +39,7 @@ fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
     let owned = summary.members.iter().flat_map(|member| &member.assigned);
     let running = summary.consumers.iter().filter_map(|client| consumer(cluster, *client));
     let read = running.flat_map(|consumer| consumer.assigned().keys());
+    // Every partition that has a committed or pending offset, is assigned to a member, or is being read.
     let partitions: Set<_> =
         summary.offsets.keys().chain(summary.pending.keys()).chain(owned).chain(read).cloned().collect();
     let offsets: Vec<_> = partitions.iter().map(|partition| offset(cluster, summary, partition)).collect();
@@ -56,7 +57,8 @@ fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
     }
 }
 
-/// A consumer that was restarted is listed twice until its old session ends.
+/// One view per consumer. The coordinator lists a restarted consumer twice until its old session ends, so its
+/// entries are merged.
 fn member(cluster: &Cluster, summary: &GroupSummary, client: ClientId) -> MemberView {
     let listed = || summary.members.iter().filter(|member| member.id.client == client);
     MemberView {

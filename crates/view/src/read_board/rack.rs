@@ -28,7 +28,8 @@ fn rack(board: &Board, name: &String) -> RackView {
     let sides = [&inside, &outside].map(|side| Vec::from_iter(side.iter().map(|broker| broker.node.clone())));
     let isolated = !outside.is_empty() && is_split(board, &sides);
     let mut cuts = board.links.iter().filter(|link| link.state == LinkState::Cut);
-    let has_cut = cuts.any(|link| sides[0].contains(&link.from) || sides[0].contains(&link.to));
+    let [in_rack, _] = &sides;
+    let has_cut = cuts.any(|link| in_rack.contains(&link.from) || in_rack.contains(&link.to));
     let needs_no_quotes = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     let target = format!("rack={}", if needs_no_quotes { name.clone() } else { in_quotes(name) });
     let controls = [
@@ -48,7 +49,8 @@ fn rack(board: &Board, name: &String) -> RackView {
     }
 }
 
-/// The network knows only single cuts, so the splits come from the acts up to the board's position.
+/// Adds the splits (two sets of processes that cannot reach each other) that are still in force. The network knows
+/// only single cuts, so the splits come from the acts up to the board's position.
 #[inline(never)]
 pub fn add_splits(board: &mut Board, session: &Session) {
     if board.links.is_empty() {
@@ -75,5 +77,6 @@ fn is_split(board: &Board, [side, other]: &[Vec<String>; 2]) -> bool {
     let crossing = cuts.filter(|link| {
         side.contains(&link.from) && other.contains(&link.to) || side.contains(&link.to) && other.contains(&link.from)
     });
+    // Each pair of processes has one link in each direction.
     crossing.count() == 2 * side.len() * other.len()
 }

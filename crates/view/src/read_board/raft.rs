@@ -28,11 +28,12 @@ pub(super) fn quorum(cluster: &Cluster, quorum: &Quorum) -> QuorumView {
 
 fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<QuorumMemberView> {
     let node = NodeId::Controller(id);
-    let named = |id| name::node(cluster, NodeId::Controller(id));
+    let node_name = |id| name::node(cluster, NodeId::Controller(id));
     let (disk, client) = (cluster.raft_disk(node)?, cluster.raft(node));
     let role = client.map(|client| &client.role);
     let high_watermark = client.map(|client| client.high_watermark).filter(|known| *known > 0);
     let common_end_offset = disk.log.common_end(committed);
+    // Idle batches hold only NoOp records, and are not shown.
     let up_to_idle = disk.log.batches_from(0).take_while(|batch| batch.base_offset < disk.log.idle_from);
     let changes: Vec<_> = up_to_idle.filter(|batch| !batch.is_idle()).collect();
     let batches = changes.iter().zip(0..).skip(changes.len().saturating_sub(NEWEST_BATCHES)).map(|(batch, index)| {
@@ -49,13 +50,14 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
         }
     });
     Some(QuorumMemberView {
-        node: named(id),
+        node: node_name(id),
+        // A combined node's broker has the same id as its controller.
         broker: cluster.other_half(node).map(|_| id.0),
         is_voter: cluster.voters().contains(&id),
         role: cluster.raft_role(id),
         epoch: disk.election.epoch.0,
-        follows: disk.election.leader.filter(|_| matches!(role, Some(Role::Follower { .. }))).map(named),
-        voted_for: disk.election.voted_for.map(|voter| named(voter.id)),
+        follows: disk.election.leader.filter(|_| matches!(role, Some(Role::Follower { .. }))).map(node_name),
+        voted_for: disk.election.voted_for.map(|voter| node_name(voter.id)),
         votes: match role {
             Some(Role::Prospective(votes) | Role::Candidate(votes)) => votes.granted.len() as u32,
             _ => 0,
@@ -70,13 +72,14 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
 /// elections; the cause is chosen.
 fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String) {
     let changes = batch.records.iter().filter_map(|record| change(cluster, record));
+    // `MetadataChange` declares causes before their effects.
     changes.min_by_key(|(change, _)| *change as u8).unwrap_or((MetadataChange::Config, String::new()))
 }
 
 /// The kind of a metadata record, and the topic, process or ISR that it names.
 fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange, String)> {
     use MetadataChange::*;
-    let named = |id: &BrokerId| name::node(cluster, NodeId::Broker(*id));
+    let node_name = |id: &BrokerId| name::node(cluster, NodeId::Broker(*id));
     let label = |id: TopicId| {
         cluster.metadata().and_then(|image| image.topic_label(id)).map(ToString::to_string).unwrap_or_default()
     };
@@ -84,15 +87,15 @@ fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange,
     Some(match record {
         MetadataRecord::LeaderChange { leader } => (Elected, name::node(cluster, NodeId::Controller(*leader))),
         MetadataRecord::Voters { voters } => (Voters, list(&mut voters.iter().map(|voter| voter.id.0))),
-        MetadataRecord::RegisterBroker { broker, .. } => (Registered, named(broker)),
-        MetadataRecord::UnregisterBroker { broker, .. } => (Unregistered, named(broker)),
+        MetadataRecord::RegisterBroker { broker, .. } => (Registered, node_name(broker)),
+        MetadataRecord::UnregisterBroker { broker, .. } => (Unregistered, node_name(broker)),
         MetadataRecord::BrokerRegistrationChange { broker, fenced, .. } => {
-            (fenced.map_or(Stopping, |fenced| if fenced { Fenced } else { Unfenced }), named(broker))
+            (fenced.map_or(Stopping, |fenced| if fenced { Fenced } else { Unfenced }), node_name(broker))
         }
         MetadataRecord::Topic { name, .. } => (Topic, name.to_string()),
         MetadataRecord::RemoveTopic { topic } => (Deleted, label(*topic)),
         MetadataRecord::PartitionChange { change: PartitionChange { leader: Some(leader), .. }, .. } => {
-            (Leader, leader.as_ref().map_or("none".into(), named))
+            (Leader, leader.as_ref().map_or("none".into(), node_name))
         }
         MetadataRecord::PartitionChange { change: PartitionChange { isr: Some(isr), .. }, .. } => {
             (Isr, list(&mut isr.iter().map(|id| id.0)))
@@ -100,7 +103,7 @@ fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange,
         MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
             (Replicas, label(partition.topic))
         }
-        MetadataRecord::ProducerIds { broker, .. } => (ProducerIds, named(broker)),
+        MetadataRecord::ProducerIds { broker, .. } => (ProducerIds, node_name(broker)),
         MetadataRecord::Config { .. }
         | MetadataRecord::ClearElr { .. }
         | MetadataRecord::FeatureLevel { .. }

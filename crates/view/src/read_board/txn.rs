@@ -13,18 +13,18 @@ use crate::name;
 #[inline(never)]
 pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> TransactionView {
     let session = txn::session(cluster, client);
-    let named = |id: &TopicPartition| name::partition(cluster.metadata(), *id);
+    let partition_name = |id: &TopicPartition| name::partition(cluster.metadata(), *id);
     TransactionView {
         id: id.into(),
         state: session.map(|session| session.state.name()),
         exception: session.and_then(|session| Some(session.last_thrown?.class().to_string())),
         coordinated: txn::describe(cluster, id).map(|known| CoordinatorTxnView {
             broker: known.coordinator.0,
-            stored_in: named(&known.state_partition),
+            stored_in: partition_name(&known.state_partition),
             state: known.metadata.state.name(),
             producer_id: known.metadata.producer.id,
             producer_epoch: known.metadata.producer.epoch.into(),
-            partitions: known.metadata.partitions.iter().map(named).collect(),
+            partitions: known.metadata.partitions.iter().map(partition_name).collect(),
         }),
     }
 }
@@ -35,11 +35,15 @@ pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartit
     let holder = txn::holder(cluster, broker, partition)?;
     // Finds the producer by its transactional id, because offsets that were committed in a transaction record no
     // client. A story that sends raw requests has no such producer, and writes the markers itself.
-    let has_its_id = |client: &ClientId| {
+    let has_holders_transactional_id = |client: &ClientId| {
         holder.transactional_id.as_deref().is_some_and(|id| txn::transactional_id(cluster, *client) == Some(id))
     };
-    let producer =
-        holder.client.into_iter().chain(cluster.slots.keys().rev().filter_map(|node| node.client())).find(has_its_id);
+    // Tries the client that wrote the records first, and then all clients from the newest on.
+    let producer = holder
+        .client
+        .into_iter()
+        .chain(cluster.slots.keys().rev().filter_map(|node| node.client()))
+        .find(has_holders_transactional_id);
     Some(HolderView {
         producer_id: holder.producer_id,
         node: producer.map(|client| name::node(cluster, NodeId::Client(client))),

@@ -10,6 +10,7 @@ use simulation::cluster::Cluster;
 pub(super) fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
     match (&envelope.body, cluster.node(envelope.receiver())) {
         (Body::Response(response), _) if response.first_error().is_error() => false,
+        // Member epoch 0 joins the group, and a negative one leaves it.
         (Body::Request(Request::ConsumerGroupHeartbeat(heartbeat)), _) => heartbeat.member_epoch > 0,
         (Body::Response(Response::ConsumerGroupHeartbeat(answer)), Some(Node::Consumer(member))) => {
             member.assigned().keys().eq(answer.assignment.iter())

@@ -13,6 +13,7 @@ pub(super) fn is_idle_fetch(cluster: &Cluster, envelope: &Envelope) -> bool {
     match &envelope.body {
         Body::Request(Request::RaftFetch(fetch)) => {
             let sender = envelope.sender();
+            // A broker's fetch confirms nothing. From `idle_from` on, a log has only NoOp records.
             sender.controller().is_none()
                 || cluster.raft_disk(sender).is_none_or(|disk| disk.log.idle_from <= fetch.high_watermark)
         }

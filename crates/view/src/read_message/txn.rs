@@ -15,26 +15,26 @@ impl Fields<'_> {
 
     #[inline(never)]
     pub(super) fn of_txn_request(&mut self, request: &Request) {
-        let mut head = |transactional_id: &str, producer| {
+        let mut add_identity = |transactional_id: &str, producer| {
             self.add("transactionalId", transactional_id);
             self.producer_and_epoch(producer);
         };
         match request {
             Request::InitProducerId(InitProducerIdRequest { transaction: Some(init) }) => {
-                head(&init.transactional_id, init.current);
+                add_identity(&init.transactional_id, init.current);
                 self.add("transactionTimeoutMs", init.timeout.0);
             }
             Request::AddPartitionsToTxn(add) => {
-                head(&add.transactional_id, Some(add.producer));
+                add_identity(&add.transactional_id, Some(add.producer));
                 self.add("verifyOnly", add.verify_only);
                 add.partitions.iter().for_each(|partition| self.partition(*partition));
             }
             Request::AddOffsetsToTxn(add) => {
-                head(&add.transactional_id, Some(add.producer));
+                add_identity(&add.transactional_id, Some(add.producer));
                 self.add("groupId", &add.group);
             }
             Request::EndTxn(end) => {
-                head(&end.transactional_id, Some(end.producer));
+                add_identity(&end.transactional_id, Some(end.producer));
                 self.add("committed", end.result == TransactionResult::Commit);
             }
             _ => {}

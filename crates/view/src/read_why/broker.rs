@@ -59,6 +59,7 @@ impl WhyContext<'_> {
 
     /// Why a fenced broker has not been unfenced yet.
     fn stays_fenced(self, id: BrokerId, registration: &BrokerRegistration) -> Chain {
+        // A broker refuses to start if `replica.fetch.wait.max.ms` exceeds certain other settings.
         let down = self.slot(id).filter(|slot| slot.process.is_none());
         if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
             return one(Because::CannotStart { broker: id.0, setting: setting.into() });
@@ -70,8 +71,8 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         let mut chain = Chain::new();
-        let is_of_former_process = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
-        if is_of_former_process {
+        let is_registered_by_previous_process = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
+        if is_registered_by_previous_process {
             // The registration belongs to the broker's previous process.
             if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
                 let ends_in = self.time_until(ends);
@@ -124,6 +125,7 @@ impl WhyContext<'_> {
         blocked || self.process_obstacle(NodeId::Broker(id)).is_some()
     }
 
+    /// A broker's connection to the controller for one purpose.
     pub(super) fn to_controller(self, id: BrokerId, purpose: Purpose) -> Option<Connection> {
         Some(Connection { from: NodeId::Broker(id), to: self.controller_node()?, purpose })
     }
@@ -169,7 +171,7 @@ impl WhyContext<'_> {
         let Some((broker, _)) = self.broker(id) else {
             return self.process_obstacle(node).map(one).unwrap_or_default();
         };
-        // It applies its first metadata only after its logs are recovered.
+        // A broker applies its first metadata only after its logs are recovered.
         if let Some(recovery) = self.recovery(id) {
             return one(recovery);
         }

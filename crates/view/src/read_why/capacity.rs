@@ -101,7 +101,7 @@ impl WhyContext<'_> {
         let follower = Follower::of(self.cluster, id, broker)?;
         let (head, bottleneck) = match self.backlog_fact(id, broker, follower) {
             Some((head, bottleneck)) => (head, bottleneck?),
-            // It needs only one fetch. If that is being transferred, the chain of the request explains it.
+            // The follower needs only one fetch. If that is being transferred, the chain of the request explains it.
             None => (Chain::new(), follower.bottleneck().filter(|limit| limit.kind.is_throttle())?),
         };
         Some([head, self.bottleneck(bottleneck, connection, Some(id))].concat())
@@ -148,7 +148,8 @@ impl WhyContext<'_> {
         Some(with_records.filter(is_out).map(|id| self.partition_name(id)).collect())
     }
 
-    /// A limit, with who else uses it besides the `own` connection (for a throttle: besides its `partition`).
+    /// A saturated network, disk or throttle, with its other users. The connection that is being explained, `own`, is
+    /// left out; for a throttle, only its follower's replica of `partition` is.
     fn bottleneck(self, limit: Bottleneck, own: Connection, partition: Option<TopicPartition>) -> Chain {
         let broker = BrokerId(limit.broker);
         let resource = match limit.kind {
@@ -184,6 +185,7 @@ impl WhyContext<'_> {
             let Some(leader) = registration.leader.filter(|_| is_listed) else { continue };
             for follower in registration.replicas.iter().filter(|it| **it != leader && own != Some((**it, *id))) {
                 let is_up = self.process_obstacle(NodeId::Broker(*follower)).is_none();
+                // A leader throttle counts the followers of `broker`; a follower throttle counts `broker` itself.
                 if is_up && broker == if side == Side::Leader { leader } else { *follower } {
                     *if registration.isr.contains(follower) { &mut in_sync } else { &mut out_of_sync } += 1;
                 }
@@ -192,6 +194,7 @@ impl WhyContext<'_> {
         fact(CapacityFact::Throttled { throttle, in_sync, out_of_sync })
     }
 
+    /// The replicas that a reassignment waits for, or the throttles left over if none is under way.
     /// Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
     #[inline(never)]
     pub(super) fn reassignment(self, id: TopicPartition) -> Option<Chain> {
@@ -256,6 +259,7 @@ impl WhyContext<'_> {
             retention_bytes: Some(config.retention_bytes).filter(|bytes| *bytes >= 0),
             retention_time: Some(config.retention_ms.0)
                 .filter(|ms| *ms >= 0)
+                // In µs, capped so that a JavaScript number holds it exactly.
                 .map(|ms| ms.saturating_mul(1000).min(1 << 52)),
             bytes: log.size_in_bytes(),
             segments: log.segments().count() as u32,

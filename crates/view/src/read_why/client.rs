@@ -49,11 +49,11 @@ impl WhyContext<'_> {
         pending_requests: &PendingRequests,
         broker: BrokerId,
         because: NodeNotReady,
-        limit: i32,
+        max_in_flight: i32,
     ) -> Chain {
         let node = self.node_name(NodeId::Client(pending_requests.client));
         let explain_request_among = |known: &[(BrokerId, CorrelationId)]| {
-            let found = known.iter().find(|(explain_request_among, _)| *explain_request_among == broker);
+            let found = known.iter().find(|(receiver, _)| *receiver == broker);
             found.map_or(Chain::new(), |(_, correlation)| self.to_broker(pending_requests.client, broker, *correlation))
         };
         match because {
@@ -64,7 +64,7 @@ impl WhyContext<'_> {
             }
             NodeNotReady::Connecting => explain_request_among(&pending_requests.connecting),
             NodeNotReady::InFlightLimit => {
-                let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit });
+                let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit: max_in_flight });
                 chain.extend(explain_request_among(&pending_requests.oldest));
                 chain
             }
@@ -103,11 +103,11 @@ impl WhyContext<'_> {
             return self.to_broker(pending_requests.client, *broker, *correlation);
         }
         let timers = self.cluster.slot(client).map(|slot| &slot.timers);
-        let soonest = timers.into_iter().flatten().filter_map(|(timer, alarm)| match timer {
+        let reconnect_timers = timers.into_iter().flatten().filter_map(|(timer, alarm)| match timer {
             Timer::Reconnect(broker) => Some((alarm.at, *broker)),
             _ => None,
         });
-        soonest.min().map_or(Chain::new(), |(_, broker)| self.reconnects(pending_requests, broker))
+        reconnect_timers.min().map_or(Chain::new(), |(_, broker)| self.reconnects(pending_requests, broker))
     }
 
     /// Explains what delays the response to a client's request.

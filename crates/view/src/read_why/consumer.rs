@@ -16,7 +16,7 @@ use crate::why::Because;
 
 /// A consumer's limit of unanswered requests per connection. Source:
 /// ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
-const IN_FLIGHT: i32 = 100;
+const MAX_IN_FLIGHT_REQUESTS: i32 = 100;
 
 impl<'a> WhyContext<'a> {
     /// What a consumer waits for, with one branch for each assigned partition.
@@ -30,6 +30,7 @@ impl<'a> WhyContext<'a> {
         for name in consumer.assigned().keys() {
             branches.push(self.partition_waits(client, consumer, config, name));
         }
+        // A group's member often waits for the same thing in all its partitions; that is said once.
         branches.dedup_by(|a, b| consumer.group().is_some() && a == b);
         match branches.len() {
             0 if consumer.is_subscribed() => self.member_waits(client),
@@ -74,6 +75,7 @@ impl<'a> WhyContext<'a> {
                 });
                 let connection = client_connection(client, broker);
                 let waits = request.map_or(Chain::new(), |request| self.request(connection, request.correlation));
+                // The chain of a parked request already begins with when it was sent.
                 if matches!(waits.first().map(|first| &first.because), Some(Because::Asked { .. })) {
                     return waits;
                 }
@@ -103,7 +105,7 @@ impl<'a> WhyContext<'a> {
                 std::iter::once(head.into()).chain(self.position_request(client, consumer, id)).collect()
             }
             Some(NotRead::NodeNotReady { broker, because }) => {
-                self.not_ready(&pending_requests, broker, because, IN_FLIGHT)
+                self.not_ready(&pending_requests, broker, because, MAX_IN_FLIGHT_REQUESTS)
             }
             Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
             Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
@@ -181,9 +183,8 @@ impl<'a> WhyContext<'a> {
         let position = position.map(|position| position.offset.0);
         if let Some(position) = position.filter(|position| *position > offset) {
             let reads = self.truth.reads.get(&(client, id));
-            let has_read = reads.is_some_and(|reads| {
-                reads.iter().any(|has_read| has_read.from.0 <= offset && offset < has_read.next.0)
-            });
+            let has_read =
+                reads.is_some_and(|reads| reads.iter().any(|range| range.from.0 <= offset && offset < range.next.0));
             if has_read
                 && self.truth.txn.is_some()
                 && let Some(left_out) = self.left_out(client, id, offset)

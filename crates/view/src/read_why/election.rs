@@ -115,10 +115,10 @@ impl WhyContext<'_> {
 
     /// Deposed leaders that still act as leader, because their metadata is behind.
     fn deposed_leaders(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
-        let acts = |(broker, replica): &(BrokerId, simulation::queries::Replica)| {
+        let is_deposed_but_acting = |(broker, replica): &(BrokerId, simulation::queries::Replica)| {
             *broker != leader && replica.role == Role::Leader
         };
-        let others = self.cluster.replicas(id).into_iter().filter(acts);
+        let others = self.cluster.replicas(id).into_iter().filter(is_deposed_but_acting);
         others
             .map(|(broker, replica)| {
                 let mut chain = one(Because::StillActs {
@@ -174,6 +174,7 @@ impl WhyContext<'_> {
         }
     }
 
+    /// When the controller next checks whether to move leadership back to the preferred replica, `broker`.
     fn preferred_check(self, broker: BrokerId) -> Chain {
         let Some(controller) = self.controller_node() else {
             return Chain::new();
@@ -215,6 +216,7 @@ impl WhyContext<'_> {
             });
             return chain;
         }
+        // The last known leader is the only member of the last known ELR.
         let last_known = match record.last_known_elr[..] {
             [last] => Some(last),
             _ => None,
@@ -253,6 +255,7 @@ impl WhyContext<'_> {
         branch(chain, branches)
     }
 
+    /// An eligible replica that waits for the next preferred-leader check to elect it.
     fn awaits_election(self, broker: BrokerId) -> Chain {
         let ends_in = self
             .controller_node()

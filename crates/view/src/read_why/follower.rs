@@ -101,10 +101,10 @@ impl WhyContext<'_> {
         follower: BrokerId,
     ) -> Chain {
         let mut chain: Chain = self.session_end(follower).map(Into::into).into_iter().collect();
-        let Some((lag_ends, checked)) = self.lag_end(id, (leader, slot), follower) else {
+        let Some((lag_ends, check_time)) = self.lag_end(id, (leader, slot), follower) else {
             return chain;
         };
-        if self.is_fenced_by(follower, checked) {
+        if self.is_fenced_by(follower, check_time) {
             return chain;
         }
         let partition = self.partition_name(id);
@@ -114,13 +114,13 @@ impl WhyContext<'_> {
             chain.extend([needs, obstacle].map(Into::into));
             return chain;
         }
-        let (to, under_min_isr) = self.high_watermark_without(id, (leader, slot), follower, checked);
+        let (to, under_min_isr) = self.high_watermark_without(id, (leader, slot), follower, check_time);
         chain.push(
             Because::WillLeaveIsr {
                 broker: follower.0,
                 partition,
                 lag_ends_in: self.time_until(lag_ends),
-                checked_in: self.time_until(checked),
+                checked_in: self.time_until(check_time),
                 to,
                 under_min_isr,
             }
@@ -129,12 +129,12 @@ impl WhyContext<'_> {
         chain
     }
 
-    /// Whether a broker whose heartbeats cannot arrive will be fenced by `moment`.
-    fn is_fenced_by(self, broker: BrokerId, moment: SimTime) -> bool {
+    /// Whether a broker whose heartbeats cannot arrive will be fenced by `time`.
+    fn is_fenced_by(self, broker: BrokerId, time: SimTime) -> bool {
         let Some(Because::SessionEnds { ends_in, every, .. }) = self.session_end(broker) else {
             return false;
         };
-        ends_in + every <= self.time_until(moment)
+        ends_in + every <= self.time_until(time)
     }
 
     /// What prevents a leader's ISR proposals from being answered, if anything.
@@ -159,7 +159,8 @@ impl WhyContext<'_> {
         };
         let leaves = |other: BrokerId| {
             let lag = self.lag_end(id, (leader, slot), other);
-            let is_late = lag.is_some_and(|(_, checked)| checked <= deadline) || self.is_fenced_by(other, deadline);
+            let is_late =
+                lag.is_some_and(|(_, check_time)| check_time <= deadline) || self.is_fenced_by(other, deadline);
             is_late && !self.is_making_progress(&self.fetching(id, leader.id, other))
         };
         let isr = leading.isr_state.isr();
@@ -189,20 +190,20 @@ impl WhyContext<'_> {
         if known.log_end_offset == end || slot.paused {
             return None;
         }
-        let limit = slot.config.broker().replica_lag_time_max.micros();
-        let lag_ends = known.last_caught_up.map_or(self.now(), |since| since + limit);
+        let max_lag = slot.config.broker().replica_lag_time_max.micros();
+        let lag_ends = known.last_caught_up.map_or(self.now(), |since| since + max_lag);
         let next = slot.timers.get(&Timer::IsrExpiration)?.at;
-        Some((lag_ends, first_after(next, Micros(limit.0 / 2), lag_ends)))
+        Some((lag_ends, first_after(next, Micros(max_lag.0 / 2), lag_ends)))
     }
 }
 
-/// The first time after `moment` of a periodic check that is next due at `next`.
-fn first_after(next: SimTime, period: Micros, moment: SimTime) -> SimTime {
-    let late = moment.since(next).0;
-    if next > moment {
+/// The first time after `time` of a periodic check that is next due at `next`.
+fn first_after(next: SimTime, period: Micros, time: SimTime) -> SimTime {
+    let overdue_micros = time.since(next).0;
+    if next > time {
         return next;
     }
-    next + Micros((late / period.0.max(1) + 1) * period.0)
+    next + Micros((overdue_micros / period.0.max(1) + 1) * period.0)
 }
 
 pub(super) fn fetch_connection(follower: BrokerId, leader: BrokerId) -> Connection {

@@ -20,7 +20,7 @@ fn fact(fact: GroupFact) -> Chain {
 }
 
 /// A fact, followed by the chain that explains it.
-fn then(first: GroupFact, rest: Option<Chain>) -> Chain {
+fn fact_then(first: GroupFact, rest: Option<Chain>) -> Chain {
     [fact(first), rest.unwrap_or_default()].concat()
 }
 
@@ -40,9 +40,9 @@ impl WhyContext<'_> {
             high_watermark: end.map(|offset| offset.0),
         };
         let Some((log, end)) = leader.and_then(|leader| self.cluster.log(leader, id)).zip(end) else {
-            return Some(then(head, Some(self.no_leader(id))));
+            return Some(fact_then(head, Some(self.no_leader(id))));
         };
-        let only_markers = |from| {
+        let has_only_markers_from = |from| {
             from >= log.log_start_offset()
                 && log
                     .batches_from(from)
@@ -51,15 +51,15 @@ impl WhyContext<'_> {
         };
         let rest = match committed {
             Some(committed) if committed >= end => None,
-            Some(committed) if only_markers(committed) => {
-                Some(then(GroupFact::OnlyMarkers, self.lag_stays(&summary, &name)))
+            Some(committed) if has_only_markers_from(committed) => {
+                Some(fact_then(GroupFact::OnlyMarkers, self.lag_stays(&summary, &name)))
             }
             _ => self.lag_stays(&summary, &name),
         };
-        Some(then(head, rest))
+        Some(fact_then(head, rest))
     }
 
-    /// Why the lag remains: nobody reads the partition, or its reader has not committed.
+    /// Why the lag remains: nobody reads the partition, or its consumer has not committed.
     fn lag_stays(self, group: &GroupSummary, name: &NamedPartition) -> Option<Chain> {
         if let Some(pending) = group.pending.get(name) {
             return Some(fact(GroupFact::PendingInTransaction { offset: pending.offset.0 }));
@@ -72,7 +72,7 @@ impl WhyContext<'_> {
                 Some(GroupState::Empty | GroupState::Stable) => None,
                 _ => self.rebalance(&group.name),
             };
-            return Some(then(
+            return Some(fact_then(
                 GroupFact::NobodyReads { partition: name.to_string(), members: group.members.len() as u32 },
                 rest,
             ));
@@ -90,7 +90,7 @@ impl WhyContext<'_> {
                 _ => self.member_waits(client),
             }
         });
-        Some(then(
+        Some(fact_then(
             GroupFact::Reads { consumer: client.label(self.cluster), position: position.map(|offset| offset.0) },
             rest,
         ))
@@ -101,7 +101,7 @@ impl WhyContext<'_> {
         let (process, config) = self.consumer(client)?;
         let (group_state, consumer) = (process.group()?, client.label(self.cluster));
         if group_state.is_committing() || (config.enable_auto_commit && group_state.coordinator.is_none()) {
-            return Some(then(GroupFact::Committing { consumer }, self.coordinator_connection(client)));
+            return Some(fact_then(GroupFact::Committing { consumer }, self.coordinator_connection(client)));
         }
         Some(fact(GroupFact::NextCommit {
             consumer,
@@ -118,7 +118,7 @@ impl WhyContext<'_> {
         let (group_state, consumer) = (self.cluster.consumer(client)?.group()?, client.label(self.cluster));
         match group_state.last_commit.filter(|_| !group_state.is_committing()) {
             None => self.next_commit(client),
-            Some(Ok(())) => Some(then(
+            Some(Ok(())) => Some(fact_then(
                 GroupFact::Committed { consumer },
                 self.application_obstacle(client).or_else(|| self.next_commit(client)),
             )),
@@ -128,7 +128,7 @@ impl WhyContext<'_> {
                 } else {
                     self.rebalance(&group_state.name)
                 };
-                Some(then(
+                Some(fact_then(
                     GroupFact::CommitFailed {
                         consumer,
                         exception: failure.exception.into(),
@@ -145,7 +145,7 @@ impl WhyContext<'_> {
     pub(super) fn rebalance(self, name: &str) -> Option<Chain> {
         self.cluster.group(name)?;
         let Some(group) = self.cluster.coordinated_group(name) else {
-            return Some(then(
+            return Some(fact_then(
                 GroupFact::Is { group: name.into(), state: None, epoch: 0, members: 0 },
                 self.offsets_log_obstacle(name),
             ));
@@ -158,7 +158,7 @@ impl WhyContext<'_> {
                 ago: self.time_since(last.at),
             })
         });
-        let head = then(
+        let head = fact_then(
             GroupFact::Is {
                 group: name.into(),
                 state: Some(state.name().into()),
@@ -203,7 +203,7 @@ impl WhyContext<'_> {
             .or_else(|| self.application_obstacle(client))
             .or_else(|| self.coordinator_connection(client))
             .or_else(heartbeat);
-        Some(then(GroupFact::WaitsFor { consumer, api: api.name().into(), to_give_up }, rest))
+        Some(fact_then(GroupFact::WaitsFor { consumer, api: api.name().into(), to_give_up }, rest))
     }
 
     /// A member that the coordinator still counts, and that sends no heartbeats.
@@ -248,6 +248,7 @@ impl WhyContext<'_> {
             let rest = match group_state.phase {
                 _ if group_state.is_committing() => return self.next_commit(client),
                 Phase::Stable if process.assigned().is_empty() => {
+                    // The group is stable, and has no partition to give to this member.
                     let is_spare = group.state == Some(GroupState::Stable)
                         && group
                             .members
@@ -264,7 +265,7 @@ impl WhyContext<'_> {
                 }
                 _ => pending.map(|pending| fact(GroupFact::PendingInTransaction { offset: pending.offset.0 })),
             };
-            Some(then(
+            Some(fact_then(
                 GroupFact::NotFetching { consumer, phase: group_state.phase_name().into() },
                 rest.or_else(|| self.coordinator_connection(client)),
             ))
@@ -301,6 +302,6 @@ impl WhyContext<'_> {
                 (replica.high_watermark < replica.log_end_offset).then(|| self.high_watermark_of(id, broker, None))
             })?,
         };
-        Some(then(GroupFact::LivesIn { group: group.into(), partition: self.partition_name(id) }, Some(rest)))
+        Some(fact_then(GroupFact::LivesIn { group: group.into(), partition: self.partition_name(id) }, Some(rest)))
     }
 }

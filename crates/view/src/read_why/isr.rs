@@ -71,6 +71,7 @@ impl<'a> WhyContext<'a> {
         Some(ActingLeader { broker, slot, leader })
     }
 
+    /// The fact that a replica is in, or not in, the ISR of the controller's metadata.
     fn member_on_record(self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Because {
         let partition = self.partition_name(id);
         if !on_record {
@@ -92,7 +93,7 @@ impl<'a> WhyContext<'a> {
         if on_record {
             return one(Because::LeaderIsInIsr { broker: broker.0, partition: self.partition_name(id) });
         }
-        let head = self.member_on_record(id, broker, false);
+        let head = self.member_on_record(id, broker, on_record);
         std::iter::once(head.into()).chain(self.leader_has_other_isr(id, acting)).collect()
     }
 
@@ -110,7 +111,7 @@ impl<'a> WhyContext<'a> {
 
     /// Why a member is still in the ISR, and when it will leave if it makes no progress.
     fn why_in_isr(self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
-        let limit = acting.slot.config.broker().replica_lag_time_max.micros();
+        let max_lag = acting.slot.config.broker().replica_lag_time_max.micros();
         let leader = (acting.broker, acting.slot);
         let Some((lag_ends, _)) = self.lag_end(id, leader, replica) else {
             if let Some(obstacle) = self.process_obstacle(NodeId::Broker(acting.broker.id)) {
@@ -119,7 +120,7 @@ impl<'a> WhyContext<'a> {
             }
             let session = self.session_end(replica);
             return session.map_or_else(
-                || one(Because::AtLeadersEnd { broker: replica.0, limit: limit.0 as i64 }),
+                || one(Because::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
                 |ends| {
                     let mut chain: Chain =
                         self.process_obstacle(NodeId::Broker(replica)).map(Into::into).into_iter().collect();
@@ -131,7 +132,8 @@ impl<'a> WhyContext<'a> {
         let mut chain = self.fetching(id, acting.broker.id, replica);
         if self.is_making_progress(&chain) {
             chain.push(
-                Because::MayLag { broker: replica.0, limit: limit.0 as i64, ends_in: self.time_until(lag_ends) }.into(),
+                Because::MayLag { broker: replica.0, limit: max_lag.0 as i64, ends_in: self.time_until(lag_ends) }
+                    .into(),
             );
         } else {
             chain.extend(self.predict_isr_exit(id, leader, replica));

@@ -241,7 +241,7 @@ impl<'a> WhyContext<'a> {
             .then(|| halt.unwrap_or_else(|| Because::ProcessIs { node: self.node_name(node), state }))
     }
 
-    /// See `acting_leader`.
+    /// The broker that acts as the partition's leader, preferring the one that the controller elected.
     fn leader(self, id: TopicPartition) -> Option<BrokerId> {
         acting_leader(self.cluster, self.image, id)
     }
@@ -252,7 +252,7 @@ impl<'a> WhyContext<'a> {
     }
 }
 
-/// Appends a single non-empty branch to the chain, or attaches several to its last fact.
+/// Continues a chain with its non-empty branches. A single one is appended; several are attached to the last fact.
 fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
     let mut branches: Vec<Chain> = branches.into_iter().filter(|branch| !branch.is_empty()).collect();
     if branches.len() == 1 {

@@ -92,6 +92,7 @@ impl<'a> WhyContext<'a> {
             producer: self.node_name(NodeId::Client(client)),
             topic: topic.to_string(),
             ends_in: self.time_until(until),
+            // The calls that are queued behind the blocked one.
             behind: producer.calls().len() as u32 - 1,
         });
         chain.extend(self.metadata_request(&PendingRequests::of(client, producer.client())));
@@ -176,7 +177,7 @@ impl<'a> WhyContext<'a> {
         let snapshot = producer.client().metadata.snapshot();
         let leader = snapshot.leader(id);
         let others = producer.accumulator().queues().keys().copied();
-        let stops = |other: &TopicPartition| {
+        let blocks_this_partition = |other: &TopicPartition| {
             let why = producer.why_batch_waits(*other, self.now(), config);
             let stopped = matches!(
                 why,
@@ -189,7 +190,7 @@ impl<'a> WhyContext<'a> {
             );
             stopped && *other != id && snapshot.leader(*other) == leader
         };
-        let other = others.into_iter().find(stops);
+        let other = others.into_iter().find(blocks_this_partition);
         other.map_or(Chain::new(), |other| self.batch_waits(client, producer, config, other))
     }
 
@@ -223,6 +224,7 @@ impl<'a> WhyContext<'a> {
         }
     }
 
+    /// When a Produce request was sent, and what delays its response.
     pub(super) fn in_flight(self, client: ClientId, (broker, correlation, since, _): InFlight<'_>) -> Chain {
         let connection = client_connection(client, broker);
         let waits = self.request(connection, correlation);

@@ -18,6 +18,7 @@ impl WhyContext<'_> {
     fn quorum_fact(self) -> QuorumFact {
         let cluster = self.cluster;
         let (voters, needed) = (cluster.voter_keys().len() as u32, majority(cluster.voter_keys().len()) as u32);
+        // How many voters a controller can reach.
         let reached = |id| cluster.voters_reached_by(id).len() as u32;
         match cluster.working_controller() {
             Some(id) => {
@@ -39,6 +40,7 @@ impl WhyContext<'_> {
         self.cluster.working_controller().is_none().then(|| Because::Quorum { fact: self.quorum_fact() })
     }
 
+    /// The quorum's state, with a branch for each voter.
     #[inline(never)]
     pub(super) fn quorum(self) -> Chain {
         branch(

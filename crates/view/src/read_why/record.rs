@@ -44,6 +44,7 @@ impl<'a> WhyContext<'a> {
         })
     }
 
+    /// Explains an offset at or above the leader's high watermark: either no record is there, or followers lack it.
     pub(super) fn not_committed(self, id: TopicPartition, leader: BrokerId, offset: i64) -> Chain {
         let partition = self.partition_name(id);
         let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
@@ -85,6 +86,7 @@ impl<'a> WhyContext<'a> {
         }
     }
 
+    /// A producer's `n`th record: its id, what is known of it, and its batch if it is in one.
     fn sent_record(
         self,
         producer: &str,
@@ -221,6 +223,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     };
     let Some(batch) = batch.filter(|_| fate == Fate::Lost) else {
         if let (Fate::Undecided, Some(partition)) = (fate, batch.and_then(|batch| batch.partition)) {
+            // The last fact says which logs have the record. It becomes a branch beside why nobody leads.
             let location = chain.pop();
             return Some(branch(chain, vec![location.into_iter().collect(), context.no_leader(partition)]));
         }

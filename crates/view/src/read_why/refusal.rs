@@ -67,6 +67,7 @@ fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
             return chain;
         }
     }
+    // Present only if there are older refusals that were not searched.
     let among_last = refusals(history).nth(SEARCHED_REFUSALS).map(|_| SEARCHED_REFUSALS as u32);
     let cluster = &history.world().cluster;
     let exists = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
@@ -93,11 +94,11 @@ fn refusal_at(history: &mut History, position: Position, node: Option<&str>) -> 
 fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
     let Change::FetchAnswered { broker, reader, partition, .. } = change else { return None };
     let to = NodeId::Broker(*broker);
-    let is_theirs = |connection: Connection| connection.from == *reader && connection.to == to;
+    let is_from_fetcher = |connection: Connection| connection.from == *reader && connection.to == to;
     let epoch = |asked: &[FetchPartition]| asked.iter().find(|one| one.partition == *partition)?.current_leader_epoch;
     let Node::Broker(process) = before.node(to)? else { return None };
-    let mut parked = process.fetches.iter().filter(|(_, fetch)| is_theirs(fetch.requester.connection));
-    let links = before.network.links().filter(|link| is_theirs(link.connection));
+    let mut parked = process.fetches.iter().filter(|(_, fetch)| is_from_fetcher(fetch.requester.connection));
+    let links = before.network.links().filter(|link| is_from_fetcher(link.connection));
     let arriving = links.flat_map(|link| &link.lane(Direction::Request).packets).find_map(|packet| {
         let Content::Message(Envelope { connection, body: Body::Request(Request::Fetch(fetch)), .. }) = &packet.content
         else {
@@ -244,6 +245,7 @@ impl WhyContext<'_> {
         chain
     }
 
+    /// Why `broker` answered `from` with this error. `sent` is the leader epoch in a refused Fetch.
     fn cause_of_error(
         self,
         error: ErrorCode,
@@ -261,13 +263,13 @@ impl WhyContext<'_> {
     }
 
     fn does_not_lead(self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
-        let own = hosted_partition(self.cluster, broker, id);
+        let replica = hosted_partition(self.cluster, broker, id);
         let mut chain = one(Because::DoesNotLead {
             broker: broker.0,
             partition: self.partition_name(id),
-            leader: own.and_then(|held| held.leader()).map(|leader| leader.0),
-            epoch: own.map_or(-1, |held| held.leader_epoch.0),
-            leads: own.is_some_and(|held| held.as_leader().is_some()),
+            leader: replica.and_then(|held| held.leader()).map(|leader| leader.0),
+            epoch: replica.map_or(-1, |held| held.leader_epoch.0),
+            leads: replica.is_some_and(|held| held.as_leader().is_some()),
         });
         chain.extend(match from.broker() {
             // Either the follower's or the other broker's metadata is behind.
@@ -286,6 +288,7 @@ impl WhyContext<'_> {
     /// `sent` is the leader epoch in the request.
     fn epochs_differ(self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
         let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
+        // The refusing broker's leader epoch.
         let brokers = epoch_of(broker);
         let caught_up = from.broker().is_some_and(|follower| epoch_of(follower) == brokers);
         let mut chain = sent.map_or_else(Chain::new, |epoch| {

@@ -1,5 +1,6 @@
 //! Explains where an unanswered request is: in flight, unread at its receiver, parked in a purgatory, or answered with
 //! the response in flight.
+//! A link is a connection, and a lane is one direction of it.
 
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
@@ -51,15 +52,15 @@ impl WhyContext<'_> {
         let packets = || lane.packets.iter();
         let sought =
             |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
-        let place = packets().position(|packet| sought(&packet.content))?;
-        let Content::Message(envelope) = &lane.packets[place].content else {
+        let queue_index = packets().position(|packet| sought(&packet.content))?;
+        let Content::Message(envelope) = &lane.packets[queue_index].content else {
             return None;
         };
         let api = envelope.body.api().name().to_string();
         let path = link.path(direction);
         let mut chain = Chain::new();
-        if place > 0 && !lane.is_blocked() {
-            chain.push(Because::Behind { api: api.clone(), before: place as u32 }.into());
+        if queue_index > 0 && !lane.is_blocked() {
+            chain.push(Because::Behind { api: api.clone(), before: queue_index as u32 }.into());
         }
         let receiver = link.receiver(direction);
         if lane.is_blocked() {
@@ -69,7 +70,7 @@ impl WhyContext<'_> {
                     answer: direction == Direction::Response,
                     from: self.node_name(path.from),
                     to: self.node_name(path.to),
-                    ago: self.time_since(lane.packets[place].sent_at),
+                    ago: self.time_since(lane.packets[queue_index].sent_at),
                 }
                 .into(),
             );
@@ -103,7 +104,7 @@ impl WhyContext<'_> {
                     api,
                     from: self.node_name(path.from),
                     to: self.node_name(path.to),
-                    arrives_in: self.time_until(lane.packets[place].arrives_at),
+                    arrives_in: self.time_until(lane.packets[queue_index].arrives_at),
                 }
                 .into(),
             );
@@ -200,14 +201,15 @@ impl WhyContext<'_> {
             && let Some(asked) = process.awaited_by(parked).first()
         {
             let end = |id| slot.disk.log(id).map(|log| log.log_end_offset());
-            let has_some = |asked: &FetchPartition| end(asked.partition).is_some_and(|end| end > asked.fetch_offset);
-            let mut with_records = process.awaited_by(parked).into_iter().filter(has_some);
+            let has_new_records =
+                |asked: &FetchPartition| end(asked.partition).is_some_and(|end| end > asked.fetch_offset);
+            let mut with_records = process.awaited_by(parked).into_iter().filter(has_new_records);
             if let Some(throttle) =
                 with_records.find_map(|asked| self.leader_throttle(asked.partition, broker, follower))
             {
                 return throttle;
             }
-            if parked.request.partitions.iter().any(has_some) {
+            if parked.request.partitions.iter().any(has_new_records) {
                 return one(self.too_few_bytes(parked, "replica.fetch.min.bytes"));
             }
             return one(Because::FetchParked {
@@ -293,8 +295,8 @@ impl WhyContext<'_> {
             (NodeId::Broker(follower), Purpose::Fetch) => {
                 let (broker, slot) = self.broker(follower)?;
                 let awaited = broker.fetchers.get(&connection.to.broker()?)?.in_flight?;
-                let limit = slot.config.broker().request_timeout;
-                ("request.timeout.ms", self.time_until(awaited.since + limit))
+                let timeout = slot.config.broker().request_timeout;
+                ("request.timeout.ms", self.time_until(awaited.since + timeout))
             }
             (_, Purpose::TxnMarkers | Purpose::TxnVerification) => {
                 ("request.timeout.ms", self.txn_request_ends_in(connection, correlation)?)

@@ -67,7 +67,7 @@ fn is_root(because: &Because) -> bool {
         | AsksForMetadata { .. }
         | ProducerFault { .. }
         | Refused { .. } => true,
-        // Decided by the rule alone.
+        // These three reasons continue with the broker's session. The others need no further cause.
         NotElected { because, .. } => !matches!(
             because,
             NotElectedReason::NotRegistered | NotElectedReason::Fenced | NotElectedReason::ShuttingDown
@@ -117,6 +117,7 @@ const PRODUCERS: [ClientId; 4] = [ClientId(1), ClientId(3), ClientId(4), ClientI
 pub(super) struct Run {
     pub(super) history: History,
     dice: Dice,
+    /// How many records each of `PRODUCERS` has sent.
     sent: [u32; 4],
     /// The size of each value, if the run has limits.
     size: Option<u32>,
@@ -151,6 +152,7 @@ impl Run {
             }
             workload.operate(Operation::Capacity { broker: BrokerId(2), bytes: Some(2_000_000) });
         }
+        // The multiplier spreads small seeds over all bits; `| 1` avoids 0, at which xorshift stays.
         Run { size, history: workload.history, dice: Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1), sent: [0; 4] }
     }
 
@@ -159,12 +161,12 @@ impl Run {
     }
 
     fn send(&mut self) {
-        let place = self.dice.roll(4) as usize;
+        let producer_index = self.dice.roll(4) as usize;
         let count = 1 + self.dice.roll(3) as u32;
         let partition = self.dice.roll(PARTITIONS as u64) as i32;
-        let producer = PRODUCERS[place];
-        let first = self.sent[place];
-        self.sent[place] += count;
+        let producer = PRODUCERS[producer_index];
+        let first = self.sent[producer_index];
+        self.sent[producer_index] += count;
         let plain = || Payload::new(None, Some("v"));
         let payload = self.size.map_or_else(plain, |size| plain().with_value_size(size));
         let record = |n| RecordToSend {
@@ -176,6 +178,7 @@ impl Run {
         self.operate(Operation::Command { client: producer, command: Command::Send { topic: TOPIC.into(), records } });
     }
 
+    /// A random process: mostly a broker, and sometimes a producer, the consumer or the controller.
     fn node(&mut self) -> NodeId {
         match self.dice.roll(20) {
             0 => NodeId::Client(PRODUCERS[0]),
@@ -214,12 +217,12 @@ impl Run {
             if self.dice.roll(3) == 0 {
                 self.inject_fault();
             }
-            let length = match self.dice.roll(6) {
+            let turn_micros = match self.dice.roll(6) {
                 0 => 4_000_000,
                 1 => 700_000,
                 _ => 1 + self.dice.roll(3_000),
             };
-            let end = SimTime(self.history.world().cluster.now.0 + length);
+            let end = SimTime(self.history.world().cluster.now.0 + turn_micros);
             while self.history.world().cluster.next_due_at().is_some_and(|at| at <= end) {
                 self.history.advance(&Act::Due);
             }

@@ -26,7 +26,7 @@ fn fact(fact: TxnFact) -> Chain {
 }
 
 /// A fact, followed by the chain that explains it.
-fn then(first: TxnFact, rest: Chain) -> Chain {
+fn fact_then(first: TxnFact, rest: Chain) -> Chain {
     [fact(first), rest].concat()
 }
 
@@ -47,7 +47,7 @@ impl WhyContext<'_> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let replica = self.broker(leader)?.0.partitions.get(&id)?;
         let last_stable_offset = replica.last_stable_offset(self.cluster.log(leader, id)?).0;
-        Some(then(
+        Some(fact_then(
             TxnFact::LastStableOffset { last_stable_offset, high_watermark: replica.high_watermark.0 },
             self.stable_offset_held(id, leader),
         ))
@@ -61,13 +61,14 @@ impl WhyContext<'_> {
             return self.coordinator_obstacle(CoordinatorType::Transaction, id).or_else(|| self.producer_waits(client));
         };
         let is_stuck = txn::session(self.cluster, client).is_some_and(|it| it.is_busy() || it.state.error().is_some());
+        // An ongoing transaction has a deadline. A decided one lists the partitions that still lack its marker.
         let rest = match (known.metadata.deadline(), known.metadata.partitions.iter().next()) {
             (Some(deadline), _) if !is_stuck => fact(TxnFact::Ongoing { times_out_in: self.time_until(deadline) }),
-            (None, Some(lacking)) => self.marker_waits(known, *lacking),
+            (None, Some(unmarked_partition)) => self.marker_waits(known, *unmarked_partition),
             _ => self.producer_waits(client)?,
         };
         let (state, epoch) = (known.metadata.state.name().into(), known.metadata.producer.epoch.into());
-        Some(then(
+        Some(fact_then(
             TxnFact::AtCoordinator { transactional_id: id.into(), coordinator: known.coordinator.0, state, epoch },
             rest,
         ))
@@ -93,7 +94,7 @@ impl WhyContext<'_> {
             Hold::MarkerPending(_) => {
                 txn::owing_marker(self.cluster, producer_id, id).map(|known| self.marker_waits(known, id))
             }
-            Hold::MarkerUnreplicated => Some(then(TxnFact::MarkerNotReplicated, self.high_watermark(id, None))),
+            Hold::MarkerUnreplicated => Some(fact_then(TxnFact::MarkerNotReplicated, self.high_watermark(id, None))),
             Hold::NoCoordinator => {
                 transactional_id.and_then(|key| self.coordinator_obstacle(CoordinatorType::Transaction, key))
             }
@@ -103,7 +104,7 @@ impl WhyContext<'_> {
                 first_offset,
             })),
         };
-        then(
+        fact_then(
             TxnFact::Holds { first_offset, producer_id, transactional_id: transactional_id.map(String::from) },
             rest.unwrap_or_default(),
         )
@@ -120,7 +121,7 @@ impl WhyContext<'_> {
         let commits = known.metadata.prepared() == Some(TransactionResult::Commit);
         let pending =
             TxnFact::MarkerPending { coordinator: known.coordinator.0, partition: self.partition_name(id), commits };
-        then(pending, self.write_obstacle(id).or_else(under_way).unwrap_or_default())
+        fact_then(pending, self.write_obstacle(id).or_else(under_way).unwrap_or_default())
     }
 
     /// Why a partition takes no acks=all write.
@@ -148,7 +149,7 @@ impl WhyContext<'_> {
             let brokers = self.image.brokers.len() as u32;
             return Some(fact(TxnFact::NoInternalTopic { topic: kind.topic().into(), replication_factor, brokers }));
         };
-        Some(then(
+        Some(fact_then(
             TxnFact::CoordinatedIn { key: key.into(), partition: self.partition_name(id) },
             self.write_obstacle(id)?,
         ))
@@ -171,14 +172,14 @@ impl WhyContext<'_> {
         };
         if let Some(call) = session.blocked_in() {
             let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::MaxBlock))?;
-            return Some(then(TxnFact::CallBlocks { producer, method: call.method().into(), ends_in }, rest));
+            return Some(fact_then(TxnFact::CallBlocks { producer, method: call.method().into(), ends_in }, rest));
         }
         if let Some(code) = session.state.error().and_then(TxnError::cause) {
             let is_fatal = matches!(session.state, SessionState::FatalError(_));
             return Some(fact(TxnFact::InError { producer, error: code.name().into(), is_fatal }));
         }
         match session.to_repeat() {
-            Some(call) => Some(then(TxnFact::MustRepeat { producer, method: call.method().into() }, rest)),
+            Some(call) => Some(fact_then(TxnFact::MustRepeat { producer, method: call.method().into() }, rest)),
             None => records.map(|_| rest),
         }
     }
@@ -224,13 +225,13 @@ impl WhyContext<'_> {
                 broker: broker.id.0,
                 transactional_id: held.transactional_id.to_string(),
             };
-            return Some(then(waits, asked.unwrap_or_default()));
+            return Some(fact_then(waits, asked.unwrap_or_default()));
         }
         let write =
             state.writes.values().find(|write| write.asked.as_ref().is_some_and(|(by, _)| is_this_request(by)))?;
         let (id, state) = (write.key.partition, write.metadata.state.name().into());
         let waits = TxnFact::StateNotReplicated { coordinator: broker.id.0, state, partition: self.partition_name(id) };
-        Some(then(waits, self.high_watermark_of(id, broker.id, None)))
+        Some(fact_then(waits, self.high_watermark_of(id, broker.id, None)))
     }
 
     /// The µs until a broker's request for markers or for a verification times out.

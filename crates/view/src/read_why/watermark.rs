@@ -26,7 +26,7 @@ impl WhyContext<'_> {
         }
     }
 
-    /// The same for one broker that acts as leader, even if it has been deposed.
+    /// Like `high_watermark`, for a given broker that acts as leader, even if it has been deposed.
     pub(super) fn high_watermark_of(self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Chain {
         let Some((broker, slot)) = self.broker(leader) else {
             return Chain::new();
@@ -61,7 +61,7 @@ impl WhyContext<'_> {
                 };
                 self.held_back(id, (broker, slot), high_watermark, (counted, by), end)
             }
-            // It does not lead.
+            // The broker does not lead.
             _ => self.membership(id, leader),
         }
     }
@@ -78,14 +78,14 @@ impl WhyContext<'_> {
     ) -> Chain {
         let partition = self.partition_name(id);
         let position = |(broker, at): &(BrokerId, Offset)| ReplicaPosition { broker: broker.0, log_end_offset: at.0 };
-        let own = (leader.id, end);
-        let positions = std::iter::once(&own).chain(&counted).map(position).collect();
-        let least = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
-        if least > high_watermark {
-            return one(Because::HighWatermarkMayMove { partition, to: least.0 });
+        let leaders_end = (leader.id, end);
+        let positions = std::iter::once(&leaders_end).chain(&counted).map(position).collect();
+        let smallest_end = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
+        if smallest_end > high_watermark {
+            return one(Because::HighWatermarkMayMove { partition, to: smallest_end.0 });
         }
         let high_watermark = high_watermark.0;
-        let head = if least.0 == high_watermark {
+        let head = if smallest_end.0 == high_watermark {
             Because::HighWatermarkIsSmallest { partition, high_watermark, counted: positions }
         } else {
             Because::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }

@@ -61,6 +61,7 @@ fn a_paginated_board_summarises_the_health_of_each_topic() {
     let board = session.board(end, &Viewport::default());
     let [a, b, c] = &board.topics[..] else { panic!("three topics") };
     // Broker 3 is fenced: it was in every ISR of a and in some of b, and alone in that of c.
+    // `health` has a letter per partition: `u` is under-replicated, `w` healthy, and `n` has no leader.
     assert_eq!(a.health, "u".repeat(60));
     assert_eq!((a.under_replicated, a.under_min_isr, a.no_leader), (60, 0, 0));
     assert_eq!((b.health.len(), b.matching), (4, 4));
@@ -181,6 +182,7 @@ fn a_board_shows_isr_health_and_which_followers_the_high_watermark_waits_for() {
                  cut b3-b1\nproduce t two acks=1\nrun 1s\nlabel lagging\nrun 5s\nlabel out\n";
     let (mut session, end) = at_end(story);
     let board = session.board(end, &open("t-0"));
+    // Under min ISR, under-replicated, configured min ISR, effective min ISR.
     let health = |board: &Board, name: &str| -> (bool, bool, i32, i32) {
         let partition = board.partitions.iter().find(|partition| partition.name == name).unwrap();
         let set = partition.min_insync_replicas;
@@ -189,6 +191,7 @@ fn a_board_shows_isr_health_and_which_followers_the_high_watermark_waits_for() {
     };
     assert_eq!(health(&board, "small-0"), (false, false, 3, 2), "two are assigned");
     assert_eq!(health(&board, "t-0"), (true, true, 3, 3));
+    // Role, elected as leader, waited for by the high watermark, records behind, has a time since which it lags.
     let of = |board: &Board, broker| -> (RoleStatus, bool, bool, i64, bool) {
         let at = board.partitions.iter().position(|partition| partition.name == "t-0").unwrap();
         let one = replica(board, at, broker);

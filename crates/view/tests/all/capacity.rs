@@ -36,7 +36,7 @@ fn isr_join_time(session: &mut SessionView) -> Option<i64> {
     lanes.lanes[0].bands.iter().find(|band| band.isr.contains(&3)).map(|band| band.time)
 }
 
-/// The facts of this topic in an answer, including those in its branches.
+/// The capacity facts in an answer, including those in its branches.
 fn capacity_facts(chain: Vec<Cause>) -> Vec<CapacityFact> {
     let mut all = Vec::new();
     for cause in chain {
@@ -187,6 +187,7 @@ fn a_large_message_travels_until_its_last_byte_has_arrived() {
     let produces = Vec::from_iter(board.messages.iter().filter(|message| message.kind == MessageKind::Produce));
     let [first, queued] = produces[..] else { panic!("{produces:?}") };
     let left = first.transfer.as_ref().unwrap().bytes_left as i64;
+    // 100 KB/s is one byte in 10 µs.
     assert!((left - (500_000 - board.time / 10)).abs() < 2_000, "{first:?} at {}", board.time);
     assert_eq!((queued.deliver_at, queued.transfer.as_ref().map(|it| it.bytes_left)), (None, queued.bytes));
     let arrival = first.deliver_at.unwrap();
@@ -208,6 +209,7 @@ fn progress_along_the_way_includes_the_latency() {
     for time in [600_000, 1_600_000] {
         let board = board_at(&mut session, time);
         let produce = board.messages.iter().find(|message| message.kind == MessageKind::Produce).unwrap();
+        // Progress is in thousandths of the 2 s in flight, so one for every 2,000 µs.
         let progress = i64::from(produce.transfer.as_ref().unwrap().progress);
         assert!(
             board.time > time - 500_000 && (progress - board.time / 2_000).abs() <= 5,

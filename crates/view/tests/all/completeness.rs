@@ -3,6 +3,7 @@
 #[test]
 fn every_timer_has_words_on_the_page() {
     let messages = include_str!("../../../../messages/en/timers.ftl");
+    // Finds the timers' names in the match arms of `timer_name`.
     let arms = include_str!("../../src/read_schedule.rs").split("=> (\"").skip(1);
     let timers = Vec::from_iter(arms.filter_map(|arm| arm.split('"').next()));
     assert!(timers.contains(&"broker-heartbeat"));
@@ -14,6 +15,7 @@ fn every_timer_has_words_on_the_page() {
 
 #[test]
 fn every_custom_event_is_built_by_the_view() {
+    // In observe.rs an event's name is indented once, and its `page custom;` line twice.
     let (mut event, mut custom) = ("", Vec::new());
     for line in include_str!("../../../simulation/src/observe.rs").lines() {
         match line.strip_prefix("    ").unwrap_or_default() {

@@ -6,7 +6,7 @@ use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, ProducerResul
 use view::session_view::{SessionView, stories, story_text};
 use view::viewport::Viewport;
 
-const ALL: usize = 10_000;
+const ALL_RECORDS: usize = 10_000;
 
 fn shipped(name: &str) -> SessionView {
     SessionView::open(&story_text(name).unwrap()).unwrap()
@@ -16,7 +16,7 @@ fn shipped(name: &str) -> SessionView {
 fn at_end(session: &mut SessionView) -> Ledger {
     let end = session.timeline(0).end.position;
     session.board(end, &Viewport::default());
-    session.ledger(ALL)
+    session.ledger(ALL_RECORDS)
 }
 
 /// The ledger at the caption with this id.
@@ -24,7 +24,7 @@ fn at_caption(session: &mut SessionView, id: &str) -> Ledger {
     let captions = session.timeline(0).captions;
     let caption = captions.iter().find(|caption| caption.id == id).expect("a caption");
     session.board(caption.position, &Viewport::default());
-    session.ledger(ALL)
+    session.ledger(ALL_RECORDS)
 }
 
 fn of_key<'a>(ledger: &'a Ledger, key: &str) -> &'a LedgerRow {
@@ -230,7 +230,7 @@ const WITHOUT_IDEMPOTENCE: &str = "acks=all enable.idempotence=false";
 
 /// Checks that `key` is lost for this cause with these suggestions, and that each variant, which applies one
 /// suggestion, either keeps the record or does not acknowledge it.
-fn check(
+fn check_loss_and_suggestions(
     story: impl Fn(&str, &str) -> String,
     topic: &str,
     acks: &str,
@@ -260,7 +260,7 @@ fn acks_all_would_have_changed_what_a_crash_of_the_leader_does() {
         cluster(topic, acks, then)
     };
     let topic = "assignment=1,2,3";
-    check(story, topic, "acks=1", &["acks=all"], &[(topic, WITHOUT_IDEMPOTENCE)]);
+    check_loss_and_suggestions(story, topic, "acks=1", &["acks=all"], &[(topic, WITHOUT_IDEMPOTENCE)]);
 }
 
 #[test]
@@ -270,7 +270,7 @@ fn an_allowed_unclean_election_loses_a_committed_record() {
             "stop b2\nrun 12s\nproduce t k1 from=p\nrun 1s\ncrash b1\nrun 12s\nstart b2\nrun 30s\nstart b1\nrun 30s";
         cluster(topic, acks, then)
     };
-    let row = check(
+    let row = check_loss_and_suggestions(
         story,
         "assignment=1,2 unclean.leader.election.enable=true",
         WITHOUT_IDEMPOTENCE,
@@ -288,7 +288,7 @@ fn a_power_loss_takes_the_only_copy_unless_it_is_flushed_or_not_the_only_one() {
     let story = |topic: &str, acks: &str| {
         cluster(topic, acks, "produce t k1 from=p\nrun 1s\npower-loss b1\nrun 12s\nstart b1\nrun 30s")
     };
-    let row = check(
+    let row = check_loss_and_suggestions(
         story,
         "assignment=1",
         WITHOUT_IDEMPOTENCE,
@@ -296,7 +296,7 @@ fn a_power_loss_takes_the_only_copy_unless_it_is_flushed_or_not_the_only_one() {
         &[("assignment=1,2,3", WITHOUT_IDEMPOTENCE), ("assignment=1 flush.messages=1", WITHOUT_IDEMPOTENCE)],
     );
     assert!(matches!(cause(&row), LossCause::Unflushed { brokers, leader: Some(1), .. } if brokers == &[1]));
-    check(
+    check_loss_and_suggestions(
         story,
         "assignment=1",
         "acks=1",
@@ -313,7 +313,13 @@ fn a_power_loss_of_all_replicas_loses_unflushed_records() {
     };
     let topic = "assignment=1,2,3 min.insync.replicas=2";
     let flushed = "assignment=1,2,3 min.insync.replicas=2 flush.messages=1";
-    let row = check(story, topic, WITHOUT_IDEMPOTENCE, &["flush.messages=1"], &[(flushed, WITHOUT_IDEMPOTENCE)]);
+    let row = check_loss_and_suggestions(
+        story,
+        topic,
+        WITHOUT_IDEMPOTENCE,
+        &["flush.messages=1"],
+        &[(flushed, WITHOUT_IDEMPOTENCE)],
+    );
     assert!(matches!(cause(&row), LossCause::Unflushed { brokers, .. } if brokers == &[1, 2, 3]), "{:?}", cause(&row));
 }
 
@@ -323,7 +329,7 @@ fn the_last_in_sync_replica_loses_power_and_the_others_have_to_follow_it() {
         let then = "produce t k1 from=p\nrun 1s\nstop b2\nrun 12s\nstop b3\nrun 12s\npower-loss b1\nrun 12s\nstart b1\nrun 20s\nstart b3\nrun 20s\nstart b2\nrun 30s";
         cluster(topic, acks, then)
     };
-    let row = check(
+    let row = check_loss_and_suggestions(
         story,
         "assignment=1,2,3",
         WITHOUT_IDEMPOTENCE,
@@ -342,7 +348,7 @@ fn a_lost_disk_takes_flushed_records_too() {
     let story = |topic: &str, acks: &str| {
         cluster(topic, acks, "produce t k1 from=p\nrun 1s\nlose-disk b1\nrun 12s\nstart b1\nrun 30s")
     };
-    let row = check(
+    let row = check_loss_and_suggestions(
         story,
         "assignment=1 flush.messages=1",
         WITHOUT_IDEMPOTENCE,
@@ -362,7 +368,7 @@ fn acks_1_would_have_found_out_that_a_request_reached_nobody() {
         cluster(topic, acks, then)
     };
     let topic = "assignment=1,2,3";
-    let row = check(story, topic, "acks=0", &["acks=1"], &[(topic, "acks=1")]);
+    let row = check_loss_and_suggestions(story, topic, "acks=0", &["acks=1"], &[(topic, "acks=1")]);
     let expected = LossCause::NeverAppended { sent_to: Some(1), read_by: None, led: false };
     assert_eq!(cause(&row), &expected);
 }
@@ -398,12 +404,13 @@ fn the_ledger_agrees_with_the_logs_in_every_story() {
     for story in stories() {
         let mut session = shipped(&story.name);
         let timeline = session.timeline(0);
-        let viewport = Viewport { records: ALL, open_partitions: timeline.partitions.clone(), ..Viewport::default() };
+        let viewport =
+            Viewport { records: ALL_RECORDS, open_partitions: timeline.partitions.clone(), ..Viewport::default() };
         let mut positions: Vec<u64> = timeline.moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         for position in positions {
             let board = session.board(position, &viewport);
-            let ledger = session.ledger(ALL);
+            let ledger = session.ledger(ALL_RECORDS);
             let sum = ledger.counts.waiting
                 + ledger.counts.uncommitted
                 + ledger.counts.committed

@@ -11,7 +11,7 @@ fn open(name: &str) -> (SessionView, u64, u64) {
     (session, timeline.begin.position, timeline.end.position)
 }
 
-fn of(kind: MessageKind, list: &[MessageTrace]) -> Vec<&MessageTrace> {
+fn of_kind(kind: MessageKind, list: &[MessageTrace]) -> Vec<&MessageTrace> {
     list.iter().filter(|one| one.message.kind == kind).collect()
 }
 
@@ -25,7 +25,7 @@ fn a_batch_is_sent_once_and_arrives() {
             })
             .expect("broker 1 crashes in this story");
     let list = session.trace_messages(begin, crash - 1, false, 500);
-    let produce = of(MessageKind::Produce, &list)[0];
+    let produce = of_kind(MessageKind::Produce, &list)[0];
     assert_eq!((produce.message.from.as_str(), produce.message.to.as_str()), ("order-service", "b1"));
     assert_eq!(produce.message.parts[0].records, 3);
     assert!(!produce.lost);
@@ -44,30 +44,30 @@ fn a_batch_is_sent_once_and_arrives() {
 #[test]
 fn messages_in_flight_at_either_end_of_the_interval_are_included() {
     let (mut session, begin, end) = open("the_life_of_a_batch");
-    let middle = (begin..end)
+    let produce_in_flight = (begin..end)
         .find(|position| {
             let messages = session.board(*position, &Viewport::default()).messages;
             messages.iter().any(|message| message.kind == MessageKind::Produce)
         })
         .expect("a batch is sent");
-    let after = session.trace_messages(middle, middle + 1, false, 500);
-    let before = session.trace_messages(begin, middle, false, 500);
-    assert_eq!(of(MessageKind::Produce, &after).len(), 1);
-    assert_eq!(of(MessageKind::Produce, &before)[0].ended, None);
+    let after = session.trace_messages(produce_in_flight, produce_in_flight + 1, false, 500);
+    let before = session.trace_messages(begin, produce_in_flight, false, 500);
+    assert_eq!(of_kind(MessageKind::Produce, &after).len(), 1);
+    assert_eq!(of_kind(MessageKind::Produce, &before)[0].ended, None);
 }
 
 #[test]
 fn a_message_to_a_crashed_broker_is_lost() {
     let (mut session, begin, end) = open("the_life_of_a_batch");
-    let middle = (begin..end)
+    let produce_in_flight = (begin..end)
         .find(|position| {
             let messages = session.board(*position, &Viewport::default()).messages;
             messages.iter().any(|message| message.kind == MessageKind::Produce)
         })
         .expect("a batch is sent");
-    let cut = session.act(middle, "crash b1").unwrap();
-    let list = session.trace_messages(middle, cut.position, false, 500);
-    let produce = of(MessageKind::Produce, &list)[0];
+    let cut = session.act(produce_in_flight, "crash b1").unwrap();
+    let list = session.trace_messages(produce_in_flight, cut.position, false, 500);
+    let produce = of_kind(MessageKind::Produce, &list)[0];
     assert!(produce.lost && produce.ended == Some(cut.position), "{produce:?}");
 }
 

@@ -43,6 +43,7 @@ fn a_split_is_shown_until_one_of_its_cuts_is_healed() {
     let board = act(session, "cut b1-b3\nsplit rack=eu-1 b2,c1");
     let split = board.splits.unwrap().remove(0);
     assert_eq!(split.sides, [["b1", "b3"], ["b2", "c1"]]);
+    // The split cuts four pairs in both directions; the separate cut adds two links.
     assert_eq!((board.links.len(), board.links.iter().filter(|link| link.split.is_some()).count()), (10, 8));
     assert_eq!(act(&mut session.clone(), split.heal).links, []);
     let board = act(session, "heal b1-c1");

@@ -4,7 +4,8 @@ use view::board::{Board, RecordMark, SendResult};
 use view::session_view::{SessionView, story_text};
 use view::viewport::Viewport;
 
-const THREE: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproducer shop acks=1\n";
+const THREE_BROKERS: &str =
+    "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproducer shop acks=1\n";
 
 fn at_end(text: &str) -> (SessionView, Board) {
     let mut view = SessionView::open(text).unwrap();
@@ -17,7 +18,7 @@ fn at_end(text: &str) -> (SessionView, Board) {
 }
 
 fn after(lines: &str) -> Board {
-    at_end(&format!("{THREE}{lines}")).1
+    at_end(&format!("{THREE_BROKERS}{lines}")).1
 }
 
 /// A name with its mark, if any: `B` or `B:Lost`.
@@ -112,6 +113,6 @@ fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted
 #[test]
 fn retention_loses_nothing() {
     let (view, board) =
-        at_end(&format!("{THREE}produce orders a from=shop\nsettle\nretention b1 orders-0 below=1\nrun 2s"));
+        at_end(&format!("{THREE_BROKERS}produce orders a from=shop\nsettle\nretention b1 orders-0 below=1\nrun 2s"));
     assert_eq!((at_producer(&board), view.ledger(0).counts.lost), (vec!["a".to_string()], 0));
 }

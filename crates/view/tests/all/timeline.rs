@@ -132,9 +132,9 @@ fn marks_that_cannot_be_told_apart_are_one_with_a_count() {
     let last = offsets.last().unwrap();
     assert_eq!((last.high_watermark, last.log_end_offset), (500, 500));
     // A partition that is not requested in full has only bands.
-    let thin = session.lanes(&columns, &[], &[0]);
-    assert!(thin.clients.is_empty() && thin.lanes[0].offsets.is_empty());
-    assert_eq!(thin.lanes[0].bands, lanes.lanes[0].bands);
+    let bands_only = session.lanes(&columns, &[], &[0]);
+    assert!(bands_only.clients.is_empty() && bands_only.lanes[0].offsets.is_empty());
+    assert_eq!(bands_only.lanes[0].bands, lanes.lanes[0].bands);
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_finding_stands_where_the_rule_was_broken() {
     assert!(!violation.statement.is_empty());
 }
 
-/// The positions of the moments.
+/// The positions of the moments. Each moment is four numbers: position, time, kind and partition.
 fn positions(part: &TimelinePart) -> Vec<i64> {
     part.moments.chunks(4).map(|moment| moment[0]).collect()
 }

@@ -15,10 +15,11 @@ fn is_amount(text: &str, bytes: u64) -> bool {
     let power = ["B", "KB", "MB", "GB"].iter().position(|known| *known == unit).unwrap();
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let hundredths: u64 = format!("{whole}{fraction:0<2}").parse().unwrap();
+    // Rounding to three digits is off by at most half a percent.
     (hundredths * 1000u64.pow(power as u32) / 100).abs_diff(bytes) <= bytes / 200
 }
 
-/// Whether a message gives this limit as its argument `name`, or neither has one.
+/// Whether the message's argument `name` is this limit, or both are absent.
 fn gives_limit(message: &Message, name: &str, limit: Option<u64>) -> bool {
     let text = word(message, name);
     text.is_some() == limit.is_some() && text.zip(limit).is_none_or(|(text, limit)| is_amount(&text, limit))

@@ -18,7 +18,7 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that `holds` does not list.
-const RULES: [&str; 15] = [
+const GENERAL_SENTENCES: [&str; 15] = [
     "wait-shortened",
     "leaderless-why",
     "dropped-from-elr-why",
@@ -51,7 +51,7 @@ pub struct Checker<'a> {
     /// The APIs of the act's requests.
     pub requests: &'a [Api],
     pub ledger: &'a Ledger,
-    /// The rows of records that were not lost before the act.
+    /// The rows of the records that have been lost since the act.
     pub lost: Vec<&'a LedgerRow>,
 }
 
@@ -128,7 +128,7 @@ impl Checker<'_> {
         &self.world.cluster
     }
 
-    /// The page leaves out the empty partitions of internal topics.
+    /// Whether the fact is about an empty partition of an internal topic, which the narration may leave out.
     fn is_unused(&self, fact: &Fact) -> bool {
         let id = fact.partition.as_ref().filter(|name| name.starts_with("__")).and_then(|name| self.id_of(name));
         let is_empty = |id| self.cluster().logs(id).iter().all(|(_, log)| log.log_end_offset().0 == 0);
@@ -168,9 +168,9 @@ impl Checker<'_> {
             is_user_partition(&Some(name::partition(self.cluster().metadata(), id)))
                 && leader.is_some_and(|leader| self.command == "crash" && self.names(&leader.to_string()))
         });
-        let lesser =
+        let lesser_headlines =
             ["unnoticed", "left-isr", "joined-isr", "all-in-sync", "crash", "stop", "start", "back", "back-in-sync"];
-        if (has_failed_over || crashed_leader) && lesser.contains(&ids[0]) {
+        if (has_failed_over || crashed_leader) && lesser_headlines.contains(&ids[0]) {
             return Some("the headline does not tell of the leader".into());
         }
         let has_lagged = self
@@ -231,7 +231,7 @@ impl Checker<'_> {
                 None => return None,
             }
         }
-        assert!(RULES.contains(&id) || id.ends_with("-text"), "no check for {id}");
+        assert!(GENERAL_SENTENCES.contains(&id) || id.ends_with("-text"), "no check for {id}");
         Some(true)
     }
 
@@ -335,7 +335,7 @@ impl Checker<'_> {
         differs.map(|batch| batch.base_offset.0.max(log.log_start_offset().0).max(other.log_start_offset().0))
     }
 
-    /// "What only it had": the first record that it cut was never on another broker.
+    /// If the message says that the broker alone had what it truncated, checks that no other ever had the first such record.
     fn is_alone_if_said(&self, message: &Message, broker: BrokerId) -> bool {
         let first = self
             .facts_in_partition("truncated")
@@ -632,7 +632,7 @@ impl Checker<'_> {
 }
 
 pub enum Verdict {
-    /// Another check knows this sentence.
+    /// This check does not cover the sentence; the next one is tried.
     Unknown,
     Is(bool),
 }

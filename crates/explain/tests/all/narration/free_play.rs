@@ -1,4 +1,5 @@
-//! The narration and suggestions of the first minutes of free play, and regression tests of single sentences. Leaders,
+//! The narration and suggestions of the first minutes of free play (acting without a story to follow),
+//! and regression tests of single sentences. Leaders,
 //! ISRs and times follow from Kafka's defaults.
 
 use explain::narration::{Action, Audience, Narration, Suggestion, narrate, suggest};
@@ -78,6 +79,7 @@ impl User {
     }
 }
 
+/// The first caption after the user has crashed a leader.
 const CRASHED_LEADER: &str = "You crashed the leader. No new one is named yet. | The controller misses its heartbeats, and \
     waits until its session ends. That wait is shortened here.";
 
@@ -123,6 +125,7 @@ fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut user = User::new();
     user.acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12).assert_last_caption("Nobody leads.");
     assert!(user.captions.last().unwrap().contains("drops out of the eligible leader replicas (ELR)"));
+    // A second user continues from the same state, and starts only broker 2.
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
     user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
 
@@ -301,7 +304,7 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     );
 }
 
-/// KAFKA-13392.
+/// KAFKA-13392: the tool gives up if it cannot set the throttle on every broker of the move.
 #[test]
 fn a_throttled_move_away_from_a_dead_broker_is_narrated_as_not_started() {
     let mut user = User::new();

@@ -50,7 +50,7 @@ const FREQUENT: [&str; 12] = [
     "power-loss",
 ];
 
-/// Commands that are possible only after a line with these words.
+/// Pairs of text in the previous line and a command that is worth trying after such a line.
 const FOLLOW_UPS: [(&str, &str); 5] =
     [("capacity ", "produce"), ("bandwidth ", "reassign"), ("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
 
@@ -63,6 +63,7 @@ pub fn random_act(
 ) -> Option<(String, String)> {
     let named = |name: &str| offered.iter().find(|command| command.name == name).cloned();
     let follow_up = FOLLOW_UPS.iter().find(|(earlier, _)| last_line.contains(earlier));
+    // Half of the time a follow-up, if there is one. Otherwise any command, or a frequent one.
     let command = match (dice.index_below(4), follow_up) {
         (0 | 2, Some((_, name))) => named(name)?,
         (0 | 1, _) => dice.pick(offered)?,
@@ -98,11 +99,12 @@ struct Form<'a> {
 impl Form<'_> {
     fn value(&mut self, arg: &ArgListing) -> Option<String> {
         let board = self.board;
-        let own = board.partitions.iter().filter(|partition| !partition.topic.starts_with("__"));
+        let user_partitions = board.partitions.iter().filter(|partition| !partition.topic.starts_with("__"));
         let brokers = Vec::from_iter(board.brokers.iter().map(|it| it.node.clone()));
         let controllers = Vec::from_iter(board.controllers.iter().map(|it| it.node.clone()));
         let producers = Vec::from_iter(board.producers.iter().map(|it| it.node.clone()));
         let consumers = Vec::from_iter(board.consumers.iter().map(|it| it.node.clone()));
+        // Brokers are repeated, so that they are picked more often.
         let processes = [&brokers[..], &brokers, &brokers, &brokers, &controllers, &producers, &consumers].concat();
         let words = |all: &[&str]| Vec::from_iter(all.iter().map(ToString::to_string));
         let choices = match (arg.kind, &*arg.name) {
@@ -117,8 +119,8 @@ impl Form<'_> {
             (ArgKind::Server, _) if self.command.contains("voter") => controllers,
             (ArgKind::Server, _) => processes,
             (ArgKind::Broker, _) => brokers,
-            (ArgKind::Topic, _) => own.map(|it| it.topic.clone()).collect(),
-            (ArgKind::Partition, _) => own.map(|it| it.name.clone()).collect(),
+            (ArgKind::Topic, _) => user_partitions.map(|it| it.topic.clone()).collect(),
+            (ArgKind::Partition, _) => user_partitions.map(|it| it.name.clone()).collect(),
             (ArgKind::Producer, _) if self.command.starts_with("transaction") => words(&["writer"]),
             (ArgKind::Producer, _) => producers,
             (ArgKind::Consumer, _) => consumers,
@@ -144,7 +146,7 @@ impl Form<'_> {
             (_, "side") if board.racks.is_some() => words(&["rack=a", "b1,c1"]),
             (_, "side") => words(&["b1", "b1,c1"]),
             (_, "other") => words(&["b2,b3", "b3,careful"]),
-            (_, "partition" | "plan") => own.map(|it| it.name.clone()).collect(),
+            (_, "partition" | "plan") => user_partitions.map(|it| it.name.clone()).collect(),
             (_, "replicas") => words(&["2,3", "3,1,2", "2,3,4", "1"]),
             (_, "group") => words(&["billing"]),
             (_, "name") if self.command == "topic" => words(&["payments"]),

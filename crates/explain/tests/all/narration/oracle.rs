@@ -17,7 +17,7 @@ use simulation::observe::Change;
 use view::name;
 
 /// Kafka's default `broker.session.timeout.ms`, in µs.
-const SESSION: u64 = 9_000_000;
+const SESSION_TIMEOUT_MICROS: u64 = 9_000_000;
 
 /// A change that the narration must report.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ pub struct Fact {
     pub partition: Option<String>,
     /// The previous leader, or the broker that refused.
     pub other: Option<i32>,
-    /// The reasons that the state bears out, or the name of the error. Empty if none is told.
+    /// Every reason that the narration could truthfully give, or the name of the error. Empty if it gives none.
     pub reasons: Vec<String>,
     /// The first offset and the number of records that went from a log.
     pub offsets: Option<(i64, i64)>,
@@ -224,6 +224,7 @@ impl Oracle {
         }
     }
 
+    /// Adds the changes of leader, ISR and ELR between two versions of a partition's metadata.
     fn compare_registrations(
         &mut self,
         id: TopicPartition,
@@ -240,10 +241,10 @@ impl Oracle {
                 .is_some_and(|leader| !was_eligible(leader) && old.leader.is_none_or(|it| new.replicas.contains(&it)));
         let epoch = |cluster: &Cluster, broker| Some(cluster.metadata()?.brokers.get(&broker)?.broker_epoch);
         let has_restarted = |broker| epoch(after, broker).is_some() && epoch(before, broker) != epoch(after, broker);
-        let departure = |oracle: &Oracle, broker: BrokerId| {
+        let reasons_to_leave = |oracle: &Oracle, broker: BrokerId| {
             let known = after.metadata().unwrap().brokers.get(&broker);
-            let is_silent =
-                after.quorum.is_some() || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION;
+            let is_silent = after.quorum.is_some()
+                || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION_TIMEOUT_MICROS;
             true_reasons([
                 ("session-ended", known.is_some_and(|it| it.fenced) && oracle.expired.contains(&broker) && is_silent),
                 ("shuts-down", oracle.told_to_stop.contains(&broker)),
@@ -256,14 +257,14 @@ impl Oracle {
             ])
         };
         if new.leader != old.leader {
-            let mut reasons = old.leader.map_or_else(Vec::new, |leader| departure(self, leader));
+            let mut reasons = old.leader.map_or_else(Vec::new, |leader| reasons_to_leave(self, leader));
             if let Some(leader) = new.leader {
                 // A restart can take a broker out of the ISR or the ELR in the step in which it is elected.
-                let has_no_claim = is_unclean || has_restarted(leader);
+                let was_not_eligible = is_unclean || has_restarted(leader);
                 reasons.extend(true_reasons([
                     ("preferred", new.replicas[0] == leader && old.leader.is_some_and(|it| new.isr.contains(&it))),
                     ("available", old.leader.is_none() && was_eligible(leader)),
-                    ("last-known-leader", has_no_claim && old.last_known_elr.contains(&leader)),
+                    ("last-known-leader", was_not_eligible && old.last_known_elr.contains(&leader)),
                     ("unclean", is_unclean),
                 ]));
             }
@@ -272,7 +273,7 @@ impl Oracle {
             (fact.other, fact.reasons) = (old.leader.map(|leader| leader.0), reasons);
         }
         for broker in old.isr.iter().filter(|broker| !new.isr.contains(broker)) {
-            let reasons = departure(self, *broker);
+            let reasons = reasons_to_leave(self, *broker);
             self.add(after, "left-isr", Some(NodeId::Broker(*broker)), Some(id)).reasons = reasons;
         }
         for broker in new.isr.iter().filter(|broker| !old.isr.contains(broker)) {

@@ -19,13 +19,13 @@ use super::menus::{Dice, offered, random_act};
 use super::oracle::Oracle;
 use super::{english, narration_at};
 
-const ACTS: usize = 7;
+const ACTS_PER_SEED: usize = 7;
 /// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag time.
-const WAITS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
+const WAITS_MILLIS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
 /// Kafka's default.api.timeout.ms. The user waits that much longer for a request that seems to be stuck.
-const API_TIMEOUT: u64 = 60_000;
-/// After an act, the positions that are checked at most.
-const POSITIONS: usize = 16;
+const API_TIMEOUT_MILLIS: u64 = 60_000;
+/// How many random positions are checked after an act, besides the ends of the act and of the wait.
+const SAMPLED_POSITIONS: usize = 16;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
 const ONCE_FAILED: [u64; 2] = [475, 956];
@@ -159,14 +159,14 @@ fn the_checks_catch_false_and_missing_sentences() {
 /// Changes a narration before it is checked.
 type Fault = fn(&mut Narration);
 
-/// Does `ACTS` random acts, and checks the narration at sampled positions after each. Returns the first problem.
+/// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. Returns the first problem.
 fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = random_story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
     let mut position = view.session().begin().position;
     let (mut oracle, mut last_line) = (Oracle::default(), String::new());
-    for _ in 0..ACTS {
+    for _ in 0..ACTS_PER_SEED {
         let board = view.board(position, &Viewport::default());
         let lost_before = lost_records(view);
         let (command, line, acted) = loop {
@@ -175,17 +175,17 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 break (command, line, end.position);
             }
         };
-        let wait = dice.pick(&WAITS).unwrap();
+        let wait = dice.pick(&WAITS_MILLIS).unwrap();
         let (mut end, before) = (view.run_on(1000 * wait).end.position, oracle.clone());
         oracle.watch(view.session().history(), position, end);
         if oracle.open_request.is_some() && wait > 10_000 {
-            (end, oracle) = (view.run_on(1000 * API_TIMEOUT).end.position, before);
+            (end, oracle) = (view.run_on(1000 * API_TIMEOUT_MILLIS).end.position, before);
             oracle.watch(view.session().history(), position, end);
         }
         let moments = view.session().history().track().moments_from(acted);
         let mut positions =
             Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
-        positions = (0..POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
+        positions = (0..SAMPLED_POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
         for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > position) {
             let mut narration = narration_at(view, at);
             fault(&mut narration);
@@ -274,13 +274,18 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
     if view.act(position, &line).is_err() {
         return false;
     }
+    // A little longer than the 20 s in which a suggestion has to reach its goal.
     let end = view.run_on(21_000_000).end.position;
     view.seek(end);
     let history = view.session().history();
     let cluster = &history.world().cluster;
-    let is_own = |id: TopicPartition| !view::name::partition(cluster.metadata(), id).starts_with("__");
-    let saw =
-        |kind| history.track().moments_from(position + 1).any(|it| it.kind == kind && it.partition.is_none_or(is_own));
+    let is_user_partition = |id: TopicPartition| !view::name::partition(cluster.metadata(), id).starts_with("__");
+    let saw = |kind| {
+        history
+            .track()
+            .moments_from(position + 1)
+            .any(|it| it.kind == kind && it.partition.is_none_or(is_user_partition))
+    };
     match words_id {
         "try-crash-now" => !lost_records(&view).is_subset(&lost_before),
         "try-crash" => saw(MomentKind::LeaderChanged),

@@ -45,17 +45,18 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
             offset < high_watermark
                 && snapshot.some_leader(|_, acting_leader| acting_leader.high_watermark() == *high_watermark)
         }
-        HighWatermarkIsSmallest { partition, high_watermark, counted: text }
-        | HighWatermarkDoesNotGoBack { partition, high_watermark, counted: text } => {
+        HighWatermarkIsSmallest { partition, high_watermark, counted: claimed }
+        | HighWatermarkDoesNotGoBack { partition, high_watermark, counted: claimed } => {
             let id = snapshot.partition(partition);
-            let text = counted(text);
-            let smallest = text.iter().map(|(_, at)| *at).min().unwrap();
-            let goes_back = matches!(because, HighWatermarkDoesNotGoBack { .. });
+            let claimed = counted(claimed);
+            let smallest = claimed.iter().map(|(_, at)| *at).min().unwrap();
+            let is_ahead_of_slowest = matches!(because, HighWatermarkDoesNotGoBack { .. });
             snapshot.acting(id).iter().any(|acting_leader| {
                 let mut all = acting_leader.counted(snapshot, id);
                 all.insert((acting_leader.broker.0, acting_leader.end(id)));
-                let is_placed_right = if goes_back { smallest < *high_watermark } else { smallest == *high_watermark };
-                acting_leader.high_watermark() == *high_watermark && all == text && is_placed_right
+                let is_placed_right =
+                    if is_ahead_of_slowest { smallest < *high_watermark } else { smallest == *high_watermark };
+                acting_leader.high_watermark() == *high_watermark && all == claimed && is_placed_right
             })
         }
         HighWatermarkFrozen { partition, high_watermark, isr, min_insync_replicas } => {
@@ -183,11 +184,11 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
         DoesNotActYet { broker, partition, epoch } => {
             let id = snapshot.partition(partition);
             let record = snapshot.record(id);
-            let acting_leader = snapshot.acting(id);
-            let acting_leader = acting_leader
+            let acts_in_epoch = snapshot
+                .acting(id)
                 .iter()
                 .any(|acting_leader| acting_leader.broker.0 == *broker && acting_leader.held.leader_epoch.0 == *epoch);
-            record.leader == Some(BrokerId(*broker)) && record.leader_epoch.0 == *epoch && !acting_leader
+            record.leader == Some(BrokerId(*broker)) && record.leader_epoch.0 == *epoch && !acts_in_epoch
         }
         StillActs { broker, partition, epoch } => {
             let id = snapshot.partition(partition);

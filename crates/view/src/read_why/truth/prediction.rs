@@ -15,6 +15,7 @@ use crate::why::Because;
 /// A prediction, with a check to run at the predicted time.
 pub struct Prediction {
     pub at: SimTime,
+    /// Describes the prediction in a failure message.
     pub text: String,
     pub came_true: Box<dyn Fn(Snapshot<'_>) -> bool>,
 }
@@ -105,7 +106,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
             let id = snapshot.partition(&partition);
             let leader = snapshot.leader(id)?;
             let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
-            let heard = leader.known(broker)?.last_fetch_time;
+            let last_contact = leader.known(broker)?.last_fetch_time;
             predict(
                 after(1_000_000),
                 Box::new(move |later| {
@@ -115,8 +116,11 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
                         return true;
                     };
                     let known = acting_leader.known(broker).map(|known| known.last_fetch_time);
-                    let same = acting_leader.held.leader_epoch == epoch && known.is_some_and(|known| known > heard);
-                    !same || acting_leader.isr().contains(&broker) || acting_leader.joining() == Some(broker)
+                    let fetched_in_same_epoch =
+                        acting_leader.held.leader_epoch == epoch && known.is_some_and(|known| known > last_contact);
+                    !fetched_in_same_epoch
+                        || acting_leader.isr().contains(&broker)
+                        || acting_leader.joining() == Some(broker)
                 }),
             )
         }
@@ -135,8 +139,9 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
                 Box::new(move |later| {
                     let acting = later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id);
                     acting.is_none_or(|acting_leader| {
-                        let same = acting_leader.held.leader_epoch == epoch && fetched(&acting_leader) > before;
-                        !same
+                        let fetched_in_same_epoch =
+                            acting_leader.held.leader_epoch == epoch && fetched(&acting_leader) > before;
+                        !fetched_in_same_epoch
                             || acting_leader.high_watermark() >= to
                             || (acting_leader.isr().len() as i32) < acting_leader.min_isr()
                     })
@@ -145,7 +150,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
         }
         // The broker is fenced at the controller's next check, unless a heartbeat arrives.
         SessionEnds { broker, ends_in, every } => {
-            let heard = move |snapshot: Snapshot<'_>| {
+            let last_contact = move |snapshot: Snapshot<'_>| {
                 let image = snapshot.cluster.metadata()?;
                 let epoch = image.brokers.get(&BrokerId(broker))?.broker_epoch;
                 let nodes = snapshot.cluster.slots.values();
@@ -154,14 +159,14 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
                     _ => None,
                 })
             };
-            let before = heard(snapshot);
+            let before = last_contact(snapshot);
             predict(
                 // The controller fences one broker per check, and then checks again after 10 ms.
                 after(ends_in + every + 10_000 * i64::from(BROKERS)),
                 Box::new(move |later| {
                     let image = later.cluster.metadata().unwrap();
                     let fenced = image.brokers.get(&BrokerId(broker)).is_none_or(|one| one.fenced);
-                    fenced || heard(later) > before
+                    fenced || last_contact(later) > before
                 }),
             )
         }

@@ -24,6 +24,7 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
             _ => None,
         })
         .collect();
+    // The first fact is about the record; the second says whether the high watermark waits for followers.
     let waits = matches!(
         all.get(1),
         Some(Because::HighWatermarkIsSmallest { .. } | Because::HighWatermarkDoesNotGoBack { .. })
@@ -41,6 +42,7 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
         _ => None,
     });
     if let (Some((brokers, flushed)), Some(leader)) = (claimed_holders, snapshot.leader(id)) {
+        // The identity of the record at the offset in a broker's log, and whether it is flushed there.
         let at = |broker: BrokerId| {
             let log = snapshot.cluster.log(broker, id)?;
             let batches = log.batches_from(log.log_start_offset());

@@ -28,6 +28,7 @@ pub struct ActingLeader<'a> {
     pub broker: BrokerId,
     pub slot: &'a Slot,
     pub process: &'a Broker,
+    /// The partition's state in the broker's process.
     pub held: &'a Partition,
     pub leader: &'a Leader,
 }
@@ -56,6 +57,7 @@ impl<'a> Snapshot<'a> {
         Some(&**as_broker(slot)?.partitions.get(&id)?)
     }
 
+    /// A replica's log end offset, or 0 if it has no log.
     pub fn end(self, broker: i32, id: TopicPartition) -> i64 {
         let log = self.cluster.log(BrokerId(broker), id);
         log.map_or(0, |log| log.log_end_offset().0)
@@ -114,6 +116,7 @@ impl<'a> Snapshot<'a> {
         }
     }
 
+    /// Whether a link from one process to the other is in this state, which may also be `Slow`.
     pub fn is_blocked(self, from: &str, to: &str, state: LinkState) -> bool {
         let conditions = self.cluster.network.conditions().iter();
         conditions.into_iter().any(|(path, condition)| {
@@ -149,6 +152,7 @@ impl<'a> Snapshot<'a> {
         all
     }
 
+    /// Whether `at` is exactly `ends_in` µs from now. A time in the past counts as 0.
     pub fn is_due_in(self, at: SimTime, ends_in: i64) -> bool {
         at.0.saturating_sub(self.cluster.now.0) as i64 == ends_in
     }
@@ -206,8 +210,9 @@ impl ActingLeader<'_> {
         let lately = known.last_caught_up.is_some_and(|at| snapshot.cluster.now.0.saturating_sub(at.0) <= limit);
         let registered = self.process.metadata.image.brokers.get(&BrokerId(broker));
         let alive = registered.is_some_and(|registration| {
-            let same_life = known.broker_epoch.is_some_and(|epoch| epoch.0 < 0 || epoch == registration.broker_epoch);
-            !registration.fenced && !registration.in_controlled_shutdown && same_life
+            let is_same_incarnation =
+                known.broker_epoch.is_some_and(|epoch| epoch.0 < 0 || epoch == registration.broker_epoch);
+            !registration.fenced && !registration.in_controlled_shutdown && is_same_incarnation
         });
         alive && (known.log_end_offset.0 == self.end(id) || lately)
     }
