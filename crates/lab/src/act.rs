@@ -2,7 +2,7 @@
 //!
 //! A story's `produce` leaves it to the client which broker to ask and how often. An act is a single request to a
 //! single broker, so it means the same on both sides. Partitions are written `orders.placed-0`. Nodes are numbers, and
-//! controllers start at 100.
+//! controllers start at 100. A recording is the file of what a real Kafka cluster did in a story.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -37,7 +37,7 @@ pub enum Act {
         records: Vec<(Option<String>, Option<String>)>,
         timeout_ms: i32,
         patience_ms: u32,
-        /// Set for an idempotent batch.
+        /// The producer id, epoch and sequence, if the batch is idempotent.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         numbered: Option<Numbered>,
         /// Each value is padded with zero bytes to this size. A recording omits the padding.
@@ -149,6 +149,7 @@ pub enum Act {
     Step {
         link: Link,
     },
+    /// An unclean or a preferred leader election.
     Elect {
         unclean: bool,
         /// `None` means all partitions.
@@ -176,6 +177,7 @@ pub enum Act {
         broker: Option<i32>,
         set: BTreeMap<String, Option<String>>,
     },
+    /// Raises the topic's number of partitions to `count`.
     CreatePartitions {
         topic: String,
         count: i32,

@@ -1,4 +1,5 @@
-//! Compares two recordings of one story field by field: Kafka's with the engine's, or two of Kafka's.
+//! Compares two recordings of one story field by field: Kafka's with the engine's, or two of Kafka's. A recording lists
+//! acts with their results, waits, and snapshots of the cluster.
 //!
 //! Fields that depend on timing or chance are excluded. `exclusion` lists their kinds, and each exclusion is counted.
 //! Throughout, `kafka` is the value from the first recording and `ours` the value from the second.
@@ -58,6 +59,7 @@ pub struct Comparison {
     pub story: String,
     /// How many fields were compared, by the name under which the conformance page lists them.
     pub compared: BTreeMap<String, u32>,
+    /// How many values of each kind were not compared.
     pub left_out: BTreeMap<Exclusion, u32>,
     pub differences: Vec<Difference>,
     /// How long each throttled move took, in ms: on Kafka, and on the engine.
@@ -78,6 +80,7 @@ impl Comparison {
         !self.left_out.contains_key(&Exclusion::PausedProcess)
     }
 
+    /// The total number of compared fields.
     pub fn fields(&self) -> u32 {
         self.compared.values().sum()
     }
@@ -179,14 +182,14 @@ impl Comparer {
         self.counted_field(field, field, kafka, ours);
     }
 
-    /// Compares one field, and counts it under the name `counted`.
-    fn counted_field(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value) {
-        self.count(counted, field, kafka, ours, kafka == ours);
+    /// Compares one field, and counts it under the name `category`.
+    fn counted_field(&mut self, category: &str, field: &str, kafka: &Value, ours: &Value) {
+        self.count(category, field, kafka, ours, kafka == ours);
     }
 
     /// Counts a compared field, and reports it as a difference unless the values agree.
-    fn count(&mut self, counted: &str, field: &str, kafka: &Value, ours: &Value, agree: bool) {
-        *self.result.compared.entry(counted.into()).or_default() += 1;
+    fn count(&mut self, category: &str, field: &str, kafka: &Value, ours: &Value, agree: bool) {
+        *self.result.compared.entry(category.into()).or_default() += 1;
         if !agree {
             self.result.differences.push(Difference {
                 story: self.result.story.clone(),
@@ -204,7 +207,7 @@ impl Comparer {
         if kafka.act != ours.act {
             self.field("act", &json!(kafka.act), &json!(ours.act));
         }
-        let counted = kafka.act.name();
+        let category = kafka.act.name();
         match (&kafka.act, &kafka.result) {
             (Act::Step { .. }, Value::Object(partitions)) => {
                 for (name, exchange) in partitions {
@@ -225,12 +228,12 @@ impl Comparer {
                     if name == "timestamp" {
                         self.exclude(Exclusion::RecordTime);
                     } else {
-                        self.counted_field(&counted, name, &kafka.result[name], &ours.result[name]);
+                        self.counted_field(&category, name, &kafka.result[name], &ours.result[name]);
                     }
                 }
             }
             (_, Value::Null) => {}
-            (_, value) => self.counted_field(&counted, "result", value, &ours.result),
+            (_, value) => self.counted_field(&category, "result", value, &ours.result),
         }
     }
 
@@ -319,9 +322,9 @@ impl Comparer {
                     self.exclude(Exclusion::FailedRebalances);
                     continue;
                 }
-                let (counted, ours) =
+                let (category, ours) =
                     (format!("fact: {name}"), ours.facts.get(subject).and_then(|facts| facts.get(name)));
-                self.counted_field(&counted, &format!("{subject}, {counted}"), &json!(value), &json!(ours));
+                self.counted_field(&category, &format!("{subject}, {category}"), &json!(value), &json!(ours));
             }
         }
         self.exclude(Exclusion::UnheldFetches);
@@ -366,16 +369,16 @@ impl Comparer {
     }
 
     /// Compares record by record if the counts match, else as whole lists.
-    fn records(&mut self, counted: &str, partition: &str, mut kafka: Vec<Value>, mut ours: Vec<Value>) {
+    fn records(&mut self, category: &str, partition: &str, mut kafka: Vec<Value>, mut ours: Vec<Value>) {
         for _ in 0..without_order_of_joining(&mut kafka, &mut ours) {
             self.exclude(Exclusion::OrderOfJoining);
         }
         if kafka.len() != ours.len() {
-            self.counted_field(counted, &format!("{partition} {counted}s"), &json!(kafka), &json!(ours));
+            self.counted_field(category, &format!("{partition} {category}s"), &json!(kafka), &json!(ours));
             return;
         }
         for (n, (kafka, ours)) in kafka.iter().zip(&ours).enumerate() {
-            self.counted_field(counted, &format!("{partition} {counted} {n}"), kafka, ours);
+            self.counted_field(category, &format!("{partition} {category} {n}"), kafka, ours);
         }
     }
 
@@ -443,6 +446,7 @@ impl Comparer {
 /// The members that have a generation but no assignment, while `__consumer_offsets` has a leader and is below min ISR.
 fn joining_below_min_isr(snapshot: &Snapshot) -> impl Iterator<Item = String> {
     let mut partitions = snapshot.partitions.iter().filter(|(name, _)| name.starts_with(OFFSETS_TOPIC));
+    // An ELR has members only while the ISR is below the minimum.
     let is_below_min_isr = partitions.any(|(_, partition)| partition.leader >= 0 && !partition.elr.is_empty());
     let joining = snapshot.facts.iter().filter(move |(_, facts)| {
         let has_generation = facts.get("epoch").is_some_and(|epoch| !["-1", "0"].contains(&epoch.as_str()));

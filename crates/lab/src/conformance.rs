@@ -1,6 +1,7 @@
 //! Renders the conformance page: what was compared with a real Kafka in each story, what was not, and why.
 //!
-//! The page is generated from the recordings alone. A test checks that `web/conformance.html` and the README's summary
+//! The page is generated from the recordings alone (the files of what a real Kafka did in each story).
+//! A test checks that `web/conformance.html` and the README's summary
 //! line are up to date. The page is self-contained: it has no script and loads no other file.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,6 +26,7 @@ impl StoryResult {
         StoryResult { recording, compared }
     }
 
+    /// False only for a story that is not compared because it pauses a process.
     fn is_exact(&self) -> bool {
         self.compared.as_ref().map_or(true, Comparison::is_exact)
     }
@@ -166,6 +168,7 @@ fn second_run_cell(second_run: Option<&SecondRun>) -> String {
     }
 }
 
+/// The table of how often each field was compared, over all stories.
 fn fields_by_name(results: &[StoryResult]) -> String {
     let mut all: BTreeMap<&str, u32> = BTreeMap::new();
     for comparison in results.iter().filter_map(|result| result.compared.as_ref().ok()) {
@@ -188,6 +191,7 @@ fn fields_by_name(results: &[StoryResult]) -> String {
     html
 }
 
+/// The section that lists each kind of excluded value, with its count and its reason.
 fn left_out(results: &[StoryResult]) -> String {
     let mut all: BTreeMap<Exclusion, u32> = BTreeMap::new();
     for comparison in results.iter().filter_map(|result| result.compared.as_ref().ok()) {

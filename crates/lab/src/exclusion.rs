@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+/// A kind of value that is not compared. `what` describes each variant, and `why` gives its reason.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Exclusion {
     WallTime,
@@ -128,6 +129,7 @@ impl Exclusion {
         }
     }
 
+    /// Why it is left out.
     pub fn why(self) -> &'static str {
         match self {
             Exclusion::WallTime => "no two runs of real processes take equally long",

@@ -1,7 +1,8 @@
 //! The results of a story's `expect` lines on a real cluster: for each fact, the value found or why it was not checked.
 //!
-//! A story can expect a transient state, but the lab reads only a settled cluster. If Kafka lacks a fact and the
-//! engine, run on from that line, loses it too, the fact is treated as transient and skipped.
+//! A story can expect a transient state, but the lab (which runs it on real Kafka) reads only a settled cluster. If a
+//! fact is false on Kafka and the engine, when run on from that line, makes it false too, the fact is treated as
+//! transient and skipped.
 
 use std::fmt;
 
@@ -21,6 +22,7 @@ pub struct Expect {
     pub facts: Vec<Fact>,
 }
 
+/// One `name=value` of an `expect` line: `fact` is the name, and `wanted` the value.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
 pub struct Fact {
     pub fact: String,
@@ -49,6 +51,7 @@ pub enum FactResult {
     },
 }
 
+/// Why a fact was not checked on Kafka. `Exclusion::why` explains each.
 #[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 pub enum SkipReason {

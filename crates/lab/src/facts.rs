@@ -1,12 +1,14 @@
 //! Facts: the named values that a story can `expect` of groups, transactions and their clients.
 //!
-//! The lab and the replay share the time-outs and rules here, so that both wait for facts in the same way.
+//! The lab (on real Kafka) and the replay (on the engine) share the time-outs and rules here, so that both wait for
+//! facts in the same way.
 
 use std::collections::BTreeMap;
 
 use scenario::language::condition::{FactKind, FactValue};
 
-/// By subject (`g.orders-0`), then by fact (`saved`); values are written as in a story.
+/// By subject (`g.orders-0`: group `g` in that partition), then by fact (`saved`: its committed offset). Values are
+/// written as in a story.
 pub type Facts = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Java clients back off for up to a second, so they count as idle only after this many ms without a change.

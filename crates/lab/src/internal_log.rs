@@ -1,4 +1,5 @@
-//! How a recording writes the records of `__consumer_offsets` and `__transaction_state`, and what is compared of them.
+//! How a recording (of a story on real Kafka) writes the records of `__consumer_offsets` and `__transaction_state`, and
+//! what is compared of them.
 
 use std::collections::BTreeMap;
 
@@ -54,7 +55,8 @@ pub fn commits(log: &[Entry]) -> BTreeMap<&str, Vec<&str>> {
     commits
 }
 
-/// The partitions without what changes even at rest: checkpoint files, and the repeated commits of an idle group.
+/// A copy of the partitions without the values that change even in an idle cluster: checkpoint files, and the repeated
+/// commits of an idle group.
 pub fn without_idle_changes(partitions: &BTreeMap<String, Partition>) -> BTreeMap<String, Partition> {
     let mut partitions = partitions.clone();
     for (name, partition) in &mut partitions {

@@ -7,9 +7,10 @@ use crate::compare::{Comparison, Difference, compare};
 use crate::recording::Recording;
 use crate::replay::replay_from_seed;
 
+/// Seeds for further replays. Each gives the engine other message latencies.
 const OTHER_SEEDS: [u64; 4] = [101, 201, 301, 401];
 
-/// Comparisons of a recording with the engine under other latencies.
+/// Replays the recording of a real Kafka once for each of `OTHER_SEEDS`, and compares each replay with it.
 pub fn with_other_latencies(kafka: &Recording) -> Vec<Comparison> {
     let replays = OTHER_SEEDS.iter().filter_map(|seed| replay_from_seed(kafka, None, *seed).ok());
     replays.map(|ours| compare(kafka, &ours)).collect()

@@ -18,11 +18,13 @@ use crate::quorum::Quorum;
 
 /// The version of the format, stored in every header.
 pub const FORMAT: u32 = 3;
-/// How long both sides wait for `WaitCondition::Reassigned`.
+/// How long the real cluster and the engine are given for `WaitCondition::Reassigned`.
 pub const REASSIGNMENT_TIMEOUT_MS: u32 = 180_000;
 /// The property that a story with retention settings has in its header.
 pub const RETENTION_CHECK_INTERVAL: &str = "log.retention.check.interval.ms";
 
+/// One JSON line of a recording. In all of them, `n` is the number of the latest act or wait, `line` the story's line, and
+/// `ms` the wall time since the recording began.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "lowercase")]
 pub enum Line {
@@ -185,6 +187,7 @@ pub struct Replica {
     /// `up`, `down` or `paused`.
     pub state: String,
     pub log: Vec<Entry>,
+    /// The log end offset.
     pub leo: i64,
     /// The high watermark, or the error that a consumer got. Null if the broker is down.
     pub hw: Value,
@@ -202,6 +205,7 @@ pub struct End {
     pub again_under_load: Option<SecondRun>,
 }
 
+/// How a second recording of the story compared with the first. `fields` is the number of compared fields.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct SecondRun {
     pub fields: u32,

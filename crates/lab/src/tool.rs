@@ -1,7 +1,7 @@
 //! Converts between acts and runs of Kafka's command-line tools.
 //!
 //! Some tools only read. Others send the request of an act, and then both their effect and their output are compared.
-//! The lab runs exactly the command line that the console shows, with plans and topic lists in files.
+//! On real Kafka, the lab runs exactly the command line that the console shows, with plans and topic lists in files.
 
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
@@ -129,7 +129,7 @@ pub fn topic_gaining_partitions(request: &Request) -> Option<&str> {
     }
 }
 
-/// The act that sends a request over Kafka's protocol: the inverse of `request`. Requests without one go through their tool.
+/// The act that sends a request over Kafka's protocol: the inverse of `request`. `None` if no act has that request.
 pub fn act_for(admin: &AdminRequest) -> Option<Act> {
     let ids = |brokers: &Vec<BrokerId>| brokers.iter().map(|id| id.0).collect::<Vec<_>>();
     let name = |of: &NamedPartition| format!("{}-{}", of.topic, of.partition);
@@ -175,7 +175,7 @@ pub fn act_for(admin: &AdminRequest) -> Option<Act> {
     })
 }
 
-/// `orders.placed-0` → topic and number.
+/// Splits a name such as `orders.placed-0` into topic and partition number.
 pub fn named(partition: &str) -> Option<NamedPartition> {
     let (topic, number) = partition.rsplit_once('-')?;
     Some(NamedPartition { topic: topic.into(), partition: number.parse().ok()? })

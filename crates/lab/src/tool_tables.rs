@@ -8,6 +8,7 @@ use crate::exclusion::Exclusion::{
 };
 
 const MASK: &str = "…";
+/// How the tools print "none". The last is the zero UUID.
 const NONE_VALUES: [&str; 4] = ["-1", "-", "None", "AAAAAAAAAAAAAAAAAAAAAA"];
 
 /// Why a table's column, or a label of `describe --status`, is masked; `None` if it is compared.
@@ -32,6 +33,7 @@ const PATTERNS: [(&str, Exclusion); 3] = [
     (r"(--command-config )\S+", Address),
 ];
 
+/// Whether the command runs one of the three tools whose output `masked` handles.
 pub fn prints_tables(command: &str) -> bool {
     ["kafka-metadata-quorum", "kafka-consumer-groups", "kafka-transactions"]
         .iter()
@@ -71,10 +73,10 @@ pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> 
     }
     // Sort the rows whose order is random: group members, quorum replicas after the leader, and offsets by member.
     for table in lines.split_mut(String::is_empty).filter(|table| table.len() > 2) {
-        for (header, first_row) in [("GROUP CONSUMER-ID ", 1), ("NodeId ", 2)] {
+        for (header, first_sorted_row) in [("GROUP CONSUMER-ID ", 1), ("NodeId ", 2)] {
             if table[0].starts_with(header) {
                 left_out.push(OrderOfRows);
-                table[first_row..].sort();
+                table[first_sorted_row..].sort();
             }
         }
         if table[0].starts_with("GROUP TOPIC ") && table[0].ends_with(" CLIENT-ID") {

@@ -13,6 +13,7 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
     let is_generate = command.contains(" --generate ");
     let mut is_in_proposed_plan = false;
     for line in printed {
+        // This heading begins the usage text, which fills the rest of the output.
         if line.split_whitespace().eq(["Option", "Description"]) {
             left_out.push(Exclusion::UsageText);
             break;
@@ -97,7 +98,8 @@ fn is_stack_trace(message: &str) -> bool {
     class.is_some_and(|class| class.ends_with("Exception"))
 }
 
-/// Rewords a tool's own time-out as the message it prints when its broker answers REQUEST_TIMED_OUT. The two race.
+/// Rewords a tool's own time-out as the message it prints when its broker answers REQUEST_TIMED_OUT. Which of the two
+/// time-outs comes first is chance.
 pub fn as_broker_timeout(lines: &[String]) -> Vec<String> {
     let kept = lines.iter().filter(|line| !line.contains("DisconnectException: Cancelled "));
     let reworded = |line: &String| match line.split_once("Call(callName=") {
@@ -122,6 +124,7 @@ fn without_folders(line: &str) -> Option<String> {
     (kept != line).then_some(kept)
 }
 
+/// Replaces each run of digits by `…`.
 fn without_numbers(line: &str) -> String {
     let mut kept = String::new();
     for letter in line.chars() {

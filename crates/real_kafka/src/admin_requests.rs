@@ -1,4 +1,5 @@
-//! Sends administrative requests to a real broker, and converts each response to the JSON that a recording keeps.
+//! Sends administrative requests to a real broker, and converts each response to the JSON that a recording (the file
+//! of a story's run on real Kafka) keeps.
 //!
 //! The number in each call of `ask` is the version of the request.
 
@@ -101,6 +102,7 @@ pub async fn create_topic(
     let configs = config
         .iter()
         .map(|(name, value)| CreatableTopicConfig::default().with_name(text(name)).with_value(Some(text(value))));
+    // Kafka requires -1 for both counts when the assignment is explicit.
     let topic = CreatableTopic::default()
         .with_name(topic_name(topic))
         .with_num_partitions(-1)
@@ -128,6 +130,7 @@ pub async fn elect(port: u16, partition: &str, unclean: bool) -> LabResult<Value
     })
 }
 
+/// Reassigns one partition. Without `replicas`, cancels its running reassignment.
 pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> LabResult<Value> {
     let (topic, number) = partition_of(partition)?;
     let replicas = replicas.map(ids);
@@ -146,7 +149,7 @@ pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> L
 const TOPIC_RESOURCE_TYPE: i8 = 2;
 const BROKER_RESOURCE_TYPE: i8 = 4;
 
-/// Changes the settings of a topic, of a broker, or with neither the cluster-wide defaults.
+/// Changes the settings of `topic` or of `broker`. If both are `None`, changes the cluster-wide defaults.
 pub async fn config(
     port: u16,
     topic: Option<&str>,

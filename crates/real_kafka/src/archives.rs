@@ -31,6 +31,7 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
     cluster.processes.start_archiving(FIRST_CONTROLLER, &temporary(&controller))?;
     cluster.processes.start_archiving(1, &temporary(&broker))?;
     cluster.ready().await?;
+    // Create a topic and write to it, so that the classes for both are loaded. Each JVM writes its archive on exit.
     let topic = Act::CreateTopic {
         partitions: None,
         replication_factor: None,

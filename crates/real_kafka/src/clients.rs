@@ -14,6 +14,7 @@ use crate::cluster::Cluster;
 use crate::error::{LabError, LabResult};
 use crate::wire::partition_of;
 
+/// A key and a value.
 type Record = (Option<String>, Option<String>);
 
 #[derive(Debug)]
@@ -23,6 +24,7 @@ pub(crate) struct Batch {
     /// The size of each value, if the story gives one.
     pub(crate) size: Option<u32>,
     pub(crate) acks: i16,
+    /// The producer id, epoch and first sequence number, once an idempotent producer has assigned them.
     pub(crate) numbered: Option<Numbered>,
     /// The number of the act that sent this batch, while its response is pending.
     pub(crate) pending_act: Option<u32>,
@@ -73,6 +75,7 @@ pub struct Clients {
     pub(crate) consumers: BTreeMap<String, Consumer>,
 }
 
+/// The value of `acks` in a Produce request.
 pub fn acks_number(acks: Acks) -> i16 {
     match acks {
         Acks::All => -1,
@@ -209,6 +212,7 @@ impl Clients {
         self.producers.values().any(waiting) || cluster.pending_produces().iter().any(|(_, answered)| *answered)
     }
 
+    /// Whether any consumer has a partition assigned.
     pub fn any_assigned(&self) -> bool {
         self.consumers.values().any(|consumer| !consumer.positions.is_empty())
     }

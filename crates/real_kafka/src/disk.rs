@@ -9,7 +9,7 @@ use kafka_protocol::records::{Record, RecordBatchDecoder};
 use lab::recording::Entry;
 
 /// The bytes of a batch that its length field does not count: the base offset and the length itself.
-const BATCH_PREFIX: usize = 12;
+const BATCH_PREFIX_BYTES: usize = 12;
 
 /// The records in a folder's segments. A batch that is only partly written is skipped.
 pub fn records(folder: &Path) -> Vec<Record> {
@@ -28,9 +28,10 @@ pub fn records(folder: &Path) -> Vec<Record> {
 pub fn batches(bytes: &Bytes) -> Vec<Vec<Record>> {
     let mut rest = bytes.clone();
     let mut found = Vec::new();
-    while rest.len() > BATCH_PREFIX {
-        let length = (&rest[8..BATCH_PREFIX]).get_i32();
-        let batch_size = BATCH_PREFIX + usize::try_from(length).unwrap_or(0);
+    while rest.len() > BATCH_PREFIX_BYTES {
+        // The length follows the 8 bytes of the base offset.
+        let length = (&rest[8..BATCH_PREFIX_BYTES]).get_i32();
+        let batch_size = BATCH_PREFIX_BYTES + usize::try_from(length).unwrap_or(0);
         if length <= 0 || batch_size > rest.len() {
             break;
         }
@@ -82,7 +83,7 @@ pub fn log_start(data: &Path, topic: &str, partition: i32) -> Option<i64> {
     offset_in(&data.join("log-start-offset-checkpoint"), topic, partition)
 }
 
-/// One partition in a checkpoint file.
+/// A partition's offset in a checkpoint file: two header lines, then lines of `topic partition offset`.
 fn offset_in(file: &Path, topic: &str, partition: i32) -> Option<i64> {
     let text = fs::read_to_string(file).ok()?;
     text.lines().skip(2).find_map(|line| {

@@ -26,7 +26,7 @@ use serde_json::Value;
 use crate::clients::Clients;
 
 /// Long enough for messages in flight to arrive, and shorter than a session or lag time. In µs.
-const ARRIVAL_TIME: u64 = 3_000_000;
+const ARRIVAL_TIME_MICROS: u64 = 3_000_000;
 /// How many seconds the engine is run ahead, so that sessions and lag times end.
 const LOOKAHEAD_SECONDS: u64 = 60;
 
@@ -35,6 +35,7 @@ const LOOKAHEAD_SECONDS: u64 = 60;
 pub struct Engine {
     /// `None` once the story has failed on the engine.
     runner: Option<Runner>,
+    /// The story has switched off one of Kafka's safety rules, which a real cluster cannot do.
     rules_off: bool,
 }
 
@@ -68,13 +69,13 @@ impl Engine {
         is_fenced == Some(true)
     }
 
-    /// The unmet facts of a line: now, and after the messages in flight have arrived.
+    /// The engine's values of the facts that it does not meet, by name: now, and after the messages in flight have arrived.
     fn unmet(&self, line: &StoryLine, condition: &Condition) -> [BTreeMap<String, String>; 2] {
         let Some(runner) = &self.runner else {
             return Default::default();
         };
         let mut later = runner.clone();
-        let settle = StoryLine { command: Command::Settle { max: ARRIVAL_TIME }, ..line.clone() };
+        let settle = StoryLine { command: Command::Settle { max: ARRIVAL_TIME_MICROS }, ..line.clone() };
         // If the engine does not settle in time, its current state is used.
         let _ = later.line(&settle, false);
         [unmet_by_name(condition, runner), unmet_by_name(condition, &later)]
@@ -109,6 +110,7 @@ pub struct Observed<'a> {
     /// The act number of each named request (`as=NAME`).
     pub answers: &'a BTreeMap<String, u32>,
     pub clients: &'a Clients,
+    /// The number of controllers.
     pub controllers: usize,
     /// Controllers by role and alias.
     pub roles: &'a BTreeMap<String, i32>,

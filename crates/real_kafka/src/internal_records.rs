@@ -1,4 +1,5 @@
 //! Decodes the records of `__consumer_offsets` and `__transaction_state`. A key begins with its type, a value with its version.
+//! Both take two bytes, which `slice(2..)` skips.
 //!
 //! Source: OffsetCommitKey, OffsetCommitValue, TransactionLogKey, TransactionLogValue.
 
@@ -10,11 +11,11 @@ use lab::recording::Entry;
 use crate::disk;
 use crate::metadata_log::{array, compact_text, int, tags};
 
-const OFFSET_COMMIT: i16 = 1;
-/// By their ids in TransactionState.
+const OFFSET_COMMIT_KEY_TYPE: i16 = 1;
+/// The names of transaction states, indexed by their ids in Kafka's TransactionState.
 const STATES: [&str; 6] = ["Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort"];
 
-/// A record of any topic, as a recording has it.
+/// A record's offset, leader epoch, key and value, with the key and value of an internal topic decoded to text.
 pub fn entry(topic: &str, record: &Record) -> Entry {
     let decoded = record.key.clone().filter(|_| !record.control).and_then(|key| match topic {
         OFFSETS_TOPIC => decode_group_record(key, record.value.clone()),
@@ -27,7 +28,7 @@ pub fn entry(topic: &str, record: &Record) -> Entry {
 
 fn decode_group_record(mut key: Bytes, value: Option<Bytes>) -> Option<(Option<String>, Option<String>)> {
     let kind = key.try_get_i16().ok()?;
-    if kind != OFFSET_COMMIT {
+    if kind != OFFSET_COMMIT_KEY_TYPE {
         return Some((None, Some(format!("type {kind}{}", if value.is_none() { " deleted" } else { "" }))));
     }
     let key = offset_key(&text(&mut key)?, &text(&mut key)?, int(&mut key)?);

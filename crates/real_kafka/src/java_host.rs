@@ -37,7 +37,7 @@ pub struct JavaClient {
     pub is_running: bool,
     pub is_polling: bool,
     pub own_host: Option<JavaHost>,
-    /// The counters as they were when it last ended.
+    /// The record counts (`sent`, `received` and so on) when the client last ended. A restarted client adds to them.
     pub earlier_counts: BTreeMap<&'static str, i64>,
 }
 
@@ -77,7 +77,7 @@ impl JavaHost {
         }
     }
 
-    /// Both of a tool's outputs, and its exit status.
+    /// Runs a tool's main class. Returns its standard output and error together, and its exit status.
     pub async fn tool(&mut self, class: &str, arguments: &[String]) -> LabResult<(String, i32)> {
         let reply = self.ask(&json!({"do": "tool", "class": class, "arguments": arguments})).await?;
         Ok((reply["output"].as_str().unwrap_or_default().into(), reply["exit"].as_i64().unwrap_or(-1) as i32))

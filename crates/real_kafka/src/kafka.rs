@@ -16,7 +16,7 @@ use crate::error::{Context, LabError, LabResult};
 
 /// The version that stories are compared with.
 pub const VERSION: &str = "4.3.1";
-const LOCK_POLL: Duration = Duration::from_millis(100);
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The cluster id of every cluster that the lab starts.
 pub const CLUSTER_ID: &str = "SGlnaHdhdGVyLWxhYi0wMQ";
 /// JVM options for a small node. Options that change the memory layout would invalidate the class archives.
@@ -74,6 +74,7 @@ impl Kafka {
         format!("{}/*", self.cache.join("libs").display())
     }
 
+    /// The path of the class archive (AppCDS) that speeds up the start of a `broker` or `controller` JVM.
     pub fn archive(&self, role: &str) -> PathBuf {
         self.cache.join(format!("{role}.jsa"))
     }
@@ -210,7 +211,7 @@ pub async fn acquire_lock(lock: &File) -> LabResult<()> {
                 has_printed_notice = true;
             }
         }
-        sleep(LOCK_POLL).await;
+        sleep(LOCK_POLL_INTERVAL).await;
     }
 }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+/// One spinning thread per core. Dropping it stops them.
 #[derive(Debug)]
 pub struct Load {
     running: Arc<AtomicBool>,

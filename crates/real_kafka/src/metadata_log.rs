@@ -13,6 +13,7 @@ use kafka_protocol::records::Record;
 use lab::recording::Partition;
 use serde_json::{Value, json};
 
+/// The folder of the metadata log within a controller's data directory.
 pub const FOLDER: &str = "__cluster_metadata-0";
 
 type Uuid = u128;
@@ -222,6 +223,7 @@ fn leader_and_epochs(partition: &Partition) -> Value {
     json!([partition.leader, partition.leader_epoch, partition.partition_epoch])
 }
 
+/// An unsigned varint: up to five bytes of seven bits each, the lowest first. A set top bit means that more follow.
 fn varint(bytes: &mut Bytes) -> Option<u32> {
     let mut value = 0;
     for shift in (0..35).step_by(7) {
@@ -242,6 +244,7 @@ fn uuid(bytes: &mut Bytes) -> Option<Uuid> {
     bytes.try_get_u128().ok()
 }
 
+/// A compact string. Like a compact array, it begins with its length plus one as a varint.
 pub(crate) fn compact_text(bytes: &mut Bytes) -> Option<String> {
     let length = (varint(bytes)? as usize).checked_sub(1)?;
     (bytes.len() >= length).then(|| String::from_utf8_lossy(&bytes.split_to(length)).into_owned())
@@ -256,7 +259,7 @@ fn ints(bytes: &mut Bytes) -> Option<Vec<i32>> {
     array(bytes, int)
 }
 
-/// Tagged fields.
+/// The tagged fields at the end of a struct: the bytes of each, by tag.
 pub(crate) fn tags(bytes: &mut Bytes) -> Option<BTreeMap<u32, Bytes>> {
     let count = varint(bytes)?;
     (0..count)

@@ -80,8 +80,8 @@ pub struct Processes {
 impl Processes {
     /// Writes the files of every node, without starting any.
     pub fn prepare(kafka: &Kafka, spec: ClusterSpec) -> LabResult<Processes> {
-        static LABS: AtomicU32 = AtomicU32::new(0);
-        let number = LABS.fetch_add(1, Ordering::Relaxed);
+        static CLUSTERS_PREPARED: AtomicU32 = AtomicU32::new(0);
+        let number = CLUSTERS_PREPARED.fetch_add(1, Ordering::Relaxed);
         let folder = std::env::temp_dir().join(format!("highwater-lab-{}-{number}", std::process::id()));
         let ports = Ports::claim()?;
         fs::create_dir(&folder).context(folder.display())?;

@@ -26,6 +26,7 @@ pub fn describe_line(line: &Line) -> Option<String> {
     })
 }
 
+/// A node's name in a story, such as `b1` or `c1`.
 fn node(id: i32) -> String {
     match id >= FIRST_CONTROLLER {
         true => format!("c{}", id - FIRST_CONTROLLER + 1),

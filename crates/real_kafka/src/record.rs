@@ -1,4 +1,4 @@
-//! Records a story on a real cluster.
+//! Runs a story on a real cluster, and returns its recording: each act, wait, snapshot and checked expectation.
 //!
 //! A comment can set node properties: `# Lab: controllers=3 replica.lag.time.max.ms=3600000`. The settings of the
 //! `cluster` line apply too. Only a story that cuts a link between brokers gets a short `replica.lag.time.max.ms`. In the
@@ -75,7 +75,7 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
     })
 }
 
-/// `1 controller and 3 brokers`
+/// The cluster's size in words, such as "1 controller and 3 brokers".
 fn describe_nodes(spec: &ClusterSpec) -> String {
     let counted = |count: usize, one: &str| format!("{count} {one}{}", if count == 1 { "" } else { "s" });
     format!("{} and {}", counted(spec.controllers.len(), "controller"), counted(spec.brokers.len(), "broker"))

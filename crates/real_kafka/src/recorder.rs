@@ -1,10 +1,10 @@
-//! The lines of a recording while it is being made.
+//! Collects a recording: the file of what a real Kafka did while a story ran on it, one `Line` for each event.
 
 use std::time::Instant;
 
 use lab::recording::Line;
 
-/// Collects the lines, numbers the acts and waits, and keeps the time.
+/// Collects the lines, numbers the acts and the waits for a condition, and keeps the time.
 #[derive(Debug)]
 pub struct Recorder {
     lines: Vec<Line>,
@@ -34,6 +34,7 @@ impl Recorder {
         self.begun
     }
 
+    /// Real time since the recording began.
     pub fn ms(&self) -> u64 {
         self.begun.elapsed().as_millis() as u64
     }

@@ -1,5 +1,6 @@
 //! Sends produce, fetch and offset requests to a real broker, and converts each response to the JSON that a recording
-//! keeps. The number in each call of `ask` is the version of the request.
+//! (the file of a story's results on a real Kafka) keeps. The number in each call of `ask` is the version of the
+//! request.
 
 use std::time::{Duration, Instant};
 
@@ -22,6 +23,7 @@ use crate::{admin_requests, disk};
 
 /// The replica id with which a debugging tool reads past the high watermark.
 pub const DEBUGGING: i32 = -2;
+/// The replica id that consumers send.
 const CONSUMER: i32 = -1;
 const PRODUCER_ID_TIMEOUT: Duration = Duration::from_secs(10);
 const PRODUCER_ID_POLL: Duration = Duration::from_millis(50);
@@ -31,6 +33,7 @@ fn or_disconnected(result: LabResult<Value>) -> Value {
     result.unwrap_or_else(|_| json!({"error": "DISCONNECTED"}))
 }
 
+/// `records` are keys and values. `numbered` makes the batch idempotent, and `size` pads each value to that many bytes.
 pub async fn produce(
     port: u16,
     partition: &str,
@@ -175,6 +178,7 @@ pub async fn session_fetch(
     Ok(json!({"error": error_name(answer.error_code), "in_session": in_session, "hw": high_watermark}))
 }
 
+/// `reader` is the request's replica id, and `at` its timestamp (-1 for the latest offset, -2 for the earliest).
 pub async fn list_offsets(port: u16, partition: &str, reader: i32, at: i64, epoch: Option<i32>) -> LabResult<Value> {
     let (topic, number) = partition_of(partition)?;
     let part = ListOffsetsPartition::default()
@@ -217,6 +221,7 @@ pub async fn metadata(port: u16) -> LabResult<MetadataResponse> {
     ask(port, 12, &MetadataRequest::default().with_topics(None)).await
 }
 
+/// Returns a new producer id and its epoch.
 pub async fn init_producer_id(port: u16) -> LabResult<(i64, i16)> {
     let request = InitProducerIdRequest::default()
         .with_transactional_id(None)

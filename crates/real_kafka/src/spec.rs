@@ -1,6 +1,7 @@
 //! The nodes of a cluster and their properties.
 //!
-//! The lab numbers controllers from 100. A combined controller keeps such a number here, but shares process, disk and
+//! The lab, which runs stories on a real Kafka, numbers controllers from 100. A controller on a combined node
+//! (`process.roles=broker,controller`) keeps such a number here, but shares process, disk and
 //! `node.id` with its broker.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +20,7 @@ pub struct ClusterSpec {
     pub brokers: Vec<i32>,
     pub controllers: Vec<i32>,
     pub racks: BTreeMap<i32, String>,
-    /// The brokers whose data is on a tmpfs, because the story gives them a capacity.
+    /// The brokers whose data is on a tmpfs, because the story limits the size of their disk.
     pub on_tmpfs: BTreeSet<i32>,
     /// The properties of every node.
     pub properties: BTreeMap<String, String>,
@@ -37,6 +38,7 @@ impl ClusterSpec {
 
     /// The `node.id` of the process in which a broker or controller runs.
     pub fn process(&self, node: i32) -> i32 {
+        // On combined nodes, controller 100 runs in broker 1, controller 101 in broker 2, and so on.
         let broker = node - FIRST_CONTROLLER + 1;
         if self.properties.contains_key(PROCESS_ROLES) && self.brokers.contains(&broker) { broker } else { node }
     }

@@ -1,4 +1,5 @@
-//! Which lines of a story the lab cannot run, and why. All are reported together, before any process starts.
+//! Which lines of a story the lab (the runner of stories on a real Kafka) cannot run, and why. All are reported
+//! together, before any process starts. A steady writer is a `produce` command with `rate=`.
 
 use std::collections::BTreeMap;
 
@@ -165,7 +166,7 @@ fn changes_setting(story: &Story, parts: &[&str]) -> bool {
     })
 }
 
-/// A story's commands, with those for a rack listed one by one.
+/// A story's commands, with a command that names a rack expanded into one for each broker.
 pub(crate) fn commands(story: &Story) -> impl Iterator<Item = &Command> {
     story.lines.iter().flat_map(|line| match &line.command {
         Command::Each(commands) => &commands[..],
@@ -173,6 +174,7 @@ pub(crate) fn commands(story: &Story) -> impl Iterator<Item = &Command> {
     })
 }
 
+/// Why the lab cannot run this command with the kind of clients that the story gets: Java's or the lab's own.
 fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'static str> {
     let any_client = |names: &[NodeName]| names.iter().any(|name| matches!(name, NodeName::Client(_)));
     Some(match command {

@@ -1,4 +1,4 @@
-//! A file system of limited size for a broker, which is how the lab runs `capacity`.
+//! A file system of limited size for a broker, by which the lab runs a story's `capacity` command on a real Kafka.
 //!
 //! It is a tmpfs inside the lab's temporary folder. It is mounted before the broker starts and resized while it runs.
 //! The watchdog in `processes` unmounts it, however the lab ends.
@@ -23,9 +23,9 @@ pub fn mount(folder: &Path) -> LabResult<()> {
     })
 }
 
-/// `None` restores the default size of a tmpfs, half of the memory.
+/// Sets the size of a mounted tmpfs. `None` restores the default size of a tmpfs, half of the memory.
 pub fn resize(folder: &Path, bytes: Option<u64>) -> LabResult<()> {
-    // To the kernel, size 0 means no limit.
+    // To the kernel, size 0 means no limit, so ask for at least one byte.
     let size = bytes.map_or("50%".into(), |bytes| bytes.max(1).to_string());
     run_mount(&["-o", &format!("remount,size={size}")], folder).map_err(|cause| {
         LabError(format!("cannot resize the broker's tmpfs ({cause}); it cannot be made smaller than what it holds"))

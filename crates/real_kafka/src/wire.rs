@@ -1,6 +1,7 @@
 //! Kafka's wire protocol: sends one request on a new connection and decodes its response.
 //!
-//! The lab uses no client library, because retries would hide what a broker answered. Fetch and Produce use version 12,
+//! The lab, which runs stories on a real Kafka, uses no client library, because retries would hide what a broker
+//! answered. Fetch and Produce use at most version 12,
 //! the last that identifies topics by name.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -19,7 +20,7 @@ use lab::act::Numbered;
 
 use crate::error::{Context, LabError, LabResult};
 
-/// Longer than any broker parks a request of the lab.
+/// How long to wait for a response: longer than a broker holds back any request of the lab.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(40);
 
 /// Sends a request of this version and decodes its answer.
@@ -101,7 +102,8 @@ pub fn topic_name(name: &str) -> TopicName {
     TopicName(text(name))
 }
 
-/// Encodes keys and values as one record batch.
+/// Encodes keys and values as one record batch. `numbered` gives an idempotent batch its producer id, epoch and first
+/// sequence number. `size` pads each value to that many bytes.
 pub fn batch(
     records: &[(Option<String>, Option<String>)],
     numbered: Option<Numbered>,
@@ -151,8 +153,9 @@ pub struct RequestFrame {
 }
 
 impl RequestFrame {
-    /// Reads a frame without its length.
+    /// Decodes a frame whose length prefix has been removed.
     pub fn read(frame: &Bytes) -> LabResult<RequestFrame> {
+        // API key (2 bytes), version (2) and correlation id (4).
         if frame.len() < 8 {
             return Err(LabError("a request shorter than its header".into()));
         }

@@ -1,4 +1,5 @@
-//! Stories' expectations hold in the recordings of a real Kafka, and wrong ones are reported. Needs no Java.
+//! Stories' expectations hold in their recordings, and wrong ones are reported. A recording is the saved result of
+//! running a story on a real Kafka, so these tests need no Java.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,7 +13,7 @@ use real_kafka::expectation::{Engine, Observed, judge};
 use scenario::language::command::Command;
 use scenario::story::Story;
 
-/// Recordings of stories, with the stories as they are now.
+/// For each recording: its name, the current text of its story, and the recording itself.
 fn recorded() -> Vec<(String, String, Recording)> {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let entries = fs::read_dir(crates.join("lab/recordings")).expect("there are recordings");
@@ -20,7 +21,8 @@ fn recorded() -> Vec<(String, String, Recording)> {
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
     paths.sort();
     let story_of = |name: &str| {
-        // A recording names lines by number. The lab runs a shipped story as it is shipped, without its file's questions.
+        // A recording names lines by number, so prefer the text that was run: the catalog's, which lacks the
+        // questions that the story's file has.
         let shipped = scenario::catalog::find(name).ok().map(|listed| listed.text.to_string());
         let folders = ["scenario/cases", "lab/stories"];
         let texts = folders.map(|folder| fs::read_to_string(crates.join(folder).join(format!("{name}.story"))));
@@ -36,7 +38,7 @@ fn recorded() -> Vec<(String, String, Recording)> {
 
 /// Checks each expectation against the recording up to its line. Those that need live clients or requests cannot be
 /// checked.
-fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
+fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
     let story = Story::parse(text).expect("a story without mistakes");
     let mut engine = Engine::new(&story);
     let mut found = Vec::new();
@@ -80,10 +82,10 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
 fn expectations_hold_in_the_recordings() {
     let (mut all, mut wrong) = (Vec::new(), Vec::new());
     for (name, text, recording) in recorded().into_iter().filter(|(_, text, _)| text.contains("expect ")) {
-        let judged = judged(&text, &recording);
-        let failed = judged.iter().filter(|expect| expect.failed());
+        let verdicts = judge_expectations(&text, &recording);
+        let failed = verdicts.iter().filter(|expect| expect.failed());
         wrong.extend(failed.map(|expect| format!("{name}, {expect}")));
-        all.extend(judged);
+        all.extend(verdicts);
     }
     let tally = Tally::of(&all);
     println!("{tally:?}");
@@ -116,8 +118,8 @@ fn a_wrong_expectation_is_reported() {
     ];
     for (right, wrong, message) in cases {
         assert!(text.contains(right), "{right}");
-        let judged = judged(&text.replacen(right, wrong, 1), recording);
-        let failed: Vec<String> = judged.iter().filter(|expect| expect.failed()).map(ToString::to_string).collect();
+        let verdicts = judge_expectations(&text.replacen(right, wrong, 1), recording);
+        let failed: Vec<String> = verdicts.iter().filter(|expect| expect.failed()).map(ToString::to_string).collect();
         assert_eq!(failed.len(), 1, "{failed:?}");
         assert!(failed[0].contains(&format!("fails: {message}")), "{}", failed[0]);
     }

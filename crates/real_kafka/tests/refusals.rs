@@ -1,4 +1,4 @@
-//! The lab supports exactly the commands that the story reference says it does.
+//! The lab (the runner of stories on a real Kafka) supports exactly the commands that the story reference says it does.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -23,7 +23,8 @@ fn stories() -> Vec<Story> {
 
 #[test]
 fn the_reference_and_the_lab_agree_on_supported_commands() {
-    // By command: whether the reference says that the lab runs it, and how many lines it runs and refuses.
+    // By command: whether the reference says that the lab runs it, how many of its lines the lab runs, and
+    // how many it refuses or skips.
     let mut found: BTreeMap<&str, (bool, u32, u32)> = BTreeMap::new();
     for story in stories() {
         let (refused, left_out) = (refusals(&story), left_out(&story));
@@ -60,16 +61,16 @@ fn everything_the_lab_cannot_do_is_reported_at_once() {
         panic!("a story that is refused");
     };
     let lines: Vec<&str> = refused.0.lines().skip(1).collect();
-    let begin = [
+    let expected_start = [
         "  line 3, topic t partitions=2: topic without assignment=",
         "  line 6, produce u value=x from=app: produce without key",
         "  line 8, step app>b1: a client's connection",
         "  line 9, request fetch b1 u-0 offset=0 reader=debugging as=r: request fetch reader=debugging",
         "  line 10, power-loss b1: a process can be killed",
     ];
-    assert_eq!(lines.len(), begin.len(), "{refused}");
-    for (line, begin) in lines.iter().zip(begin) {
-        assert!(line.starts_with(begin), "{line}");
+    assert_eq!(lines.len(), expected_start.len(), "{refused}");
+    for (line, expected_start) in lines.iter().zip(expected_start) {
+        assert!(line.starts_with(expected_start), "{line}");
     }
 }
 

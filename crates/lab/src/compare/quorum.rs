@@ -1,4 +1,5 @@
-//! Compares the quorum of two snapshots. The replay has already matched the controllers by role.
+//! Compares the quorum of two snapshots. `kafka` is the real cluster's and `ours` the engine's.
+//! The replay has already renamed the engine's controllers, so that the active one has the same id on both sides.
 
 use serde_json::json;
 
@@ -12,9 +13,13 @@ impl Comparer {
         self.field("quorum: active controller", &json!(kafka.active), &json!(ours.active));
         self.field("quorum: voters", &json!(kafka.voters), &json!(ours.voters));
         self.field("quorum: committed topics", &json!(kafka.topics), &json!(ours.topics));
-        let before = std::mem::replace(&mut self.quorum_epochs, [kafka.epoch, ours.epoch]);
-        self.field("quorum: a new election", &json!(kafka.epoch > before[0]), &json!(ours.epoch > before[1]));
-        if kafka.epoch > before[0] {
+        let previous_epochs = std::mem::replace(&mut self.quorum_epochs, [kafka.epoch, ours.epoch]);
+        self.field(
+            "quorum: a new election",
+            &json!(kafka.epoch > previous_epochs[0]),
+            &json!(ours.epoch > previous_epochs[1]),
+        );
+        if kafka.epoch > previous_epochs[0] {
             self.exclude(Exclusion::ElectionWinner);
             self.exclude(Exclusion::QuorumEpoch);
         }

@@ -6,9 +6,9 @@ use serde_json::json;
 use super::Comparer;
 use crate::exclusion::Exclusion;
 
-/// A move that no throttle holds back takes only as long as the brokers need to react, which a busy machine stretches.
+/// The tolerance for short moves, whose duration is mostly the brokers' reaction time and so depends on the machine's load.
 const REACTION_MS: u64 = 2_000;
-/// The logs of a snapshot are read one after another, while Fetches arrive.
+/// The tolerance for log end offsets, in records: the logs of a snapshot are read one after another, while Fetches arrive.
 const RECORDS_IN_FLIGHT: u64 = 2;
 
 /// Whether the engine's value is within 25 % of Kafka's, or else within `slack` of it.

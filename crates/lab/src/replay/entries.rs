@@ -1,4 +1,4 @@
-//! The engine's records in the recording's format.
+//! Converts the engine's records to `Entry`, the (offset, epoch, key, value) that recordings of real Kafka store.
 
 use replication::log::coordinator_record::CoordinatorRecords;
 use replication::log::group_record::GroupEntry;
@@ -23,6 +23,7 @@ impl Replay {
         (0..batch.records.len()).map(entry).collect()
     }
 
+    /// The key and value of the batch's `n`-th record. Markers and coordinator records are written as readable text.
     fn key_and_value(&self, batch: &RecordBatch, n: usize) -> (Option<String>, Option<String>) {
         if let Some(marker) = batch.control {
             return (None, Some(if marker.result == TransactionResult::Commit { "commit" } else { "abort" }.into()));

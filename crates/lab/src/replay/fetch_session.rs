@@ -12,6 +12,7 @@ use super::{Replay, ReplayResult, Unsupported};
 
 impl Replay {
     /// `epoch` is the session epoch; 0 opens a new session. Without an `offset`, the request lists no partition.
+    /// `to` is the broker's id. Returns the result as the JSON that a recording of real Kafka has for this act.
     pub(super) fn session_fetch(
         &mut self,
         partition: &str,

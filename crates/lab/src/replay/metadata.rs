@@ -1,4 +1,5 @@
-//! The engine's metadata log in the recording's format: one JSON object for each change of a broker or partition.
+//! Converts the engine's metadata log to the format in which real Kafka's is recorded: one JSON object for each change
+//! of a broker or partition.
 //!
 //! `rec` is the type of the record. `->` is the partition's resulting `[leader, leader epoch, partition epoch]`.
 
@@ -15,14 +16,14 @@ pub fn changes<'a>(
     from: usize,
 ) -> Vec<Value> {
     let mut state = BTreeMap::new();
-    let mut found = Vec::new();
+    let mut all_changes = Vec::new();
     for (n, record) in records.enumerate() {
         let new_changes = apply_record(record, names, &mut state);
         if n >= from {
-            found.extend(new_changes);
+            all_changes.extend(new_changes);
         }
     }
-    found
+    all_changes
 }
 
 type State = BTreeMap<TopicPartition, PartitionRegistration>;
@@ -86,9 +87,10 @@ fn apply_record(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>,
         }
         MetadataRecord::ClearElr { topic } => {
             let name_of = |id: &TopicPartition| Some(names.get(id)?.rsplit_once('-')?.0);
-            let of_topic = |id: &TopicPartition| topic.as_deref().is_none_or(|topic| name_of(id) == Some(topic));
+            let is_in_cleared_topic =
+                |id: &TopicPartition| topic.as_deref().is_none_or(|topic| name_of(id) == Some(topic));
             let mut cleared = Vec::new();
-            for (id, registration) in state.iter_mut().filter(|(id, _)| of_topic(id)) {
+            for (id, registration) in state.iter_mut().filter(|(id, _)| is_in_cleared_topic(id)) {
                 if registration.elr.is_empty() && registration.last_known_elr.is_empty() {
                     continue;
                 }

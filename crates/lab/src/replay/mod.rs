@@ -4,7 +4,8 @@
 //! engine's own timers, so their occurrence and order are compared too. Where the lab waited for a condition or for the
 //! cluster to settle, so does the engine.
 //!
-//! A story that gets several controllers only from a `# Lab:` comment has one here; a crash of one of them changes nothing.
+//! "The lab" is the program that ran the story on real Kafka and recorded it. A story's `# Lab:` comment can give that
+//! cluster several controllers where the engine has one. The replay then ignores a crash of one of them.
 
 mod entries;
 mod fetch_session;
@@ -52,7 +53,7 @@ const POLL: Millis = Millis(30);
 /// How long the lab waits for anything.
 const WAIT_TIMEOUT: Millis = Millis(40_000);
 /// Seeds tried for elections among combined nodes.
-const SEEDS: u64 = 32;
+const MAX_SEEDS: u64 = 32;
 
 /// The reason why the engine cannot replay a recording.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -73,7 +74,8 @@ pub struct Replay {
     controller_config: ControllerConfig,
     /// The controllers at Kafka's last snapshot.
     last_on_kafka: BTreeMap<i32, Controller>,
-    /// A combined controller won an election that an equal one won on Kafka, so the replay must start again; see `quorum`.
+    /// Kafka and the engine elected different but interchangeable combined controllers, so the replay must start again;
+    /// see `quorum`.
     needs_another_seed: bool,
     /// Partitions by name.
     partitions: BTreeMap<String, TopicPartition>,
@@ -113,14 +115,14 @@ pub(crate) fn replay_from_seed(
     without: Option<Rule>,
     first_seed: u64,
 ) -> ReplayResult<Recording> {
-    for seed in first_seed..first_seed + SEEDS {
+    for seed in first_seed..first_seed + MAX_SEEDS {
         let mut replay = Replay::new(recording, without, seed)?;
         let replayed = play(&mut replay, recording);
         if !replay.needs_another_seed {
             return replayed;
         }
     }
-    Err(Unsupported(format!("none of {SEEDS} seeds elects the controllers that Kafka elected")))
+    Err(Unsupported(format!("none of {MAX_SEEDS} seeds elects the controllers that Kafka elected")))
 }
 
 fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
@@ -187,7 +189,7 @@ impl Replay {
         self.controllers.get(&id).map_or(NodeId::Broker(BrokerId(id)), |id| NodeId::Controller(*id))
     }
 
-    /// The engine's links for these. Without a quorum, all recorded controllers map to one.
+    /// Converts recorded links to the engine's. Without a quorum, all recorded controllers map to one.
     fn links(&self, links: &[Link]) -> Vec<Links> {
         let mut found: Vec<Links> = Vec::new();
         for link in links {
@@ -386,7 +388,7 @@ impl Replay {
 
     /// Like `settle`, and also waits until the facts named in `watched` have stopped changing.
     fn settle_with(&mut self, watched: &Facts) {
-        let quiet = if watched.is_empty() { SETTLE_TIME } else { Millis(facts::SETTLE_TIME_MS.into()) };
+        let quiet_period = if watched.is_empty() { SETTLE_TIME } else { Millis(facts::SETTLE_TIME_MS.into()) };
         let state = |replay: &Self| (without_idle_changes(&replay.read_state()), replay.facts_like(watched));
         let begin = self.cluster().now;
         let (mut last, mut since) = (state(self), begin);
@@ -396,7 +398,7 @@ impl Replay {
             let is_busy = facts::is_busy(&current.1) && now < begin + Millis(facts::BUSY_MS.into());
             if current != last {
                 (last, since) = (current, now);
-            } else if now >= since + quiet && !is_busy {
+            } else if now >= since + quiet_period && !is_busy {
                 return;
             }
         }

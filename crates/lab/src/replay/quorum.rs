@@ -1,4 +1,5 @@
-//! Replays a controller quorum. Controllers are matched with Kafka's by their role, not by their id.
+//! Replays on the engine what a real Kafka's controller quorum did.
+//! Controllers are matched with Kafka's by their role, not by their id.
 //!
 //! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap names
 //! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last snapshot
@@ -50,11 +51,13 @@ impl Replay {
         leaders == 1 && followers.all(|node| last_epoch(node) == last_epoch(leader))
     }
 
+    /// The nodes with which `node` can exchange metadata messages.
     fn reached_by(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
         let cluster = self.cluster();
         cluster.slots.keys().copied().filter(move |other| cluster.can_talk(node, *other, Purpose::Metadata))
     }
 
+    /// Whether two controllers, given by their recorded ids, are equal in the sense of this file's header.
     fn are_interchangeable(&self, one: i32, other: i32) -> bool {
         let log = |id| self.last_on_kafka.get(&id).map(|of| (of.behind, &of.uncommitted));
         let is_voter = |id| self.cluster().voters().contains(&self.controllers[&id]);
@@ -102,12 +105,12 @@ impl Replay {
     }
 
     fn read_controller(&self, node: NodeId) -> Option<Controller> {
-        let (own, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
-        let common_end = own.common_end(committed);
-        let [uncommitted, missing_changes] = [own, committed].map(|log| {
+        let (own_log, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
+        let common_end = own_log.common_end(committed);
+        let [uncommitted, missing_changes] = [own_log, committed].map(|log| {
             changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), common_end as usize)
         });
-        let topics = own.records(common_end, i64::MAX).into_iter().filter_map(|record| match &*record {
+        let topics = own_log.records(common_end, i64::MAX).into_iter().filter_map(|record| match &*record {
             MetadataRecord::Topic { name, .. } => Some(name.to_string()),
             _ => None,
         });

@@ -1,5 +1,5 @@
 //! Sends the requests of a recording to the engine's brokers and controller. Each request comes from a new client, as
-//! each of the lab's uses a new connection.
+//! the lab, which made the recording on real Kafka, used a new connection for each.
 
 use replication::base::config::{Acks, Isolation};
 use replication::base::epoch::LeaderEpoch;
@@ -132,7 +132,7 @@ impl Replay {
                 (error, message)
             }
             Response::CreatePartitions(created) => (created.error, created.message),
-            // Kafka's text is never null here, but empty where there is nothing to say.
+            // In this response Kafka sends an empty error message rather than null.
             Response::UnregisterBroker(unregistered) => {
                 (unregistered.error, unregistered.message.or(Some(String::new())))
             }

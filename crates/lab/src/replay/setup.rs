@@ -1,4 +1,4 @@
-//! Sets up the engine with the brokers, controllers and settings in a recording's header.
+//! Sets up the engine with the brokers, controllers and settings in the header of a recording of real Kafka.
 
 use replication::base::config::{BrokerConfig, ControllerConfig};
 use replication::base::epoch::LeaderEpoch;
@@ -21,6 +21,7 @@ const NOT_MODELLED: &[&str] = &[
     "share.coordinator.state.topic.replication.factor",
 ];
 
+/// Adds the recording's controllers and brokers to the engine.
 pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     let header = &recording.header;
     let (controller, broker) = parse_configs(header)?;
@@ -48,6 +49,7 @@ fn runs_console_tool(line: &Line) -> bool {
 
 fn add_controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     let header = &recording.header;
+    // Without `kraft.version` the story has no quorum, and all recorded controllers map to a single one.
     let Some(version) = header.properties.get(KRAFT_VERSION) else {
         // The console's tools send their requests to c1. Otherwise the controller keeps its recorded id.
         let only_controller =

@@ -1,4 +1,4 @@
-//! The engine's state in the recording's format.
+//! Reads the engine's state into the types in which snapshots of real Kafka are recorded, so that the two can be compared.
 
 use std::collections::BTreeMap;
 
@@ -16,14 +16,16 @@ use crate::act::FIRST_CONTROLLER;
 use crate::recording::{Partition, Replica};
 
 impl Replay {
+    /// Every partition by name, with the state of each of its replicas.
     pub(super) fn read_state(&self) -> BTreeMap<String, Partition> {
-        let each = self.partitions.iter();
-        each.filter_map(|(name, id)| {
-            let mut record = self.record(*id)?;
-            record.on = record.replicas.iter().map(|broker| (*broker, self.replica(*broker, *id))).collect();
-            Some((name.clone(), record))
-        })
-        .collect()
+        let named_partitions = self.partitions.iter();
+        named_partitions
+            .filter_map(|(name, id)| {
+                let mut record = self.record(*id)?;
+                record.on = record.replicas.iter().map(|broker| (*broker, self.replica(*broker, *id))).collect();
+                Some((name.clone(), record))
+            })
+            .collect()
     }
 
     /// The brokers that are down because their disk was full.
@@ -35,6 +37,7 @@ impl Replay {
             .collect()
     }
 
+    /// By broker: the log directories that were renamed for deletion or as stray.
     pub(super) fn renamed_logs(&self) -> BTreeMap<String, Vec<String>> {
         let cluster = self.cluster();
         cluster.brokers().map(|(broker, slot)| (broker.to_string(), renamed_logs(cluster, &slot.disk))).collect()

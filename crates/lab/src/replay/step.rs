@@ -1,4 +1,5 @@
-//! Steps one message through a held link, and records the Fetch request and response.
+//! Lets one message through a held link (one that queues its messages), and records the Fetch request and response.
+//! This mirrors what the lab does with its proxy between real Kafka brokers.
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::TopicPartition;
@@ -123,11 +124,12 @@ impl Replay {
     }
 }
 
+/// The messages sent in this step, which must be the latest: only the newest packets of each queue are searched.
 fn sent_in_step(cluster: &Cluster, step: u64) -> Vec<Envelope> {
     let mut sent = Vec::new();
     for link in cluster.network.links() {
-        for lane in [&link.requests, &link.responses] {
-            for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step) {
+        for queue in [&link.requests, &link.responses] {
+            for packet in queue.packets.iter().rev().take_while(|packet| packet.sent_in_step == step) {
                 if let Content::Message(envelope) = &packet.content {
                     sent.push(envelope.clone());
                 }

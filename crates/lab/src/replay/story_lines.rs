@@ -15,7 +15,7 @@ use serde_json::Value;
 use super::{Replay, ReplayResult, Unsupported};
 use crate::facts::{Facts, is_met};
 
-/// The lab waits for a call to return before it goes on. This is enough for one that is not stuck.
+/// The model time given to a client's call. On real Kafka the lab waited for each to return; this suffices unless it is stuck.
 const CALL_DURATION: Millis = Millis(500);
 
 impl Replay {
@@ -77,7 +77,7 @@ impl Replay {
         }
         let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
         let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
-        // No value lies in an empty range, so `unmet` reports the one it finds.
+        // To read the value, expect it in the empty range from 1 to 0: that always fails, and `unmet` reports `name=value`.
         let condition = Condition {
             subject: parsed,
             subject_text: subject.into(),

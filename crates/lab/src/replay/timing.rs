@@ -33,7 +33,7 @@ impl Pacer {
         self.reference = Some((ms, replay.cluster().now));
     }
 
-    /// Nothing flows in a settled cluster, so the time that it took to settle does not count.
+    /// After a snapshot, measures the next pause from there: the time that a cluster took to settle does not count.
     pub(super) fn restart_after(&mut self, line: &Line, replay: &Replay) {
         if let Line::Snapshot(snapshot) = line {
             self.reference = Some((snapshot.ms, replay.cluster().now));
@@ -46,18 +46,18 @@ impl Replay {
     pub(super) fn move_duration(&mut self, condition: &WaitCondition) -> Option<u64> {
         let WaitCondition::Reassigned { partition } = condition else { return None };
         let partition = self.partition(partition).ok()?;
-        let (mut began, mut duration) = (None, None);
+        let (mut began, mut duration_ms) = (None, None);
         let end = self.runner.history.position();
         self.runner.history.each_step(0, end, &mut |_, world| {
             let Some(record) = world.cluster.registration(partition) else { return };
             let now = world.cluster.now;
             if !(record.adding_replicas.is_empty() && record.removing_replicas.is_empty()) {
                 began = began.or(Some(now));
-                duration = None;
+                duration_ms = None;
             } else if let Some(began) = began.take() {
-                duration = Some((now.0 - began.0) / 1000);
+                duration_ms = Some((now.0 - began.0) / 1000);
             }
         });
-        duration
+        duration_ms
     }
 }

@@ -1,4 +1,4 @@
-//! Runs the engine's versions of Kafka's tools, and returns their output in the recording's format.
+//! Runs the engine's versions of Kafka's tools, and returns their output as the JSON that recordings of real Kafka have.
 
 use replication::client::admin::API_TIMEOUT;
 use replication::message::Request;
@@ -35,11 +35,13 @@ impl Replay {
         Ok(json!({"command": command, "printed": Vec::from_iter(printed.lines()), "exit": output.status}))
     }
 
+    /// Runs `kafka-metadata-quorum add-controller`, or `remove-controller` if `add` is false.
     pub(super) fn change_voter(&mut self, node: i32, add: bool) -> ReplayResult<Value> {
         let printout = self.voter_request(node, add).and_then(|request| self.run_admin_tool(&request, true));
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("voter {node}")))
     }
 
+    /// A tool's command line, printed lines and exit status as JSON.
     pub(super) fn tool_result(&self, Printout { mut command, mut output, .. }: Printout) -> Value {
         if command.starts_with("kafka-metadata-quorum") {
             (command, output) = (self.with_recorded_ids(&command), self.with_recorded_ids(&output));

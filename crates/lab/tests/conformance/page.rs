@@ -7,12 +7,13 @@ use lab::conformance::{StoryResult, page, summary};
 
 use crate::{RESULTS, results};
 
-const LAB: &str = env!("CARGO_MANIFEST_DIR");
-/// Begins the README's line.
-const MARK: &str = "**Compared with Kafka:** ";
+const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
+/// The start of the README's summary line.
+const SUMMARY_PREFIX: &str = "**Compared with Kafka:** ";
 
+/// Checks or, with `BLESS`, rewrites a file of the repository. `generate` maps its present text to the wanted one.
 fn check_generated(file: &str, generate: impl Fn(&str) -> String) {
-    let path = Path::new(LAB).join("../..").join(file);
+    let path = Path::new(CRATE_DIR).join("../..").join(file);
     let found = fs::read_to_string(&path).unwrap_or_default();
     let wanted = generate(&found);
     if std::env::var_os("BLESS").is_some() {
@@ -26,9 +27,9 @@ fn check_generated(file: &str, generate: impl Fn(&str) -> String) {
 fn page_and_readme_say_what_the_recordings_say() {
     check_generated("web/conformance.html", |_| page(&RESULTS));
     check_generated("README.md", |readme| {
-        assert!(readme.contains(MARK), "the README has a line that begins with {MARK}");
-        let line = |line: &str| match line.strip_prefix(MARK) {
-            Some(_) => format!("{MARK}{} [Story by story](web/conformance.html).", summary(&RESULTS)),
+        assert!(readme.contains(SUMMARY_PREFIX), "the README has a line that begins with {SUMMARY_PREFIX}");
+        let line = |line: &str| match line.strip_prefix(SUMMARY_PREFIX) {
+            Some(_) => format!("{SUMMARY_PREFIX}{} [Story by story](web/conformance.html).", summary(&RESULTS)),
             None => line.into(),
         };
         readme.lines().map(|one| line(one) + "\n").collect()

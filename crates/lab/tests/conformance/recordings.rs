@@ -35,7 +35,7 @@ fn recording_of(story: &str) -> Recording {
 
 #[test]
 fn every_compared_field_agrees() {
-    let mut wrong = 0;
+    let mut problems = 0;
     for result in RESULTS.iter() {
         let name = &result.recording.header.story;
         match &result.compared {
@@ -45,15 +45,15 @@ fn every_compared_field_agrees() {
                 for difference in &comparison.differences {
                     println!("  {difference}");
                 }
-                wrong += found;
+                problems += found;
             }
             Err(unsupported) => {
                 println!("{name}: {unsupported}");
-                wrong += 1;
+                problems += 1;
             }
         }
     }
-    assert_eq!(wrong, 0, "fields in which the engine differs from Kafka");
+    assert_eq!(problems, 0, "fields in which the engine differs from Kafka");
 }
 
 #[test]
@@ -86,16 +86,16 @@ fn an_engine_without_a_rule_of_kafka_differs_from_it() {
 #[test]
 fn every_story_of_the_lab_can_be_read() {
     let stories = concat!(env!("CARGO_MANIFEST_DIR"), "/stories");
-    let mut wrong = Vec::new();
+    let mut problems = Vec::new();
     for entry in std::fs::read_dir(stories).expect("there are stories") {
         let path = entry.expect("a folder can be read").path();
         if path.extension().is_some_and(|extension| extension == "story") {
             let text = std::fs::read_to_string(&path).expect("a story can be read");
             let mistakes = scenario::story::Story::mistakes(&text);
-            wrong.extend(mistakes.into_iter().map(|mistake| format!("{}: {mistake}", path.display())));
+            problems.extend(mistakes.into_iter().map(|mistake| format!("{}: {mistake}", path.display())));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 /// Matching controllers by role must not excuse every winner.
@@ -106,6 +106,7 @@ fn a_winner_with_the_shorter_log_is_a_difference() {
         Line::Wait(Wait { condition: WaitCondition::Quorum { active }, .. }) => Some(active),
         _ => None,
     });
+    // On Kafka, controller 100 won. Claim instead that 102 did, whose log is shorter.
     assert_eq!(last_winner.expect("an election").replace(102), Some(100));
     let differences = with_engine(&recording, None).expect("the engine plays it").differences;
     assert_eq!(Vec::from_iter(differences.iter().map(|difference| &difference.field)), ["what was waited for"]);

@@ -80,6 +80,7 @@ struct Group {
 }
 
 impl Group {
+    /// Tries the consumer protocol, then the classic one. `None` unless the broker at `port` coordinates the group.
     async fn describe(port: u16, name: &str) -> Option<Group> {
         let id = GroupId(text(name));
         let offsets = committed_offsets(port, &id).await?;
@@ -103,7 +104,7 @@ impl Group {
         let members = group.members.into_iter().map(|mut member| {
             let bytes = &mut member.member_assignment;
             let version = bytes.try_get_i16().unwrap_or(0);
-            // During a rebalance there are no bytes.
+            // During a rebalance the assignment is empty and does not decode, which counts as no partitions.
             let topics = ConsumerProtocolAssignment::decode(bytes, version).unwrap_or_default().assigned_partitions;
             let assigned = topics.iter().flat_map(|of| partition_names(&of.topic, &of.partitions));
             (member.client_id.to_string(), assigned.collect())

@@ -1,6 +1,7 @@
 //! The Java producers and consumers of a story with groups or transactions.
 //!
-//! They share one JVM with the tools. A client that the story crashes gets a JVM of its own, so that kill -9 hits it alone.
+//! They share one JVM with Kafka's tools. A *fact* is a named value that a story can `expect`.
+//! A client that the story crashes gets a JVM of its own, so that kill -9 hits it alone.
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +15,7 @@ use crate::java_host::{JavaClient, JavaHost};
 
 /// The story goes on if a call blocks for longer than this.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
-const POLL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Facts that accumulate across restarts of a client.
 const COUNTERS: [&str; 4] = ["sent", "acknowledged", "failed", "received"];
 
@@ -56,7 +57,7 @@ impl Cluster {
         let begin = Instant::now();
         // `calls` is the number of calls that have not returned yet.
         while self.client_status(name).await?["calls"] != 0 && begin.elapsed() < CALL_TIMEOUT {
-            sleep(POLL).await;
+            sleep(POLL_INTERVAL).await;
         }
         Ok(())
     }

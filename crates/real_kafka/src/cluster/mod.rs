@@ -31,14 +31,14 @@ use crate::requests;
 use crate::spec::{ClusterSpec, TRANSACTION_VERSION};
 use crate::wire::partition_of;
 
-/// How long anything is waited for.
+/// The usual time-out of a wait. A node's start may take twice as long.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(40);
-/// Longer than `replica.high.watermark.checkpoint.interval.ms` below.
+/// The wait before a broker is killed. Longer than `replica.high.watermark.checkpoint.interval.ms` below.
 const CHECKPOINT_WAIT: Duration = Duration::from_millis(450);
 
 /// The cluster counts as settled after this long without a change.
 pub const SETTLE_TIME: Duration = Duration::from_millis(500);
-/// A lag time longer than any story.
+/// A `replica.lag.time.max.ms` of one hour, so that no follower leaves the ISR for lagging.
 pub const NO_LAG: &str = "3600000";
 
 /// Properties of every node: time-outs short enough to wait for but safe on a busy machine, and no automatic actions.
@@ -91,7 +91,7 @@ pub struct Cluster {
     open: BTreeMap<u32, JoinHandle<LabResult<Value>>>,
     /// How many metadata changes, Fetches and proposals earlier snapshots have covered.
     pub(crate) reported: [usize; 3],
-    /// The number of proposals at the time of the last `hold`.
+    /// The number of proposals (ISR changes asked for by AlterPartition) at the time of the last `hold`.
     proposals_before: usize,
     /// The links that are cut. Administrative requests avoid brokers that cannot reach the controllers.
     isolated: Vec<Link>,
@@ -355,6 +355,7 @@ impl Cluster {
         let begin = Instant::now();
         loop {
             let log = self.metadata();
+            // `log.brokers` maps each broker to whether it is fenced.
             let unfenced = registration_count(&log) > before && log.brokers.get(&node) == Some(&false);
             if unfenced && self.lists_brokers(node, &[node]).await {
                 return Ok(());

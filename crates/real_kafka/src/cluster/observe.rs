@@ -23,11 +23,12 @@ use crate::{disk, internal_records};
 pub const SETTLE_TIME_AFTER_HEAL: Duration = Duration::from_millis(1_000);
 /// The settling time after a `step`, when the held link keeps anything else from changing.
 pub const SETTLE_TIME_AFTER_STEP: Duration = Duration::from_millis(150);
-const POLL: Duration = Duration::from_millis(50);
+const MIN_POLL_INTERVAL: Duration = Duration::from_millis(50);
 const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 /// The most Fetches that one snapshot keeps.
 const MAX_FETCHES: usize = 40;
 
+/// ListOffsets' special timestamps for the end and the start of a log.
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 
@@ -42,7 +43,7 @@ impl Cluster {
         let mut since = Instant::now();
         while since.elapsed() < quiet || facts::is_busy(&last.1) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
         {
-            sleep(POLL.max(self.poll_interval())).await;
+            sleep(MIN_POLL_INTERVAL.max(self.poll_interval())).await;
             let current = self.read_state().await?;
             let [before, after] =
                 [&last, &current].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
@@ -132,6 +133,7 @@ impl Cluster {
 
     /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot. If `quiet`
     /// is `None`, logs are still growing, so it waits only for brokers to learn of the last change.
+    /// `n` is the number of the last act, `line` the story's line, and `ms` gives the time since the recording began.
     pub async fn snapshot(
         &mut self,
         n: u32,

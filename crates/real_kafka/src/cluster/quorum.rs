@@ -21,13 +21,14 @@ use crate::wire::{ask, topic_name};
 
 /// Long enough for five JVMs to start on a busy machine.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(150);
-const POLL: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 impl Cluster {
     pub(crate) fn metadata_records(&self, controller: i32) -> Vec<Record> {
         disk::records(&self.processes.data(controller).join(FOLDER))
     }
 
+    /// Appends newly committed records to `self.quorum.committed`, and returns the whole committed log.
     pub(crate) fn committed_metadata(&mut self) -> MetadataLog {
         let (high_watermark, leader) = self.proxy.metadata_high_watermark();
         let known = self.quorum.committed.len();
@@ -86,7 +87,7 @@ impl Cluster {
                 leaders if begin.elapsed() > WAIT_TIMEOUT => {
                     return Err(LabError(format!("the quorum does not become stable; its leaders are {leaders:?}")));
                 }
-                _ => sleep(POLL).await,
+                _ => sleep(POLL_INTERVAL).await,
             }
         }
     }
@@ -107,7 +108,7 @@ impl Cluster {
         Some(voter.replica_directory_id.as_u128())
     }
 
-    /// `None` for a story without a quorum.
+    /// The state of the quorum for a snapshot. `None` for a story without a quorum.
     pub(crate) async fn read_quorum(&mut self) -> Option<Quorum> {
         if !self.processes.spec.has_quorum() {
             return None;

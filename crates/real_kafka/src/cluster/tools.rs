@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::Cluster;
 use crate::error::{Context, LabError, LabResult};
 
-/// The class that a script of Kafka's runs.
+/// The Java main class behind one of Kafka's scripts.
 fn class(script: &str) -> Option<&'static str> {
     Some(match script {
         "kafka-topics.sh" => "org.apache.kafka.tools.TopicCommand",
@@ -106,6 +106,7 @@ impl Cluster {
         let mut arguments = Vec::new();
         let mut has_server = false;
         for word in words {
+            // After `--bootstrap-server`, a word such as `b2` stands for that broker's address.
             let broker_id = word.strip_prefix('b').and_then(|id| id.parse::<i32>().ok());
             arguments.push(match (word, broker_id) {
                 ("plan.json" | "topics.json" | "partitions.json" | "controller.properties", _) => {

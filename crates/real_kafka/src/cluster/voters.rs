@@ -12,7 +12,8 @@ use crate::kafka::CLUSTER_ID;
 use crate::spec::FEATURES;
 
 impl Cluster {
-    /// Formats the controllers with kafka-storage, for feature levels that the cached bootstrap files do not have.
+    /// Formats the controllers with kafka-storage, for stories whose feature levels differ from those
+    /// in the `bootstrap.checkpoint` files that the lab has cached.
     pub(crate) async fn format_controllers(&mut self) -> LabResult<()> {
         let spec = self.processes.spec.clone();
         let mut command = format!("kafka-storage.sh format -t {CLUSTER_ID}");
@@ -52,6 +53,7 @@ impl Cluster {
         self.processes.start(node)
     }
 
+    /// Adds a controller to the voters, or removes it if `add` is false. Returns the tool's command and output.
     pub(crate) async fn change_voter(&mut self, node: i32, add: bool) -> LabResult<Value> {
         if add {
             self.copy_controller_properties(node)?;

@@ -1,4 +1,4 @@
-//! Administrative requests and Kafka's command-line tools.
+//! Runs a story's administrative requests and `print` lines on the real cluster, directly or with Kafka's tools.
 
 use std::collections::BTreeSet;
 
@@ -29,6 +29,7 @@ impl Driver<'_> {
         if is_printed || !admin.additional || !self.cluster.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
+            // A named request's answer will be the result of the next act.
             self.answers.extend(admin.name.clone().map(|name| (name, self.recorder.number() + 1)));
             for request in self.single_requests(&act) {
                 self.act(request).await?;
@@ -55,6 +56,7 @@ impl Driver<'_> {
         }
     }
 
+    /// Runs a `print` line, so that the tool's output is recorded.
     pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> LabResult<()> {
         let has_controller = self.cluster.has_majority();
         match tool {

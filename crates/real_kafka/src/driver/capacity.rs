@@ -7,7 +7,7 @@ use replication::base::id::BrokerId;
 use super::{Driver, producing};
 use crate::error::LabResult;
 
-/// A story that sets a longer interval does not want to wait for the retention check.
+/// The lab waits for the retention check only if the story's check interval is at most this.
 const LONGEST_CHECK_INTERVAL_MS: u32 = 5_000;
 
 impl Driver<'_> {
@@ -20,6 +20,7 @@ impl Driver<'_> {
 
     /// A batch that halts its leader is retried on the next leader, and may halt that too. Waits until this has ended.
     pub(super) async fn await_halts(&mut self) -> LabResult<()> {
+        // Only brokers `on_tmpfs` have a limited disk. `is_stale` means that something happened since the last snapshot.
         while self.is_stale && !self.cluster.processes.spec.on_tmpfs.is_empty() {
             if self.clients.have_work(self.cluster) {
                 self.wait(WaitCondition::Rest).await?;
@@ -31,7 +32,7 @@ impl Driver<'_> {
             for &broker in &down {
                 self.wait(WaitCondition::Fenced { broker }).await?;
             }
-            // Also ends if a wait has timed out.
+            // Stop if nothing changed: either no broker halted, or the waits for fencing timed out.
             if self.brokers_awaiting_fencing() == down {
                 break;
             }

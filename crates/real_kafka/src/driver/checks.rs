@@ -29,6 +29,7 @@ impl Driver<'_> {
         {
             self.act(Act::Answer { of }).await?;
         }
+        // Still stale if no snapshot could be taken, because a dead broker has not been fenced yet.
         let is_stale = self.is_stale;
         // Some facts need a read-only request of their own.
         if !is_stale {

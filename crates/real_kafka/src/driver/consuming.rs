@@ -19,6 +19,7 @@ pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from:
         StartPosition::Latest => {
             let to =
                 driver.cluster.live_leader(partition)?.ok_or_else(|| LabError(format!("{partition} has no leader")))?;
+            // The timestamp -1 asks for the latest offset.
             let act = Act::ListOffsets { partition: partition.into(), to, at: -1, epoch: None };
             driver.act(act).await?["offset"].as_i64().unwrap_or(0)
         }
@@ -80,6 +81,7 @@ async fn read_once(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabR
     if let Some(high_watermark) = answer["hw"].as_i64() {
         consumer.high_watermarks.insert(partition.into(), high_watermark);
     }
+    // Each record is an array that begins with its offset.
     let last = answer["records"].as_array().and_then(|records| records.last()?[0].as_i64());
     match last {
         Some(last) => {

@@ -77,6 +77,7 @@ impl Driver<'_> {
         Ok(true)
     }
 
+    /// Runs a group command as a call on the Java consumer that it names.
     async fn member_call(&mut self, command: &GroupCommand) -> LabResult<()> {
         match command {
             GroupCommand::Subscribe { by, topics } => {
@@ -139,6 +140,7 @@ impl Driver<'_> {
         self.cluster.start_client(name).await
     }
 
+    /// Makes the call now, and again whenever the client restarts.
     async fn call_at_each_start(&mut self, name: &str, call: Value) -> LabResult<()> {
         self.cluster.java_client(name)?.start_calls.push(call.clone());
         self.cluster.call_client(name, call).await
@@ -149,6 +151,7 @@ impl Driver<'_> {
         group.ok_or_else(|| LabError(format!("{consumer} has no group.id")))
     }
 
+    /// Adds the consumer's positions to the producer's transaction.
     async fn send_offsets(&mut self, producer: &str, consumer: &str) -> LabResult<()> {
         let status = self.cluster.client_status(consumer).await?;
         let call = json!({

@@ -12,11 +12,12 @@ use scenario::language::condition::{Condition, Subject};
 use super::Driver;
 use crate::error::LabResult;
 
-/// Kafka's default. A story that sets a longer interval does not want to wait for the commit.
+/// Kafka's default `auto.commit.interval.ms`. The lab does not wait for a consumer with a longer interval.
 const AUTO_COMMIT_MS: u32 = 5_000;
 
 impl Driver<'_> {
-    /// Waits for those facts of a condition that a snapshot records by name. Polling would miss a transient value.
+    /// Waits for those facts of a condition that a snapshot records by name. Transient values are not
+    /// waited for, because polling could miss them.
     pub(super) async fn await_facts(&mut self, condition: &Condition) -> LabResult<()> {
         let is_recorded = |name: &str| match condition.subject {
             Subject::Partition(_) => name == "last-stable-offset",
@@ -76,7 +77,7 @@ impl Driver<'_> {
     pub(super) async fn await_auto_commit(&mut self) -> LabResult<()> {
         let configs =
             self.cluster.java_clients.values().filter(|client| client.is_running).map(|client| &client.config);
-        // Only settings that differ from their defaults are listed.
+        // A config has only non-default settings, so `enable.auto.commit` is present only if it is false.
         let intervals =
             configs.filter(|config| config.contains_key("group.id") && !config.contains_key("enable.auto.commit")).map(
                 |config| config.get("auto.commit.interval.ms").and_then(|ms| ms.parse().ok()).unwrap_or(AUTO_COMMIT_MS),

@@ -14,7 +14,7 @@ use crate::expectation;
 use crate::support::is_left_out;
 
 impl Driver<'_> {
-    /// Runs a story that `support` has accepted, including the acts written in its comments.
+    /// Runs a story that `crate::support` has found runnable, including the acts written in its comments.
     pub async fn run(&mut self, story: &Story, text: &str) -> LabResult<()> {
         let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
         let printed = story.lines.iter().filter_map(|line| match &line.command {
@@ -169,6 +169,7 @@ impl Driver<'_> {
                 Ok(())
             }
             Command::Print(tool) => self.print(tool, &line.text).await,
+            // `time` is in microseconds.
             Command::Run(time) => self.run_for(u32::try_from(time / 1000).unwrap_or(u32::MAX)).await,
             Command::RunUntil { condition, .. } => self.run_until(condition).await,
             Command::Settle { .. } => {

@@ -1,4 +1,4 @@
-//! Resolves the connections that a story names, and cuts and heals them.
+//! Resolves the links (connections between two nodes) that a story names, and cuts and heals them.
 
 use lab::act::{Act, FIRST_CONTROLLER, Link, Purpose};
 use replication::message::Purpose as ModelPurpose;
@@ -11,7 +11,7 @@ impl Driver<'_> {
     /// The links between a node and every other node.
     pub(super) fn links_around(&self, node: i32) -> Vec<Link> {
         let spec = &self.cluster.processes.spec;
-        // A combined node is cut off as a whole.
+        // The broker and the controller of a combined node share a process, so both count as `own`.
         let (own, others): (Vec<i32>, Vec<i32>) =
             self.cluster.processes.nodes().iter().partition(|id| spec.process(**id) == spec.process(node));
         let link = |from, to| Link { from, to, purpose: None, both_ways: true };

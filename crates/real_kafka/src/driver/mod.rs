@@ -37,7 +37,7 @@ use crate::recorder::Recorder;
 use crate::support::{has_java_clients, has_throttles};
 
 /// A wait that ends this fast found its condition already true.
-const AT_ONCE: Duration = Duration::from_millis(25);
+const IMMEDIATE_WAIT: Duration = Duration::from_millis(25);
 /// How long a request is waited for before the story goes on.
 const WAIT_TIMEOUT_MS: u32 = 3_000;
 
@@ -51,7 +51,7 @@ pub struct Driver<'a> {
     has_throttles: bool,
     /// When the story's steady writers will have sent their last record.
     writing_until: Instant,
-    /// The last snapshot was taken while logs were growing, so it ages without any act.
+    /// The last snapshot was taken while logs were growing, so it becomes outdated even without an act.
     were_logs_growing: bool,
     /// The processes that the story crashes, by name.
     crashed_by_story: BTreeSet<String>,
@@ -76,7 +76,7 @@ pub struct Driver<'a> {
     tool_timeout_ms: u32,
     /// Controllers by role and alias.
     roles: BTreeMap<String, i32>,
-    /// The current line.
+    /// The number of the story line that is running, from 1.
     line: u32,
     /// Requests that the story prints. Kafka's own tool sends them, so that its output can be compared.
     printed_requests: BTreeSet<String>,
@@ -144,7 +144,7 @@ impl<'a> Driver<'a> {
         let met = self.cluster.wait(&condition).await?;
         self.has_started_node &= condition != WaitCondition::Rest;
         // A condition that was already true means that nothing has changed.
-        self.is_stale |= begun.elapsed() > AT_ONCE;
+        self.is_stale |= begun.elapsed() > IMMEDIATE_WAIT;
         self.record_wait(condition, met);
         Ok(())
     }

@@ -14,7 +14,7 @@ use crate::wire::partition_of;
 const CRASH_INTERVAL_MS: u32 = 1_000;
 
 impl Driver<'_> {
-    /// A process by its name. In a story without a quorum, c1 is whichever controller is active.
+    /// The node id for a name in a story. In a story without a quorum, c1 is whichever controller is active.
     pub(super) fn node(&self, name: &NodeName) -> LabResult<i32> {
         match name {
             NodeName::Broker(id) => Ok(*id),
@@ -35,6 +35,7 @@ impl Driver<'_> {
     ) -> LabResult<()> {
         for name in names {
             if let NodeName::Client(name) = name {
+                // For a client only the kind of act matters, so the node id is a dummy.
                 self.on_client(name, &act_for(0)).await?;
                 continue;
             }

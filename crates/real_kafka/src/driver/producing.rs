@@ -13,8 +13,8 @@ use crate::error::LabResult;
 use crate::requests::init_producer_id;
 use crate::wire::error_name;
 
-/// `request.timeout.ms`: how long the broker parks acks=all.
-const TIMEOUT_MS: i32 = 30_000;
+/// `request.timeout.ms`: how long the broker waits for the ISR before it fails an acks=all request.
+const REQUEST_TIMEOUT_MS: i32 = 30_000;
 
 /// Whether a Java producer tries again: after a lost connection, or an error that is a RetriableException.
 fn is_retriable(name: &str) -> bool {
@@ -91,7 +91,7 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         to: leader,
         acks: batch.acks,
         records: batch.records.clone(),
-        timeout_ms: TIMEOUT_MS,
+        timeout_ms: REQUEST_TIMEOUT_MS,
         patience_ms: WAIT_TIMEOUT_MS,
         numbered: batch.numbered,
         size: batch.size,
@@ -101,7 +101,7 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
     Ok(handle_answer(driver, name, at, n, &result))
 }
 
-/// Applies a response to its batch. Returns true if the batch has left the queue.
+/// Applies the result of act `n` to the batch at index `at`. Returns true if the batch has left the queue.
 fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
     // `open` means that the response has not arrived yet.

@@ -36,6 +36,7 @@ impl Driver<'_> {
         let quorum = &self.cluster.quorum;
         let standbys = quorum.voters.iter().filter(|id| **id != quorum.leader);
         self.roles.extend((1..).zip(standbys).map(|(n, id)| (format!("standby{n}"), *id)));
+        // `max_by_key` takes the last of equals, so `rev` makes the lowest id win a tie.
         let longest = quorum.voters.iter().rev().max_by_key(|id| self.cluster.metadata_records(**id).len());
         self.roles.extend(longest.map(|id| ("longest-log".into(), *id)));
         Ok(())

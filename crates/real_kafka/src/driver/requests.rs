@@ -1,4 +1,4 @@
-//! Turns a story's raw requests into acts.
+//! Turns a story's raw requests (single Kafka requests, sent to a named broker without a client's logic) into acts.
 
 use lab::act::{Act, Numbered};
 use replication::message::list_offsets::OffsetSpec;
@@ -11,7 +11,7 @@ use crate::error::{LabError, LabResult};
 
 /// The lab caps a raw request's time-out at this value, to keep stories short.
 const LONGEST_TIMEOUT_MS: i64 = 3_000;
-/// Kafka's default. A longer time-out is deliberate, so it is not capped.
+/// Kafka's default request time-out. A longer time-out is deliberate, so it is not capped.
 const DEFAULT_TIMEOUT_MS: i64 = 30_000;
 
 impl Driver<'_> {
@@ -51,13 +51,14 @@ impl Driver<'_> {
                 Act::EpochEndOffset { partition, to, epoch: *of, current_epoch: epoch.unwrap_or(-1) }
             }
             RawRequest::ListOffsets { at, epoch, .. } => {
-                Act::ListOffsets { partition, to, at: spec_number(*at), epoch: *epoch }
+                Act::ListOffsets { partition, to, at: list_offsets_timestamp(*at), epoch: *epoch }
             }
             RawRequest::DeleteRecords { before, timeout } => {
                 Act::DeleteRecords { partition, to, before: *before, timeout_ms: timeout_ms(*timeout) }
             }
             RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send WriteTxnMarkers".into())),
         };
+        // The answer will be the result of the next act.
         self.answers.insert(name.into(), self.recorder.number() + 1);
         self.act(act).await.map(drop)
     }
@@ -70,7 +71,7 @@ fn timeout_ms(of_story: i64) -> i32 {
     }
 }
 
-fn spec_number(at: OffsetSpec) -> i64 {
+fn list_offsets_timestamp(at: OffsetSpec) -> i64 {
     match at {
         OffsetSpec::Latest => -1,
         OffsetSpec::Earliest => -2,

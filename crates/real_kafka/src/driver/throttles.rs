@@ -1,4 +1,5 @@
-//! Throttled moves and steady writers. While either is in progress the cluster does not settle, so `run` takes real time
+//! Throttled moves (reassignments) and steady writers (producers that send at a fixed interval).
+//! While either is in progress the cluster does not settle, so `run` takes real time
 //! and snapshots are marked as unsettled.
 
 use std::collections::BTreeMap;
@@ -15,6 +16,7 @@ use scenario::printed::{PartitionName, Tool};
 use super::Driver;
 use crate::error::LabResult;
 
+/// The target replicas, by partition name.
 type Plan = BTreeMap<String, Vec<i32>>;
 
 const PRESERVE_THROTTLES: &str = " --preserve-throttles";

@@ -101,15 +101,17 @@ impl Driver<'_> {
 
     /// Brokers that are down or cut from every controller, and not yet fenced.
     pub(super) fn brokers_awaiting_fencing(&mut self) -> Vec<i32> {
-        self.stale_fencing(false)
+        let is_fenced = false;
+        self.stale_fencing(is_fenced)
     }
 
     /// Brokers that are up and can reach a controller, but are still fenced.
     fn brokers_awaiting_unfencing(&mut self) -> Vec<i32> {
-        self.stale_fencing(true)
+        let is_fenced = true;
+        self.stale_fencing(is_fenced)
     }
 
-    /// Brokers whose fenced flag has this value and contradicts their availability.
+    /// With `fenced`, the brokers that are fenced although available. Without, those that are unfenced although unavailable.
     fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
         // Without a majority of controllers nobody is fenced or unfenced.
         if !self.cluster.has_majority() {
@@ -191,10 +193,11 @@ impl Driver<'_> {
     }
 
     pub(super) async fn send_batches(&mut self) -> LabResult<()> {
-        producing::send(self, false).await
+        let retry_failed = false;
+        producing::send(self, retry_failed).await
     }
 
-    /// Lets clients retry and read, then records a snapshot of the settled cluster.
+    /// Lets clients retry and read, then records a snapshot once nothing has changed for `quiet`.
     pub(super) async fn snapshot(&mut self, quiet: Duration) -> LabResult<()> {
         let has_growth_ended = self.were_logs_growing && !self.are_logs_growing();
         if !self.is_stale && !has_growth_ended {

@@ -1,10 +1,11 @@
-//! The facts of the quorum and of its controllers, from the last snapshot.
+//! The values that an `expect` line can check of the real quorum and its controllers, from the last snapshot.
 
 use lab::quorum::Quorum;
 use scenario::language::condition::FactValue;
 
 use super::{Observation, unobservable};
 
+/// Why a fact that differs from run to run is not checked.
 const BY_CHANCE: &str = "winners and epochs of real elections are random, and an idle metadata log grows";
 
 pub(super) fn of_quorum(quorum: &Quorum, name: &str) -> Observation {

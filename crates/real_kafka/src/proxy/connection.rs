@@ -139,7 +139,7 @@ impl Connection {
         }
     }
 
-    /// Waits while the link is held; false if the message is dropped.
+    /// Waits while the link is held. Returns true if the message may pass, false if it is dropped.
     async fn await_permission(&self, route: Route, frames: &mpsc::UnboundedReceiver<Bytes>) -> bool {
         let mut changed = self.state.changed.subscribe();
         let mut is_waiting = false;
@@ -253,7 +253,7 @@ async fn write(to: &mut OwnedWriteHalf, frame: &Bytes) -> std::io::Result<()> {
     to.write_all(&framed).await
 }
 
-/// `broker-2-fetcher-0`, `raft-client-2` and `2` are node 2.
+/// The node id in a client id, or 0 if it has none. `broker-2-fetcher-0`, `raft-client-2` and `2` are node 2.
 fn sender(client: &str) -> i32 {
     let mut numbers = client.split(['-', '_']).filter_map(|word| word.parse().ok());
     numbers.next().unwrap_or(0)

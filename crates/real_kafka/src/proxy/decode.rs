@@ -17,7 +17,7 @@ use crate::wire::{RequestFrame, error_name};
 /// Topic names by topic id.
 pub type TopicNames = BTreeMap<u128, String>;
 
-/// A follower's Fetch with its answer, by partition.
+/// A Fetch that follower `from` sent to leader `to`, with its response.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Exchange {
     pub from: i32,
@@ -42,6 +42,7 @@ pub struct Proposal {
     pub json: Value,
 }
 
+/// The fetch session of one connection.
 #[derive(Debug, Default)]
 pub struct Session {
     /// What was last requested of each partition, by topic id and partition number.

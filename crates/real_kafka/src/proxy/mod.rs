@@ -27,7 +27,7 @@ use crate::spec::ClusterSpec;
 use decode::{Exchange, Proposal, TopicNames};
 use rules::{LinkRules, Route};
 
-/// The time-out for each wait during a step.
+/// The time-out for each wait in `Proxy::step`, which lets one held message through.
 const STEP_TIMEOUT: Duration = Duration::from_secs(15);
 /// Time allowed for a broker to process a response that was stepped through.
 const RESPONSE_PROCESSING: Duration = Duration::from_millis(150);
@@ -38,6 +38,7 @@ pub struct Proxy {
     listening: Vec<JoinHandle<()>>,
 }
 
+/// What the proxy shares with the tasks of its connections.
 #[derive(Debug, Default)]
 pub struct State {
     spec: ClusterSpec,
@@ -46,6 +47,7 @@ pub struct State {
     changed: watch::Sender<u64>,
 }
 
+/// The mutable part of `State`.
 #[derive(Debug, Default)]
 pub struct Inner {
     rules: LinkRules,

@@ -1,4 +1,5 @@
 //! Decides which messages the proxy forwards, from the holds and cuts set on links. It does no I/O.
+//! A held link makes its messages wait; a cut link closes its connections.
 
 use std::collections::BTreeMap;
 
@@ -14,6 +15,7 @@ pub struct Route {
 }
 
 impl Route {
+    /// The opposite route: that of a request's response, or of a response's request.
     pub fn back(self) -> Route {
         Route { from: self.to, to: self.from, is_request: !self.is_request, ..self }
     }
@@ -92,7 +94,7 @@ impl LinkRules {
         Verdict::Pass
     }
 
-    /// Whether a connection on which such messages travel has to end.
+    /// Whether the connection with this number, which carries `route`, must be closed because of a cut or a reset.
     pub fn is_broken(&self, route: Route, connection: u64) -> bool {
         let covers = |link: &Link| route.is_on(link) || route.back().is_on(link);
         self.cut.iter().any(covers) || self.resets.iter().any(|(link, before)| connection <= *before && covers(link))

@@ -1,4 +1,5 @@
-//! However a lab ends, it leaves no process or folder behind. Uses a fake Java.
+//! However a lab (one run of a story on a real Kafka) ends, it leaves no process or folder behind. Uses a fake Java.
+//! Each cluster has four nodes: three brokers and a controller. The watchdog is a process that cleans up after the lab.
 
 use nix::sys::signal::Signal;
 use real_kafka::kafka::Kafka;
@@ -75,6 +76,7 @@ fn two_labs_at_once_have_ports_and_folders_of_their_own() {
         all.chain(cluster.spec.brokers.iter().map(|broker| cluster.client_port(*broker))).collect::<Vec<u16>>()
     };
     let (first, second) = (ports(&labs[0]), ports(&labs[1]));
+    // Two ports for each of the four nodes, and a client port for each of the three brokers.
     assert_eq!(first.len(), 11);
     assert!(!first.iter().any(|port| second.contains(port)), "{first:?} {second:?}");
 }

@@ -1,4 +1,5 @@
-//! The lab with a fake Java and Maven, each test in its own process: clean-up, and messages about missing tools.
+//! Tests how the lab, which runs stories on a real Kafka, cleans up and reports missing tools. Java and Maven are
+//! fakes, and most tests start the lab in a child process.
 
 #![allow(
     clippy::disallowed_types,
@@ -45,6 +46,7 @@ fn child_process() {
                 for node in cluster.processes.nodes() {
                     cluster.processes.start(node)?;
                 }
+                // Each fake node leaves a file in this folder. Wait for the three brokers and the controller.
                 wait("nodes", || {
                     std::fs::read_dir(std::env::var("FAKE_NODES").expect("set")).expect("a folder").count() >= 4
                 });

@@ -1,4 +1,5 @@
-//! A test's sandbox: fake Java and Maven, a cache and a temporary folder. The lab runs there with an otherwise empty
+//! A test's sandbox: fake Java and Maven, a cache and a temporary folder. The lab (the runner of stories on a real
+//! Kafka) runs there with an otherwise empty
 //! environment.
 
 use std::fs;
@@ -82,6 +83,7 @@ impl Sandbox {
         sandbox
     }
 
+    /// Puts a script on the sandbox's `PATH` under this name.
     pub fn install(&self, name: &str, script: &str) {
         let path = self.folder.join("bin").join(name);
         fs::write(&path, script).expect("a script");
@@ -119,7 +121,7 @@ impl Sandbox {
         LabProcess { child }
     }
 
-    /// Runs it to the end and returns its output.
+    /// Like `spawn`, but waits for the process to exit and returns its output.
     pub fn run(&self, action: &str, environment: &[(&str, &str)]) -> String {
         self.spawn(action, environment).end()
     }
@@ -136,12 +138,13 @@ impl Sandbox {
         wait(&format!("{count} nodes"), || self.nodes().len() >= count);
     }
 
-    /// No node is left and no folder of a lab.
+    /// Whether every node has exited and the lab's temporary folders are gone.
     pub fn is_clean(&self) -> bool {
         let alive = |pid: &Pid| kill(*pid, None::<Signal>).is_ok();
         !self.nodes().iter().any(alive) && self.folders().is_empty()
     }
 
+    /// The names of the temporary folders that labs have created and not removed.
     pub fn folders(&self) -> Vec<String> {
         let entries = fs::read_dir(self.folder.join("tmp")).expect("the folder of temporary files");
         let names = entries.filter_map(|entry| entry.ok()?.file_name().into_string().ok());

@@ -1,4 +1,6 @@
-//! The lab names a missing tool and how to get it, and does not trust an interrupted download. Needs no Java.
+//! The lab (the runner of stories on a real Kafka) names a missing tool and how to get it, and does not trust an
+//! interrupted download. Java and Maven are fakes, steered by the `FAKE_…` variables. The action `find` only locates
+//! or downloads Kafka. The fake Maven adds a line to the file `maven` each time it runs.
 
 use nix::sys::signal::Signal;
 
