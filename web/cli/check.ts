@@ -14,9 +14,11 @@ export async function check(
   patterns: string | readonly string[],
   { update = false, cwd = process.cwd() }: CheckOptions = {},
 ): Promise<CheckResult> {
-  const all = [patterns].flat();
-  const excluded = new Set(all.flatMap((pattern) => (pattern.startsWith('!') ? filesOf(pattern.slice(1), cwd) : [])));
-  const paths = all
+  const allPatterns = [patterns].flat();
+  const excluded = new Set(
+    allPatterns.flatMap((pattern) => (pattern.startsWith('!') ? filesOf(pattern.slice(1), cwd) : [])),
+  );
+  const paths = allPatterns
     .filter((pattern) => !pattern.startsWith('!'))
     .flatMap((pattern) => {
       const found = filesOf(pattern, cwd);
@@ -67,7 +69,7 @@ class Checker {
     return { ...this.#result, updated: [...this.#edits.keys()].map(({ path }) => relative(this.cwd, path)) };
   }
 
-  /** Follows the element: `link` wins over `src`, that over the content, and that over `story`. */
+  /** Picks the story as the element does: the first of `link`, `src`, the element's content and `story`. */
   async #checkExample(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
     const { link, src, at, story: name } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
@@ -106,15 +108,15 @@ class Checker {
     if (!ids.includes(at)) throw new Error(`found at="${at}"; expected ${[...ids, 'a time such as 3.2s'].join(', ')}`);
   }
 
-  /** Returns the story's text if it runs. With `record`, a story without a `---` line gets one. */
-  #run(file: SourceFile, story: WrittenStory, record: boolean): string | null {
+  /** Returns the story's text if it runs. With `addsOutput`, a story without recorded output (below a `---` line) gets it. */
+  #run(file: SourceFile, story: WrittenStory, addsOutput: boolean): string | null {
     this.#result.stories += 1;
     let errors: unknown[];
     try {
       errors = this.#engine.mistakes(story.text);
       if (errors.length === 0) {
         const output = this.#engine.checkStory(story.text);
-        if (record || separatorOf(story) >= 0) this.#compare(file, story, output);
+        if (addsOutput || separatorOf(story) >= 0) this.#compare(file, story, output);
         return story.text;
       }
     } catch (error) {
@@ -122,9 +124,9 @@ class Checker {
     }
     for (const error of errors) {
       const { line, column } = isStoryError(error) ? error : { line: 1, column: 1 };
-      const index = story.line + line - 1;
-      const indent = file.lines[index]?.indexOf(story.text.split('\n')[line - 1] ?? '') ?? 0;
-      this.#fail(file, index, messageOf(error), column + Math.max(0, indent));
+      const lineIndex = story.line + line - 1;
+      const indent = file.lines[lineIndex]?.indexOf(story.text.split('\n')[line - 1] ?? '') ?? 0;
+      this.#fail(file, lineIndex, messageOf(error), column + Math.max(0, indent));
     }
     return null;
   }
@@ -152,16 +154,16 @@ class Checker {
     return new SourceFile(path);
   }
 
-  #fail(file: SourceFile, index: number, message: string, column?: number): void {
-    this.#result.problems.push(this.#problem(file, index, message, column));
+  #fail(file: SourceFile, lineIndex: number, message: string, column?: number): void {
+    this.#result.problems.push(this.#problem(file, lineIndex, message, column));
   }
 
-  #problem({ path }: SourceFile, index: number, message: string, column = 1): Problem {
-    return { file: relative(this.cwd, path), line: index + 1, column, message };
+  #problem({ path }: SourceFile, lineIndex: number, message: string, column = 1): Problem {
+    return { file: relative(this.cwd, path), line: lineIndex + 1, column, message };
   }
 }
 
-/** Without the place in the story, because the place in the file is reported. Restarts the engine after a panic. */
+/** The error's text without line and column, which the caller reports for the file. Restarts the engine after a panic. */
 function messageOf(error: unknown): string {
   if (isStoryError(error)) return error.reason;
   if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);

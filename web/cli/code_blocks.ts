@@ -1,4 +1,5 @@
-// Finds the code in a page of Markdown, AsciiDoc or reStructuredText: stories, and other code, whose tags are only quoted.
+// Finds the code in a page of Markdown, AsciiDoc or reStructuredText: blocks that hold stories, and all other code,
+// because a <highwater-playground> tag inside code is only quoted and must not be checked.
 
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
@@ -16,6 +17,7 @@ export interface Code {
   };
 }
 
+/** The code blocks and inline code of a page. HTML and component files have neither. */
 export function codeIn(path: string, text: string): Code[] {
   if (/\.(html?|astro|vue|svelte|[jt]sx)$/i.test(path)) return [];
   if (/\.(adoc|asciidoc)$/i.test(path)) return matches(text, ASCIIDOC);
@@ -53,7 +55,7 @@ function markdownCode(text: string, offset = 0): Code[] {
     if (node.type === 'inlineCode') return [place];
     if (node.type !== 'code') return [];
     const info = `${node.lang ?? ''} ${node.meta ?? ''}`.replace(/^\{(code-block|code|sourcecode)\} */, '');
-    // The other directives of MyST, and the raw blocks of Quarto, hold more of the page.
+    // Other MyST directives and Quarto's raw blocks contain Markdown: blank out their fence lines and parse the inside.
     if (/^\{(?!highwater)=?[\w-]+\}/.test(info)) {
       return markdownCode(text.slice(from, to).replace(/^.*|\n.*$/g, blanked), place.start);
     }

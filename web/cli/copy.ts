@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageUrl } from '../src/engine/package_url';
 
-/** Generators would make a page of the README, and a site has no use for the types, this command or the one-file form. */
+/** Site generators would make a page of the README, and a site has no use for the types, this command or the single-file build. */
 const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
 
 export function copy(folder: string): void {

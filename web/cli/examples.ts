@@ -13,6 +13,7 @@ export interface WrittenStory {
   escaping?: 'html' | 'template';
 }
 
+/** An element or a code block to check. `story` is null if no story is written inside it. */
 export interface Example {
   line: number;
   attributes: Partial<Record<string, string>>;
@@ -27,7 +28,7 @@ export function examplesIn({ path, text }: SourceFile): Example[] {
   const markup = masked(text, code);
   const lineAt = lineFinder(text);
 
-  // By offset, the code blocks that are not commented out. One that an element plays is taken out.
+  // By offset, the code blocks that are not commented out. `takeBlock` removes those that belong to an element.
   const blocks = new Map<number | null, { story: WrittenStory; isStory: boolean; isSkipped: boolean }>();
   for (const { start, block } of code) {
     if (block === undefined || markup[start] !== '<') continue;
@@ -68,8 +69,8 @@ function storyInMarkup(element: Element, page: string, lineAt: (offset: number) 
   // From the page itself: backticks in a script were masked as if they were Markdown.
   const source = page.slice(start, (children.at(-1)?.endIndex ?? start - 1) + 1);
   // What precedes the story's first line: whitespace, tags, the opening of a JSX template, or a fence.
-  const before = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
-  const line = lineAt(start + before.length);
+  const leadIn = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
+  const line = lineAt(start + leadIn.length);
   if (inline === null) {
     const isIndentedCode = !element.attribs.story && /^\n\n+( {4}|\t)\s*(#|cluster )/.test(source);
     return isIndentedCode ? { text: unindented(source), line } : null;

@@ -18,22 +18,24 @@ export function filesOf(pattern: string, cwd: string): string[] {
   return found.map((file) => resolve(file)).sort();
 }
 
-/** Looks beside the page first, then in the folders whose files the generators publish as they are. */
+/** The file that `src` names: beside the page, or else in a folder that site generators publish unchanged. */
 export function storyFileOf(src: string, page: string): string | undefined {
   const name = unescapeUrl(src.replace(/[?#].*/, ''));
   const folder = dirname(page);
-  const above = ancestors(folder);
+  const enclosingFolders = ancestors(folder);
   const isAbsolute = name.startsWith('/');
   // `docs/guide/page.md` may be published in `guide/` or in `docs/guide/`.
-  const published = isAbsolute ? [name] : above.map((top) => join(relative(top, folder), name));
+  const published = isAbsolute ? [name] : enclosingFolders.map((top) => join(relative(top, folder), name));
   return [
-    ...(isAbsolute ? above : [folder]).map((top) => join(top, name)),
+    ...(isAbsolute ? enclosingFolders : [folder]).map((top) => join(top, name)),
     // The address of `page.md` may be `page/`.
     join(page, name),
-    ...above.flatMap((top) => published.flatMap((path) => [join(top, 'static', path), join(top, 'public', path)])),
+    ...enclosingFolders.flatMap((top) =>
+      published.flatMap((path) => [join(top, 'static', path), join(top, 'public', path)]),
+    ),
     // Antora publishes the folder `attachments` as `_attachments`.
     ...(name.includes('_attachments/')
-      ? above.map((top) => join(top, name.replace(/.*_attachments/, 'attachments')))
+      ? enclosingFolders.map((top) => join(top, name.replace(/.*_attachments/, 'attachments')))
       : []),
   ].find(isFile);
 }

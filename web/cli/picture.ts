@@ -20,15 +20,15 @@ import { PICTURE_HELP } from './picture_help';
 import { Rasteriser } from './rasteriser';
 import { SourceFile } from './source_file';
 
-const text = { type: 'string' } as const;
+const stringOption = { type: 'string' } as const;
 const options = {
-  at: text,
-  from: text,
-  to: text,
+  at: stringOption,
+  from: stringOption,
+  to: stringOption,
   out: { type: 'string', short: 'o' },
-  theme: text,
-  speed: text,
-  width: text,
+  theme: stringOption,
+  speed: stringOption,
+  width: stringOption,
   font: { type: 'string', multiple: true },
 } as const;
 
@@ -79,13 +79,13 @@ function storyOf(engine: Engine, story: string): { text: string; title: string }
   const shipped = engine.stories().find(({ name }) => name === story.toLowerCase().replace(/[- ]/g, '_'));
   if (shipped !== undefined) return { text: engine.storyText(shipped.name), title: storyTitle(shipped.title) };
   const words = story.toLowerCase().match(/[a-z0-9]+/g) ?? [];
-  const likeness = (name: string) => words.filter((word) => name.includes(word)).length;
+  const countSharedWords = (name: string) => words.filter((word) => name.includes(word)).length;
   const names = engine.stories().map(({ name }) => name);
-  const nearest = names.sort((a, b) => likeness(b) - likeness(a)).slice(0, 3);
+  const nearest = names.sort((a, b) => countSharedWords(b) - countSharedWords(a)).slice(0, 3);
   throw new Error(`${story} is neither a file nor the name of a shipped story, such as ${nearest.join(', ')}.`);
 }
 
-/** A caption's id means the place where its step stops, because there the picture shows what the caption says. */
+/** Resolves a typed PLACE. A caption's id means where playback stops for that caption, when what it says can be seen. */
 function placeOf(run: Run, typed: string): Mark {
   const { begin, end, captions } = run.timeline;
   const wanted = typed.trim().toLowerCase();
@@ -95,6 +95,7 @@ function placeOf(run: Run, typed: string): Mark {
   if (wanted === 'end') return end;
   const [, number, unit = ''] = wanted.match(/^(\d*\.?\d+) ?(µs|us|ms|s)$/) ?? [];
   const micros = Math.round(Number(number) * ({ ms: 1e3, s: 1e6 }[unit] ?? 1));
+  // Text that is no time gives NaN, which fails this comparison.
   if (begin.time + micros <= end.time)
     return { position: run.positionOf(begin.time + micros), time: begin.time + micros };
   const places = [...new Set([...captions.map(({ id }) => id), 'begin', 'end'])].join(', ');

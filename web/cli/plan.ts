@@ -40,6 +40,7 @@ const options = {
 
 export async function plan(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  // If a file cannot be read, the planner gets the error message in place of the text.
   const [text, isReadable] = await Promise.all((positionals.length > 0 ? positionals : ['-']).map(readText)).then(
     (texts) => [texts.join('\n'), true] as const,
     (error: Error) => [error.message, false] as const,

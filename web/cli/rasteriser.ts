@@ -8,7 +8,7 @@ import { escaped } from '../src/share/picture/markup';
 const FONTS = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansMono', 'DejaVuSansMono-Bold'];
 /** No font has this code point, so it is drawn as the box that stands for a missing character. */
 const UNASSIGNED = '\u0378';
-/** Each look-up loads the fonts anew. */
+/** `missing` tests at most this many characters, because each test loads the fonts anew. */
 const MAX_LOOKUPS = 500;
 
 export class Rasteriser {
@@ -41,7 +41,7 @@ export class Rasteriser {
       return Buffer.from(this.render(svg, 1, 'rgba'));
     };
     const box = pixels(UNASSIGNED);
-    const unusual = [...letters].filter((letter) => letter > '\xff').slice(0, MAX_LOOKUPS);
-    return unusual.filter((letter) => pixels(letter).equals(box));
+    const beyondLatin1 = [...letters].filter((letter) => letter > '\xff').slice(0, MAX_LOOKUPS);
+    return beyondLatin1.filter((letter) => pixels(letter).equals(box));
   }
 }

@@ -5,7 +5,7 @@ import type { Edit, SourceFile } from './source_file';
 
 const linesOf = (text: string) => (text.trim() === '' ? [] : text.trimEnd().split('\n'));
 
-/** The index of the `---` line, or -1. Like the engine, this takes the long dash that editors make of it. */
+/** The index of the `---` line, or -1. Like the engine, this also accepts the long dash into which editors turn `---`. */
 export function separatorOf(story: WrittenStory): number {
   return linesOf(story.text).findIndex((line) =>
     /^(-{3,}|-*[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*)$/.test(line.trim()),
@@ -14,12 +14,12 @@ export function separatorOf(story: WrittenStory): number {
 
 /** The first line at which the recorded output is not what the run gives. */
 export function firstDifference(story: WrittenStory, output: string) {
-  const first = separatorOf(story) + 1;
-  const [recorded, actual] = [linesOf(story.text).slice(first), linesOf(output)];
+  const outputStart = separatorOf(story) + 1;
+  const [recorded, actual] = [linesOf(story.text).slice(outputStart), linesOf(output)];
   const shown = (line: string | undefined) => (line === undefined ? 'the end of the output' : `"${line.trim()}"`);
   for (let i = 0; i < Math.max(recorded.length, actual.length); i++) {
     const [expected, found] = [shown(recorded[i]), shown(actual[i])];
-    if (expected !== found) return { line: story.line + first + i, expected, found };
+    if (expected !== found) return { line: story.line + outputStart + i, expected, found };
   }
   return null;
 }

@@ -29,11 +29,11 @@ export class SourceFile {
   }
 
   write(edits: Edit[]): void {
-    const usual = this.#lineEnds[0] ?? '\n';
+    const defaultLineEnd = this.#lineEnds[0] ?? '\n';
     const written = this.lines.map((line, i) => line + (this.#lineEnds[i] ?? ''));
     for (const { from, count, lines } of edits) {
       written.fill('', from, from + count);
-      written[from] = lines.join(usual) + (this.#lineEnds[from + count - 1] ?? usual);
+      written[from] = lines.join(defaultLineEnd) + (this.#lineEnds[from + count - 1] ?? defaultLineEnd);
     }
     writeFileSync(this.path, this.#byteOrderMark + written.join(''));
   }

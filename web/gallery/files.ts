@@ -5,7 +5,7 @@ import type { ListedStory } from '../src/engine/story_card';
 import { escaped } from '../src/share/picture/markup.ts';
 import { tokens } from '../src/tokens/tokens.ts';
 
-/** File names and their texts. */
+/** The gallery's files: their contents by file name. */
 export function galleryFiles(stories: ListedStory[]): Record<string, string> {
   const read = (file: string) => readFileSync(new URL(file, import.meta.url), 'utf8');
   const groupOf = ({ group }: ListedStory) => group ?? 'More stories';
@@ -21,13 +21,14 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
   };
   return {
     'gallery.html': read('gallery.html').replace(/<!-- (\w+) -->/g, (_, part) => parts[part]?.join('\n') ?? ''),
+    // The design tokens are written for a shadow root, so `:host` becomes `:root`.
     'gallery.css':
       tokens.replace(/:host(\(.*?\))?/g, (_, filter) => (filter ? `:root:is${filter}` : ':root')) + read('gallery.css'),
     'gallery.js': read('gallery.js'),
   };
 }
 
-/** The code that is offered for copying is the code that plays beside it. */
+/** One story's article. Its embed code appears twice: as text to copy, and as the live element. */
 function entry({ name, title, question = title, minutes, picture = '' }: ListedStory): string {
   const fallback = title.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;

@@ -5,10 +5,11 @@ export interface HighwaterPosition {
   position: number;
   /** µs of model time since the story's begin. */
   time: number;
-  /** The id of the caption in force; none before the first one. */
+  /** The id of the latest caption at this position; null before the first one. */
   caption: string | null;
 }
 
+/** A failure to load or play a story. */
 export interface HighwaterTrouble {
   kind:
     | 'no-webassembly'
@@ -38,7 +39,7 @@ export interface HighwaterSolved {
   level: string | null;
   /** How many moves the player made. */
   moves: number;
-  /** How many the challenge's own solution has; null if it has none. */
+  /** How many moves the challenge's own solution has; null if it has none. */
   fewest: number | null;
   /** The player's moves and waits, as story lines. */
   solution: string;

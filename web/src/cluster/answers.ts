@@ -10,6 +10,7 @@ import { grid } from './grid';
 import { lagTable } from './lag';
 import type { ClusterModel, Result } from './model';
 
+/** With `share`, the Share dialog opens too. A result's `setup` is story text for its cluster; `play` is appended to it. */
 type OpenOnStage = (story: string, share: boolean) => void;
 
 export function answers(
@@ -64,18 +65,18 @@ function clusterSummary(
 }
 
 function questions(model: ClusterModel, { overview, question }: Result): TemplateResult {
-  const general = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
+  const questionButton = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
-  const ofRack = (target: string) =>
+  const rackFailureButton = (target: string) =>
     button(words.rackFails(target), () => model.ask({ kind: 'what-if', target, fault: 'crash' }), {
       pressed: question.kind === 'what-if' && question.target === target,
     });
   const group = overview.groups[0]?.name;
   return html`${group === undefined ? nothing : button(words.lag.name, () => model.ask({ kind: 'lag', group }), { pressed: question.kind === 'lag' })}
-    ${general(words.health, 'health')} ${general(words.weakSpots, 'weak-spots')}
-    ${general(words.rollingRestart, 'rolling-restart')}
-    ${overview.controllers.length > 0 ? general(words.controllers, 'controllers') : nothing}
-    ${overview.hasReassignment ? general(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(ofRack)}`;
+    ${questionButton(words.health, 'health')} ${questionButton(words.weakSpots, 'weak-spots')}
+    ${questionButton(words.rollingRestart, 'rolling-restart')}
+    ${overview.controllers.length > 0 ? questionButton(words.controllers, 'controllers') : nothing}
+    ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
 }
 
 /** The fault buttons for the selected broker or rack. If it is down, it can only be started or be gone for good. */

@@ -17,26 +17,26 @@ export function builder(model: ClusterModel, result: Result): TemplateResult {
   const { overview, input } = result;
   const { addedBrokers, addedTopics } = input.choices;
   // Added brokers come last, in the order of adding, so that a row stays in place when its id changes.
-  const place = ({ id }: Broker) => addedBrokers.indexOf(id);
-  const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => place(a) - place(b));
+  const addedIndex = ({ id }: Broker) => addedBrokers.indexOf(id);
+  const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => addedIndex(a) - addedIndex(b));
   const pasted = overview.topics
     .map(({ name }) => name)
     .filter((name) => !addedTopics.some((topic) => topic.name === name));
   const topics = [...pasted.slice(0, MAX_TOPIC_ROWS), ...addedTopics.map(({ name }) => name)];
-  const heads = (...titles: string[]) =>
+  const headerRow = (...titles: string[]) =>
     html`<tr>${titles.map((title) => html`<th scope="col">${title}</th>`)}<td></td></tr>`;
   // Rows are recreated after a rejected change, which puts the last accepted values back into their fields.
   const key = (_: unknown, row: number) => `${row} ${model.state.refusals}`;
   return html`<div class="builder">
       <section>
         <h3>${words.brokers}</h3>
-        <table>${heads(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(model, result, broker))}</table>
+        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(model, result, broker))}</table>
         ${button(words.addBroker, () => model.choose((choices) => withBroker(choices, overview)))}
         ${controllerChoice(model, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
-        <table>${heads(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(model, result, name))}</table>
+        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(model, result, name))}</table>
         ${pasted.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pasted.length - MAX_TOPIC_ROWS)}</p>` : nothing}
         ${button(words.addTopic, () => model.choose((choices) => withTopic(choices, overview)))}
       </section>
@@ -74,7 +74,7 @@ function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): P
   };
 }
 
-/** A pasted broker keeps its id and its replicas. Its removal is the question "gone for good". */
+/** A pasted broker keeps its id and its replicas. It has no remove button: the user asks the question "gone for good" instead. */
 function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
   // -1 for a pasted broker.

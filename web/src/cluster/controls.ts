@@ -1,4 +1,4 @@
-// Small controls that the views of Your cluster share.
+// Small controls that the views of the page "Your cluster" share.
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -42,6 +42,7 @@ export function command(text: string): unknown {
     }
   };
   const shown = text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)} …` : text;
+  // Keyed, so that another command gets a new button that no longer says that it has copied.
   return keyed(
     text,
     html`<div class="command"><code tabindex="0" .textContent=${shown}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`,

@@ -10,10 +10,13 @@ import type { ClusterModel, Result } from './model';
 
 /** How many partitions a finding lists while it is collapsed. */
 const COLLAPSED_PARTITIONS = 6;
-/** How many it lists when expanded. The saved text has all. */
+/** How many partitions it lists when expanded. The downloadable text lists them all. */
 const EXPANDED_PARTITIONS = 200;
 
-export function details(model: ClusterModel, { overview, answer, text, copies, input }: Result): TemplateResult {
+export function details(
+  model: ClusterModel,
+  { overview, answer, text, copies: copiesData, input }: Result,
+): TemplateResult {
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
   return html`<div class="details">
@@ -21,7 +24,7 @@ export function details(model: ClusterModel, { overview, answer, text, copies, i
       <h3>${answer.steps.length > 0 ? words.whatToDo : answer.outcome === 'ok' ? words.nothingToDo : words.noSteps}</h3>
       ${button(words.save, () => download(words.fileName, text, 'text/plain'), { variant: 'link' })}
     </div>
-    ${copies ? rates(model, input.choices) : nothing}
+    ${copiesData ? rates(model, input.choices) : nothing}
     <ol class="steps">
       ${answer.steps.map((step) => html`<li class=${step.loses.length > 0 ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : command(step.command)}</li>`)}
     </ol>
@@ -58,10 +61,10 @@ function notes(model: ClusterModel, all: Note[]): TemplateResult {
 
 function finding({ label, tone, partitions }: Finding): TemplateResult {
   const rest = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
-  const cut = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInText}` : '';
+  const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, COLLAPSED_PARTITIONS).join(', ')}
-      ${rest.length === 0 ? nothing : html`<details><summary>${words.more(partitions.length - COLLAPSED_PARTITIONS)}</summary>${rest.join(', ')}${cut}</details>`}
+      ${rest.length === 0 ? nothing : html`<details><summary>${words.more(partitions.length - COLLAPSED_PARTITIONS)}</summary>${rest.join(', ')}${truncationNote}</details>`}
     </dd>`;
 }

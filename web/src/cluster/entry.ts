@@ -7,11 +7,11 @@ import { button, command, errorNote } from './controls';
 import { example, starter } from './inputs';
 import type { ClusterModel } from './model';
 
-/** `stageStory` is the story on the stage, if an import wrote it. */
+/** `stageStory` is the text of the story on the stage if that describes an existing cluster, and null otherwise. */
 export function entry(model: ClusterModel, stageStory: string | null): TemplateResult {
   const { draft, error, result, isAdding } = model.state;
   // A paste that fills the whole field is read at once. One that adds to it is an edit.
-  const pasted = (event: ClipboardEvent) => {
+  const onPaste = (event: ClipboardEvent) => {
     const { value, selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
     const text = event.clipboardData?.getData('text/plain');
     if (!text || selectionEnd - selectionStart < value.length) return;
@@ -19,7 +19,7 @@ export function entry(model: ClusterModel, stageStory: string | null): TemplateR
     if (isAdding) model.readDraft(text);
     else void model.importText(text);
   };
-  const opened = ({ target }: Event) => {
+  const onFilesChosen = ({ target }: Event) => {
     const field = target as HTMLInputElement;
     void model.importText([...(field.files ?? [])]);
     field.value = '';
@@ -31,11 +31,11 @@ export function entry(model: ClusterModel, stageStory: string | null): TemplateR
     ${command(collect.trimEnd())}
     <label for="paste">${isAdding ? words.addLabel : words.pasteLabel}</label>
     <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${draft ?? ''}
-      @paste=${pasted} @input=${({ target }: Event) => model.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
+      @paste=${onPaste} @input=${({ target }: Event) => model.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
     <div class="row">
       ${button(words.read, () => model.readDraft(draft ?? ''), { variant: 'primary' })}
-      <label class="file">${words.openFile}<input type="file" multiple @change=${opened} /></label>
+      <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
       ${button(words.example, () => model.importText(example))}
       ${button(words.build, () => model.open(starter, { builderOpen: true, notesOpen: false }))}
       ${stageStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(stageStory))}

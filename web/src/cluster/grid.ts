@@ -8,7 +8,7 @@ import { type ClusterModel, COLUMNS, type Result } from './model';
 
 /** Up to this many partitions need no search field. */
 const SEARCH_THRESHOLD = 10;
-/** Beyond this many brokers, each gets one line. */
+/** With more brokers than this, the grid is dense: each broker's row is one line high. */
 const DENSE_THRESHOLD = 6;
 
 interface ColumnWithFinding extends Omit<Column, 'finding'> {
@@ -20,8 +20,8 @@ export function grid(model: ClusterModel, result: Result): TemplateResult {
   const { brokers, partitionCount, controllers } = result.overview;
   const { shown, matching } = result.columns;
   const columns = shown.map((column) => ({ ...column, finding: result.answer.findings[column.finding ?? -1] }));
-  const hasLate = columns.some(({ roles }) => Object.values(roles).some(isBehind));
-  const hint = hasLate ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
+  const hasReplicaBehind = columns.some(({ roles }) => Object.values(roles).some(isBehind));
+  const hint = hasReplicaBehind ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
     ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="quiet">${words.controllers}</span> ${controllers.map(controller)}</p>`}
     <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
@@ -53,10 +53,10 @@ function searchField(model: ClusterModel, shown: number, all: number): TemplateR
 
 /** One header over each run of columns of the same topic. */
 function topicHeaders(columns: ColumnWithFinding[]): TemplateResult[] {
-  const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
-  return starts.map(
+  const topicStarts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
+  return topicStarts.map(
     ({ topic, at }, n) =>
-      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
+      html`<th class="topic" scope="col" colspan=${(topicStarts[n + 1]?.at ?? columns.length) - at} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
   );
 }
 

@@ -5,7 +5,7 @@ import type { PlannerInput } from '../engine/planner_service';
 
 const KEY = 'highwater.cluster';
 /** Browsers store about five million characters for an origin. */
-const STORED_CHARACTERS = 5_000_000;
+const MAX_STORED_CHARACTERS = 5_000_000;
 
 export const noChoices: Choices = {
   down: {},
@@ -23,6 +23,7 @@ export const noChoices: Choices = {
   throttle: '',
 };
 
+/** The cluster that the builder starts with. */
 export const starter: PlannerInput = {
   text: '',
   choices: {
@@ -33,7 +34,7 @@ export const starter: PlannerInput = {
   },
 };
 
-/** An invented cluster. Broker 1001 is late in two partitions. */
+/** An invented cluster. Broker 1001 is outside the ISR of two partitions. */
 export const example = `kafka-1:9092 (id: 1001 rack: a isFenced: false) -> (
 kafka-2:9092 (id: 1002 rack: b isFenced: false) -> (
 kafka-3:9092 (id: 1003 rack: c isFenced: false) -> (
@@ -56,7 +57,7 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
 export function save(input: PlannerInput): void {
   try {
     sessionStorage.removeItem(KEY);
-    if (input.text.length < STORED_CHARACTERS) sessionStorage.setItem(KEY, JSON.stringify(input));
+    if (input.text.length < MAX_STORED_CHARACTERS) sessionStorage.setItem(KEY, JSON.stringify(input));
   } catch {
     // Storage is forbidden or full. The cluster then lasts until a reload.
   }

@@ -1,4 +1,4 @@
-// A group's partitions with their offsets, in the order of the answer's findings. It takes the place of the grid.
+// The lag table: a consumer group's partitions and offsets, in the order of the answer's findings. It replaces the replica grid.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { clusterWords as words } from '../text/cluster';
@@ -12,8 +12,8 @@ export function lagTable(model: ClusterModel, { overview: { groups }, answer }: 
       partitions.flatMap((name) => rows.get(name) ?? []).map((row) => ({ ...row, tone, size: Number(row.lag) || 0 })),
     )
     .slice(0, model.state.columns);
-  // A lag of 1 must not look large.
-  const largest = Math.max(20, ...shown.map(({ size }) => size));
+  // A full bar stands for at least 20 records, so that a lag of 1 does not look large.
+  const fullBarLag = Math.max(20, ...shown.map(({ size }) => size));
   const choose = ({ target }: Event) => model.ask({ kind: 'lag', group: (target as HTMLSelectElement).value });
   const choice = html`<label class="row choice"><strong>${words.lag.group}</strong>
     <select @change=${choose}>${groups.map(({ name }) => html`<option value=${name} .selected=${name === group}>${name}</option>`)}</select></label>`;
@@ -27,7 +27,7 @@ export function lagTable(model: ClusterModel, { overview: { groups }, answer }: 
         <tbody>${shown.map(
           ({ partition, saved, end, lag, member, tone, size }) => html`<tr>
             <th scope="row"><strong>${partition}</strong></th><td>${saved}</td><td>${end}</td>
-            <td class="lag-bar ${tone}" .style=${`--share:${size / largest}`}>${lag}</td>
+            <td class="lag-bar ${tone}" .style=${`--share:${size / fullBarLag}`}>${lag}</td>
             <td class="member quiet" title=${member}>${member}</td>
           </tr>`,
         )}</tbody>

@@ -8,7 +8,7 @@ import { clusterWords as words } from '../text/cluster';
 import { fileText } from '../text/file_text';
 import { noChoices } from './inputs';
 
-/** Twice the planner's limit, for files in UTF-16. */
+/** Twice the limit of the planner (the module that reads a paste and answers), because UTF-16 files are twice as large. */
 const MAX_MEBIBYTES = 128;
 /** A text area with more than this stalls the page. */
 const EDITABLE_CHARACTERS = 300_000;
@@ -118,8 +118,8 @@ export class ClusterModel {
   open(input: PlannerInput, onSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
     const isEditable = input.text.length <= EDITABLE_CHARACTERS;
-    const refused = isEditable ? { draft: input.text, isAdding: false } : {};
-    void this.#run(input, null, { notesOpen: true, filter: '', ...onSuccess }, refused);
+    const onFailure = isEditable ? { draft: input.text, isAdding: false } : {};
+    void this.#run(input, null, { notesOpen: true, filter: '', ...onSuccess }, onFailure);
   }
 
   /** Changes which partitions the grid shows. Changes made while a request is pending are coalesced. */
@@ -168,26 +168,26 @@ export class ClusterModel {
     onSuccess: Partial<ClusterState>,
     onFailure: Partial<ClusterState> = {},
   ): Promise<void> {
-    const run = ++this.#requestCount;
+    const requestNumber = ++this.#requestCount;
     const { result: before, undoStack } = this.state;
     this.#pending = input;
     this.#isLoadingColumns = false;
     this.set({ isBusy: true, error: null });
     try {
       if (input === this.#latestPaste && before?.input !== input && (await this.#planner.isStory(input))) {
-        if (run !== this.#requestCount) return;
+        if (requestNumber !== this.#requestCount) return;
         this.#pending = null;
         this.set({ isBusy: false });
         return this.#play(input.text);
       }
       const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
       const question = applicableQuestion(requested, overview);
-      if (run !== this.#requestCount) return;
+      if (requestNumber !== this.#requestCount) return;
       const view = await this.#planner.answer(input, question);
-      if (run !== this.#requestCount) return;
+      if (requestNumber !== this.#requestCount) return;
       const filter = onSuccess.filter ?? this.state.filter;
       const columns = await this.#planner.columns(input, question, filter, COLUMNS);
-      if (run !== this.#requestCount) return;
+      if (requestNumber !== this.#requestCount) return;
       this.#pending = null;
       this.set({
         result: { input, overview, question, columns, ...view },
@@ -201,7 +201,7 @@ export class ClusterModel {
       });
       if (this.state.filter !== filter) await this.showColumns({});
     } catch (error) {
-      if (run === this.#requestCount) this.#fail(error, onFailure);
+      if (requestNumber === this.#requestCount) this.#fail(error, onFailure);
     }
   }
 

@@ -25,10 +25,10 @@ export class ClusterPage {
   );
   readonly #store: Store;
   #wasOpened = false;
-  #saved: PlannerInput | null = null;
+  #savedInput: PlannerInput | null = null;
   /** Open the Share dialog once the story has opened, which closes this page. */
   #shareAfterOpening = false;
-  #drawn: Result | null = null;
+  #lastDrawnResult: Result | null = null;
 
   constructor(page: ShadowRoot, store: Store) {
     this.#store = store;
@@ -42,13 +42,14 @@ export class ClusterPage {
 
   /** `true` opens the page without a paste. The first call also restores the cluster that this tab has saved. */
   open(pasted: PastedContent | true): void {
-    const isFirst = !this.#wasOpened;
+    const isFirstOpening = !this.#wasOpened;
     this.#wasOpened = true;
-    if (isFirst && this.#canUseStorage) this.#saved = saved();
+    if (isFirstOpening && this.#canUseStorage) this.#savedInput = saved();
     this.#draw();
-    if (isFirst && pasted !== true && this.#saved !== null) this.#model.set({ undoStack: [this.#saved] });
+    if (isFirstOpening && pasted !== true && this.#savedInput !== null)
+      this.#model.set({ undoStack: [this.#savedInput] });
     if (pasted !== true) void this.#model.importText(pasted.content);
-    else if (isFirst && this.#saved !== null) this.#model.open(this.#saved);
+    else if (isFirstOpening && this.#savedInput !== null) this.#model.open(this.#savedInput);
     else this.#root.querySelector('textarea')?.focus({ preventScroll: true });
   }
 
@@ -74,7 +75,7 @@ export class ClusterPage {
 
   #busyText(): string {
     if (isPlannerLoaded()) return words.working;
-    // The model reports a failure.
+    // A failed download is ignored here, because `ClusterModel` reports it.
     loadPlanner().then(
       () => this.#draw(),
       () => {},
@@ -87,7 +88,7 @@ export class ClusterPage {
     const { result, draft, isBusy, builderOpen } = model.state;
     const stageStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
     const shown = draft === null ? result : null;
-    // A cluster that was built by clicking has no text.
+    // A cluster that was built by clicking has no pasted text, so its story's setup is searched instead.
     const findLoss = () =>
       this.#store.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
     const hadFocus = this.#root.activeElement !== null;
@@ -107,10 +108,10 @@ export class ClusterPage {
     // The control that was pressed may be gone.
     if (hadFocus && this.#root.activeElement === null)
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
-    if (shown?.question !== this.#drawn?.question) this.#scrollToAnswer();
-    this.#drawn = shown;
-    if (this.#canUseStorage && result !== null && result.input !== this.#saved) {
-      this.#saved = result.input;
+    if (shown?.question !== this.#lastDrawnResult?.question) this.#scrollToAnswer();
+    this.#lastDrawnResult = shown;
+    if (this.#canUseStorage && result !== null && result.input !== this.#savedInput) {
+      this.#savedInput = result.input;
       save(result.input);
     }
   }

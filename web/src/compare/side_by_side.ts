@@ -83,7 +83,7 @@ export class SideBySide {
   }
 
   /** Shows both runs at `time` (null: their end). If `change` is empty or invalid, shows the list of changes instead. */
-  #recompute(change: string, { live }: Shown, time: number | null): void {
+  #recompute(change: string, { live: isFreePlay }: Shown, time: number | null): void {
     const store = this.#store;
     const focused = this.#root.activeElement;
     if (!this.#element.isConnected) {
@@ -95,7 +95,7 @@ export class SideBySide {
     const result = store.read((run) => {
       const result = store.engine.whatIf(run.session.text(), change);
       if (result.report)
-        store.comparison = new Comparison(store.engine, result.report, live, () => this.#onComparisonMoved());
+        store.comparison = new Comparison(store.engine, result.report, isFreePlay, () => this.#onComparisonMoved());
       return result;
     });
     // The engine has panicked, and the page reports that.
@@ -152,7 +152,8 @@ export class SideBySide {
         skipping: null,
         openedAtSetUp: false,
       };
-      return frameOf({ ...state, ...withoutExtras, playing, openPartition }, shown, false);
+      const canAct = false;
+      return frameOf({ ...state, ...withoutExtras, playing, openPartition }, shown, canAct);
     });
     if (frame !== null) this.#stages[side]?.update(frame);
   }

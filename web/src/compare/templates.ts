@@ -22,6 +22,7 @@ const compareWith = (change: string | null): Intent => ({ want: 'what-if', whatI
 const closeButton = (send: Send) =>
   html`<button type="button" class="way what-if-close" @click=${() => send({ want: 'what-if', whatIf: null })}>${words.close}</button>`;
 
+/** The list of settings and safety rules that can be changed, with a button for each new value. */
 export function chooser({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
   const button = (change: string, label = change) =>
     html`<button type="button" class="quiet-button" @click=${() => send(compareWith(change))}>${label}</button>`;
@@ -33,14 +34,14 @@ export function chooser({ settings, problem }: WhatIf, state: State, send: Send)
     <p>${state.rules.switches.find((rule) => rule.name === name)?.says}</p>
     <div>${button(`${name}=${value}`, value === 'on' ? words.switchOn(name) : name)}</div>
   </li>`;
-  const rules = (value: string) =>
+  const rulesSwitchableTo = (value: string) =>
     settings.filter(({ isRule, values }) => isRule && values.includes(value)).map((one) => rule(one, value));
   return html`<div class="what-if-choices">
     <div class="what-if-title"><h2 tabindex="-1">${words.choose}</h2>${closeButton(send)}</div>
     <p class="caption-text">${words.about}</p>
     ${problem === null ? nothing : html`<p class="trouble" role="alert">${say(problem)}</p>`}
-    <ul>${rules('on')}${settings.filter(({ isRule }) => !isRule).map(setting)}</ul>
-    ${settings.length === 0 ? nothing : fold(words.rules, html`<ul>${rules('off')}</ul>`)}
+    <ul>${rulesSwitchableTo('on')}${settings.filter(({ isRule }) => !isRule).map(setting)}</ul>
+    ${settings.length === 0 ? nothing : fold(words.rules, html`<ul>${rulesSwitchableTo('off')}</ul>`)}
   </div>`;
 }
 
@@ -75,8 +76,8 @@ function side({ label, outcome, harmed, facts }: WhatIfSide, isChanged: boolean,
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;
-  const control = (name: Icon, label: string, intent: Intent, look = '') =>
-    html`<button type="button" class="control ${look}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
+  const control = (name: Icon, label: string, intent: Intent, className = '') =>
+    html`<button type="button" class="control ${className}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
   const scrub = (event: Event) => send({ want: 'scrub', wall: (event.target as HTMLInputElement).valueAsNumber });
   const step = (event: KeyboardEvent) => {
     if (!event.key.startsWith('Arrow')) return;

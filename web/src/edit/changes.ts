@@ -1,9 +1,10 @@
 // Reads the current values of settings, and turns a new value into a story line or an edit of the story's setup.
+// `of` names the topic or process that owns a setting; '' means the cluster's default, or all brokers.
 
 import type { ConfigListing, ConfigScope, ConfigView } from '../engine/view';
 import { quoted } from '../text/story_line';
 
-/** The settings that are shown first, with their common values. Those of a fixed set of values need none. */
+/** The settings that are shown first, with their common values. The list is empty where the setting has fixed choices. */
 export const commonSettings: Readonly<Record<string, readonly string[]>> = {
   'topic min.insync.replicas': ['1', '2', '3'],
   'topic unclean.leader.election.enable': [],
@@ -43,8 +44,10 @@ export function valuesOf(
 
 /** Whether the value was set explicitly, even if to the default. */
 export function isSet(views: readonly ConfigView[], { scope, name }: ConfigListing, of: string): boolean {
-  const those = views.filter((view) => view.scope === scope && (view.of === of || (of === '' && scope !== 'topic')));
-  return those.some(({ values }) => values.some((value) => value.name === name));
+  const ownersViews = views.filter(
+    (view) => view.scope === scope && (view.of === of || (of === '' && scope !== 'topic')),
+  );
+  return ownersViews.some(({ values }) => values.some((value) => value.name === name));
 }
 
 /** The story line that changes the setting now, or null if it cannot be changed while running. */
@@ -66,6 +69,7 @@ export function isFixed({ name }: ConfigListing, of: string): boolean {
   return name === 'broker.rack' && of !== '';
 }
 
+/** Whether each of the search words occurs in one of the texts, ignoring case. */
 export function matches(words: string, ...texts: readonly string[]): boolean {
   const text = texts.join(' ').toLowerCase();
   return words

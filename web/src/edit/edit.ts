@@ -19,7 +19,7 @@ export class EditDialog {
   readonly #dialog: TabbedDialog<Tab>;
   readonly #panels: { settings: Settings; rules: Rules; story: StoryText };
   #tab: Tab | null = null;
-  #opening: State['opening'] = null;
+  #runProgress: State['opening'] = null;
 
   constructor(root: ShadowRoot, store: Store) {
     const closed = () => store.send({ want: 'edit', editing: null });
@@ -36,7 +36,7 @@ export class EditDialog {
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'edit', tabs: ['settings', 'rules', 'story'], words, style, closed },
       turn: (tab) => this.#showTab(tab),
-      panel: (tab) => html`${progress(this.#opening, (intent) => store.send(intent))}${this.#panels[tab].draw()}`,
+      panel: (tab) => html`${progress(this.#runProgress, (intent) => store.send(intent))}${this.#panels[tab].draw()}`,
     });
   }
 
@@ -48,8 +48,8 @@ export class EditDialog {
 
   /** The dialog covers the page, so it shows the progress of a long run itself. */
   update({ opening }: State): void {
-    if (opening === this.#opening) return;
-    this.#opening = opening;
+    if (opening === this.#runProgress) return;
+    this.#runProgress = opening;
     this.#draw();
   }
 

@@ -13,7 +13,7 @@ export class Rules {
   readonly #store: Store;
   readonly #redraw: () => void;
   #query = '';
-  #fault: { rule: string; error: StoryError } | null = null;
+  #lastRejection: { rule: string; error: StoryError } | null = null;
 
   constructor(store: Store, redraw: () => void) {
     this.#store = store;
@@ -37,14 +37,14 @@ export class Rules {
   }
 
   #rule({ name, says, without, source, since }: RuleListing, isOn: boolean): TemplateResult {
-    const fault = this.#fault?.rule === name ? this.#fault.error : null;
-    const turn = () => {
+    const fault = this.#lastRejection?.rule === name ? this.#lastRejection.error : null;
+    const toggle = () => {
       const error = this.#store.act(`rule ${name} ${isOn ? 'off' : 'on'}`);
-      this.#fault = error === null ? null : { rule: name, error };
+      this.#lastRejection = error === null ? null : { rule: name, error };
       this.#redraw();
     };
     return html`<li class=${isOn ? '' : 'off'}>
-      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${ruleWords.state(name)} aria-describedby="rule-${name}" @click=${turn}>
+      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${ruleWords.state(name)} aria-describedby="rule-${name}" @click=${toggle}>
         <span class="knob" aria-hidden="true">${isOn ? ruleWords.on : ruleWords.off}</span></button>
       <div id="rule-${name}">
         <p class="edit-rule">${says}</p>

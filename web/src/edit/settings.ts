@@ -36,7 +36,7 @@ export class Settings {
   #scope: ConfigScope | 'all' = 'all';
   #ownerByScope: Partial<Record<ConfigScope, string>> = {};
   /** Input not yet applied, by setting and owner. */
-  #entered = new Map<string, string>();
+  #unappliedInput = new Map<string, string>();
   #faults = new Map<string, Fault>();
   #status = '';
   /** Values sent to the controller, by setting and owner, with the act that sent them. */
@@ -89,7 +89,7 @@ export class Settings {
   #group(scope: ConfigScope, listings: readonly ConfigListing[], views: readonly ConfigView[]): unknown {
     if (listings.length === 0) return nothing;
     const all = owners(views, scope);
-    // At first a topic rather than the cluster's default, but all brokers rather than one.
+    // Until the user picks an owner, show the first topic (index 0 is the cluster's default), or else the first entry.
     const of =
       all.find((one) => one === this.#ownerByScope[scope]) ?? (scope === 'topic' ? all[1] : undefined) ?? all[0];
     const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
@@ -123,11 +123,11 @@ export class Settings {
     const requested = this.#valueInFlight(row);
     const values = requested === undefined ? valuesOf(views, listing, of) : [requested];
     const current = values.length === 1 ? (values[0] ?? '') : '';
-    const value = this.#entered.get(key) ?? current;
+    const value = this.#unappliedInput.get(key) ?? current;
     const isEdited = value !== current;
     const isExplicit = isSet(views, listing, of);
     const enter = (text: string) => {
-      this.#entered.set(key, text);
+      this.#unappliedInput.set(key, text);
       this.#faults.delete(key);
       this.#redrawWithStatus();
     };
@@ -198,15 +198,15 @@ export class Settings {
   async #rerun({ listing, key }: Row, written: RunSource): Promise<void> {
     const head = changedHead(this.#store.state.story);
     let error = await this.#store.rerun(written, head, 'here');
-    const isChecked = error?.code !== 'expectation-failed';
-    if (!isChecked) {
+    const keepsExpectations = error?.code !== 'expectation-failed';
+    if (!keepsExpectations) {
       const text = this.#store.read(() => this.#store.engine.withoutExpectations(written.text)) ?? written.text;
       error = await this.#store.rerun({ ...written, text }, head, 'here');
     }
-    this.#finish(key, error && { error, written }, words.rerun(listing.name, isChecked));
+    this.#finish(key, error && { error, written }, words.rerun(listing.name, keepsExpectations));
   }
 
-  /** What to offer after a failed rerun. The user's own actions may be what no longer fits. */
+  /** What to offer after a failed rerun. If the user has acted (`byHand`), those actions may be the cause, so offer to drop them. */
   #recovery(row: Row, fault: Fault | undefined): TemplateResult | typeof nothing {
     if (!fault?.written) return nothing;
     const { text, byHand } = fault.written;
@@ -216,7 +216,7 @@ export class Settings {
 
   #finish(key: string, fault: Fault | null, success: string): void {
     if (fault === null) {
-      this.#entered.delete(key);
+      this.#unappliedInput.delete(key);
       this.#faults.delete(key);
     } else this.#faults.set(key, fault);
     this.#redrawWithStatus(fault === null ? success : '');

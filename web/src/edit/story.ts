@@ -10,9 +10,9 @@ import { storyWords as words } from '../text/edit';
 import { fileText } from '../text/file_text';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
-const FILE_BYTES = 4 * 1_048_576;
+const MAX_FILE_BYTES = 4 * 1_048_576;
 /** Milliseconds after the last key until the text is checked. */
-const CHECK_DELAY = 150;
+const CHECK_DELAY_MS = 150;
 const STORAGE_KEY = 'editor';
 
 type Piece = [style: string, text: string];
@@ -26,7 +26,7 @@ export class StoryText {
   #wasOpened = false;
   #text = '';
   /** The run's text when it was last loaded into the editor; null if the text is from before a reload. */
-  #loaded: string | null = '';
+  #loadedRunText: string | null = '';
   #mistakes: readonly StoryError[] = [];
   /** An error that only running the text found. */
   #runError: StoryError | null = null;
@@ -49,10 +49,10 @@ export class StoryText {
     this.#wasOpened = true;
     this.#status = '';
     if (typeof stored === 'string') {
-      this.#loaded = null;
+      this.#loadedRunText = null;
       this.#setText(stored);
       this.#check();
-    } else if (this.#text === this.#loaded) this.#loadRunText();
+    } else if (this.#text === this.#loadedRunText) this.#loadRunText();
   }
 
   /** Loads a text that failed, and shows its error. */
@@ -93,17 +93,17 @@ export class StoryText {
       <div class="edit-foot">
         <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${() => this.#run()}>${words.run}</button>
         <label class="quiet-button editor-file">${words.file}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${this.#onFileChosen} /></label>
-        ${isChanged ? html`<button type="button" class="quiet-button" @click=${this.#revert}>${this.#loaded === run ? words.revert : words.takeRun}</button>` : nothing}
+        ${isChanged ? html`<button type="button" class="quiet-button" @click=${this.#revert}>${this.#loadedRunText === run ? words.revert : words.takeRun}</button>` : nothing}
       </div>`;
   }
 
   // ── the text ──
 
-  /** A text that has not been run is stored for a reload. If the browser refuses that, it asks before the page is left. */
+  /** A text that has not been run is stored for a reload. If storing fails, the user is warned before leaving the page. */
   #setText(text: string): void {
     this.#text = text;
-    const isSafe = this.#store.storage.write(STORAGE_KEY, text === this.#loaded ? null : text);
-    if (isSafe) removeEventListener('beforeunload', askBeforeLeaving);
+    const isStored = this.#store.storage.write(STORAGE_KEY, text === this.#loadedRunText ? null : text);
+    if (isStored) removeEventListener('beforeunload', askBeforeLeaving);
     else addEventListener('beforeunload', askBeforeLeaving);
   }
 
@@ -128,7 +128,7 @@ export class StoryText {
     this.#checkTimer = setTimeout(() => {
       this.#check();
       this.#redraw();
-    }, CHECK_DELAY);
+    }, CHECK_DELAY_MS);
   };
 
   readonly #onKeyDown = (event: KeyboardEvent): void => {
@@ -147,8 +147,8 @@ export class StoryText {
   };
 
   #loadRunText(): void {
-    this.#loaded = this.#store.storyText ?? '';
-    this.#setText(this.#loaded);
+    this.#loadedRunText = this.#store.storyText ?? '';
+    this.#setText(this.#loadedRunText);
     this.#check();
     this.#propose();
   }
@@ -168,8 +168,8 @@ export class StoryText {
     const store = this.#store;
     clearTimeout(this.#checkTimer);
     this.#check();
-    const [first] = this.#mistakes;
-    if (first === undefined) {
+    const [firstMistake] = this.#mistakes;
+    if (firstMistake === undefined) {
       const head = {
         name: null,
         title: words.own,
@@ -183,7 +183,7 @@ export class StoryText {
       }
       this.#runError = error;
     }
-    const error = first ?? this.#runError;
+    const error = firstMistake ?? this.#runError;
     this.#redraw();
     if (error !== null) this.#goTo(error);
   }
@@ -241,10 +241,10 @@ export class StoryText {
     if (area === null) return;
     const caret = area.selectionStart;
     const begin = caret - this.#completion.typed.length;
-    const more = text.endsWith('=') ? text : `${text} `;
+    const insertion = text.endsWith('=') ? text : `${text} `;
     area.focus();
     area.setSelectionRange(begin, caret);
-    area.setRangeText(more, begin, caret, 'end');
+    area.setRangeText(insertion, begin, caret, 'end');
     area.dispatchEvent(new Event('input'));
   }
 
@@ -258,7 +258,7 @@ export class StoryText {
   };
 
   async #loadFile(file: File): Promise<void> {
-    if (file.size > FILE_BYTES) this.#status = words.tooLarge(file.name, file.size, FILE_BYTES);
+    if (file.size > MAX_FILE_BYTES) this.#status = words.tooLarge(file.name, file.size, MAX_FILE_BYTES);
     else
       try {
         this.#setText(fileText(new Uint8Array(await file.arrayBuffer())));
@@ -268,8 +268,8 @@ export class StoryText {
         this.#status = words.unreadable(file.name);
       }
     this.#redraw();
-    const [first] = this.#mistakes;
-    if (first !== undefined) this.#goTo(first);
+    const [firstMistake] = this.#mistakes;
+    if (firstMistake !== undefined) this.#goTo(firstMistake);
   }
 }
 

@@ -18,7 +18,7 @@ export interface LinkedElement extends HTMLElement {
   readonly link: string | null;
 }
 
-/** Also true when a story is started over. A link is in the address already, however long it took to open. */
+/** Whether a new history entry is due: for another story or a restart, but not for a link, which is in the address already. */
 function beginsAnotherStory(before: State, after: State): boolean {
   const isStartedOver = after.branch !== before.branch && !after.hasInteracted;
   const isLinkOpening = after.fromLink && !after.hasInteracted;
@@ -76,7 +76,8 @@ export class AddressSync {
     const isTakeover = store.engine !== this.#engine;
     this.#engine = store.engine;
     // While playing, a pending write is not postponed: quick actions would delay it for ever.
-    if (playing !== null && (!(hasChanged || isTakeover) || this.#timer !== undefined)) return;
+    const needsNewWrite = (hasChanged || isTakeover) && this.#timer === undefined;
+    if (playing !== null && !needsNewWrite) return;
     this.#cancelWrite();
     // Free play that was only watched keeps the plain address, which opens it playing.
     const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;

@@ -1,4 +1,4 @@
-// Keeps the keys that the playground uses from the page around it. Outside the shadow root every key seems to be pressed on
+// Stops the key events that the playground uses from reaching the host page. Outside the shadow root every key seems to be pressed on
 // the element itself, so a site cannot tell that its "/" shortcut was typed into a field, or that Space pressed a button.
 
 import { isTyping } from '../panel/keys';
@@ -7,14 +7,14 @@ const ADJUSTS_A_CONTROL = /^(Arrow\w+|Page\w+|Home|End)$/;
 
 export function containKeys(root: ShadowRoot, signal: AbortSignal): void {
   // Some sites act on `keypress` or `keyup`, so these follow what was decided at `keydown`.
-  const contained = new Set<string>();
+  const containedKeyCodes = new Set<string>();
   const contain = (event: Event) => {
     if (!(event instanceof KeyboardEvent)) return;
     if (event.type === 'keydown') {
-      if (isUsed(event, root)) contained.add(event.code);
-      else contained.delete(event.code);
+      if (isUsed(event, root)) containedKeyCodes.add(event.code);
+      else containedKeyCodes.delete(event.code);
     }
-    if (contained.has(event.code)) event.stopPropagation();
+    if (containedKeyCodes.has(event.code)) event.stopPropagation();
   };
   for (const type of ['keydown', 'keypress', 'keyup']) root.addEventListener(type, contain, { signal });
 }

@@ -1,4 +1,4 @@
-// The dialogs that are scripts of their own. Each is loaded when the state first asks for it.
+// Dialogs that are bundled separately. Each is loaded when the state first asks for it.
 
 import type { Editing, Intent, PastedContent } from '../model/intent';
 import type { State } from '../model/state';
@@ -14,6 +14,7 @@ interface Dialog<Request> {
 }
 
 interface DialogKind<Request> {
+  /** Names the dialog's script in messages about its download. */
   part: Part;
   /** What the dialog is to show; null while it is closed. It is opened again whenever this changes. */
   request(state: State): Request | null;
@@ -95,7 +96,7 @@ export function dialogsOf(
   ];
 }
 
-/** Whether the story is a course level, or a custom story with a lesson. False while a failed download is reported, to avoid a loop. */
+/** Whether the story is a course level, or a custom story with a lesson. False while a failed download is reported, or it would be retried endlessly. */
 function needsLesson({ story, shown, trouble }: State): boolean {
   const hasFailed = trouble?.kind === 'link' && trouble.words.way === 'try-again';
   return story?.name === null && Boolean(story.level || shown?.lesson) && !hasFailed;

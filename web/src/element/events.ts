@@ -5,8 +5,8 @@ import { type Trouble, troubleText } from '../text/trouble';
 
 export class ElementEvents {
   readonly #host: HTMLElement;
-  #position: number | null = null;
-  #trouble: State['trouble'] = null;
+  #lastPosition: number | null = null;
+  #lastTrouble: State['trouble'] = null;
 
   constructor(host: HTMLElement) {
     this.#host = host;
@@ -19,14 +19,14 @@ export class ElementEvents {
 
   /** Dispatches an event for each change since the last call. */
   update({ shown, trouble }: State): void {
-    if (shown !== null && shown.position !== this.#position) {
-      this.#position = shown.position;
+    if (shown !== null && shown.position !== this.#lastPosition) {
+      this.#lastPosition = shown.position;
       const { position, board, timeline } = shown;
       const caption = timeline.captions.findLast((caption) => caption.position <= position)?.id ?? null;
       this.#dispatch('highwater-position', { position, time: board.time - timeline.begin.time, caption });
     }
-    if (trouble !== null && trouble !== this.#trouble) this.trouble(trouble);
-    this.#trouble = trouble;
+    if (trouble !== null && trouble !== this.#lastTrouble) this.trouble(trouble);
+    this.#lastTrouble = trouble;
   }
 
   trouble(trouble: Trouble): void {

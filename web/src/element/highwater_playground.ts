@@ -18,7 +18,7 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 /** Our own page opens in free play, unless its address asks for something. Any other element opens the first story. */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
-/** Matches most elements with a story of its own, whose first picture needs the engine. */
+/** Matches most elements whose story is not a shipped one. These have no reel, so their first picture needs the engine. */
 const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 /** Undefined for English, and for a language without a translation. */
@@ -164,14 +164,14 @@ export class HighwaterPlayground extends Base {
     this.#visibility.disconnect();
     // Fetch the reel while the main script is loading.
     const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first;
-    const isOwn = this.matches('[src], :has(pre, script)');
-    const prefetched = isOwn || this.link !== null ? null : { story, reel: reelFiles.fetch(`${story}.reel`) };
+    const mayHaveOwnStory = this.matches('[src], :has(pre, script)');
+    const prefetched = mayHaveOwnStory || this.link !== null ? null : { story, reel: reelFiles.fetch(`${story}.reel`) };
     if (this.link === null && this.matches(OWN_STORY)) requestEngine();
     this.#notice?.remove();
-    const slow = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), SLOW_MS);
+    const slowNoticeTimer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), SLOW_MS);
     const scripts = scriptsFor(this.lang);
     const main = await (scripts?.() ?? import('./mounted')).catch(() => null);
-    clearTimeout(slow);
+    clearTimeout(slowNoticeTimer);
     this.#notice?.remove();
     if (!this.#isMountRequested || !this.isConnected || this.#mounted !== null || scripts !== scriptsFor(this.lang))
       return;

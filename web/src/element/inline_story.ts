@@ -1,5 +1,5 @@
 // Reads the story that is written inside the element: a script, or whatever a site generator made of a Markdown fence.
-// Generators agree on little but `<pre>`, and several drop the name of a language they do not know, so this goes by structure.
+// Their markup shares little but `<pre>`, and some drop an unknown language's name, so an unmarked `<pre>` is judged by its text.
 
 /** What a DOM node has in common with a node of the HTML parser that `check` uses. */
 export interface MarkupNode {
@@ -33,7 +33,7 @@ export function inlineStory<Node extends MarkupNode>(host: Node): { text: string
   return attribute(host, 'story') ? null : (codeBlocks(all).find(({ text }) => LOOKS_LIKE_STORY.test(text)) ?? null);
 }
 
-/** Without the blank lines around it, so that line numbers count what its author wrote. */
+/** Removes the common indentation, and the surrounding blank lines so that line numbers count what its author wrote. */
 export function unindented(text: string): string {
   const lines = text
     .replace(/^\s*\n/, '')

@@ -16,7 +16,7 @@ import { language } from '../text/language';
 import { loadMessages } from '../text/messages';
 import { translatedEngine, withTranslatedFiles } from '../text/translation';
 
-/** How long (ms) to wait for a reel or the cards. The page can do without them. */
+/** How long (ms) to wait for a reel or the cards (the story finder's descriptions of stories). The page can do without them. */
 const OPTIONAL_FILE_MS = 5_000;
 
 /** A reel that the element began to fetch before this script was loaded. */
@@ -28,7 +28,7 @@ export interface PrefetchedReel {
 export interface LoaderCallbacks {
   /** An intent is waiting for the engine. */
   engineWanted(): void;
-  /** The recordings of free play's first acts can be played now. */
+  /** Free play's precomputed first acts have arrived, so those acts need not wait for the engine. */
   recordedActsArrived(): void;
   /** Another story is chosen, and has to be downloaded. Null is the first one. */
   storyWanted(name: string | null): void;
@@ -43,7 +43,7 @@ export class Loader {
   #cards: StoryListing[] = [];
   /** The stories of the reels that were loaded. */
   readonly #fromReels = new Map<string, ShippedStory>();
-  /** By the name of such a story, the one after it in the list. */
+  /** For each story in `#fromReels` and for free play, the story that follows it in the list. */
   readonly #nextStoryByName = new Map<string, StoryListing>();
   #allStories: readonly ShippedStory[] | null = null;
 

@@ -88,11 +88,11 @@ export class MountedPlayground {
     };
     this.#loader = new Loader(reelFiles, callbacks, prefetched);
     // The full page always needs the engine. Request it now, while the network is idle.
-    if (this.#isPage && !this.#isMinimal) void this.#loader.engine();
+    if (this.#isFullPage && !this.#isMinimal) void this.#loader.engine();
     this.#events = new ElementEvents(host);
     this.#address = new AddressSync(host, () => this.#open(), signal);
     // A page in a frame is an embed.
-    this.#storage = this.#isPage && !this.#isMinimal && window === window.top ? tabStorage : noStorage;
+    this.#storage = this.#isFullPage && !this.#isMinimal && window === window.top ? tabStorage : noStorage;
     this.#work = new WorkKeeper(this.#storage, this.#address, () => this.#store, signal);
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     // Remove the placeholder that showed the fallback content.
@@ -111,7 +111,7 @@ export class MountedPlayground {
     this.#reducedMotion.addEventListener('change', this.#motionChanged, { signal });
     host.addEventListener('fullscreenchange', this.#redraw, { signal });
     addEventListener('keydown', this.#onPageKeyDown, { signal });
-    if (this.#isPage && !this.#isMinimal && tryStorage(() => localStorage.getItem(DETAILS_KEY)))
+    if (this.#isFullPage && !this.#isMinimal && tryStorage(() => localStorage.getItem(DETAILS_KEY)))
       this.#queued.push({ want: 'details', open: true });
     if (language && host.matches('[data-free-play]')) {
       document.documentElement.lang = language.tag;
@@ -170,11 +170,11 @@ export class MountedPlayground {
 
   /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
   async #loadWork(work: SavedWork): Promise<void> {
-    const load = ++this.#loadCount;
+    const loadNumber = ++this.#loadCount;
     render(html`<slot></slot>${loading()}`, this.#root);
     const name = work.branches.heads.find((head) => head?.name)?.name;
     const engine = await (name ? this.#loader.engineFor({ name }) : this.#loader.engine());
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if ('failed' in engine) return this.#showDownloadError(engine.failed, () => this.#open());
     this.#store = this.#makeStore(engine.host);
     this.#store.restore(work, () => {
@@ -182,17 +182,17 @@ export class MountedPlayground {
       queueMicrotask(() => this.#open());
     });
     this.#announceReady();
-    this.#prefetchWhenIdle(load);
+    this.#prefetchWhenIdle(loadNumber);
   }
 
   async #loadFromAttributes(): Promise<void> {
-    const load = ++this.#loadCount;
+    const loadNumber = ++this.#loadCount;
     // The fallback content stays until the story can be shown.
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('story'))}`, this.#root);
     const page = this.#host.getAttribute('learn');
     const level = page ? await this.#source.level(page) : null;
     const request = level ?? (this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#source.story());
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if (page !== null && level === null) this.#queued.push({ want: 'learn', page });
     if (request !== null && 'problem' in request)
       this.#fallBack({ kind: 'story-broken', message: request.problem }, () => this.#open());
@@ -201,7 +201,7 @@ export class MountedPlayground {
 
   /** Opening a link replays it in the engine, unless it points to a recorded moment of an unchanged shipped story. */
   async #loadLink(link: string): Promise<void> {
-    const load = ++this.#loadCount;
+    const loadNumber = ++this.#loadCount;
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('link'))}`, this.#root);
     const isInAddress = link === location.hash;
     // After a failure the address follows the run on screen again, so another try puts the link back.
@@ -210,26 +210,26 @@ export class MountedPlayground {
       this.#open();
     };
     const share = await this.#importLinkReader(retry);
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if (share === null) return this.#showDownloadError(partMissing('link'), retry);
     if (this.#store === null) {
-      const isShown = await this.#showLinkOnReel(share, link, load);
-      if (isShown || load !== this.#loadCount) return;
+      const isShown = await this.#showLinkOnReel(share, link, loadNumber);
+      if (isShown || loadNumber !== this.#loadCount) return;
       render(html`<slot></slot>${loading()}`, this.#root);
     }
     const story = await share.linkedStory(link);
-    if (load === this.#loadCount) this.#store?.awaitEngine();
+    if (loadNumber === this.#loadCount) this.#store?.awaitEngine();
     const engine = await (story === null ? this.#loader.engine() : this.#loader.engineFor(story));
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if ('failed' in engine) return this.#showDownloadError(engine.failed, retry);
     const opened = await share.openLink(link, engine.host.engine);
     const level = 'text' in opened ? await this.#source.levelWithText(opened.text) : undefined;
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     this.#store ??= this.#makeStore(engine.host);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
     else this.#store.openLink(engine.host, level ? { ...opened, head: { ...opened.head, level } } : opened);
     this.#announceReady();
-    this.#prefetchWhenIdle(load);
+    this.#prefetchWhenIdle(loadNumber);
   }
 
   /** Loads the script that reads links. Null if that fails. */
@@ -241,64 +241,64 @@ export class MountedPlayground {
   }
 
   /** False if the link needs the engine. */
-  async #showLinkOnReel(share: typeof import('../share/open'), link: string, load: number): Promise<boolean> {
+  async #showLinkOnReel(share: typeof import('../share/open'), link: string, loadNumber: number): Promise<boolean> {
     const linked = await share.linkedStory(link);
     const reel = linked?.hasActs === false ? await this.#loader.reel(linked.name) : null;
     if (reel === null) return false;
     const opened = await share.openLink(link, reel.engine);
-    if ('trouble' in opened || opened.head.name !== linked?.name || load !== this.#loadCount) return false;
+    if ('trouble' in opened || opened.head.name !== linked?.name || loadNumber !== this.#loadCount) return false;
     this.#store = this.#makeStore(reel);
     if (!this.#store.openLinkOnReel(reel, opened)) {
       this.#closeStore();
       return false;
     }
     this.#announceReady();
-    this.#prefetchWhenIdle(load);
+    this.#prefetchWhenIdle(loadNumber);
     return true;
   }
 
   /** Opens a story from its reel if it has one, otherwise in the engine. */
   async #load(request: StoryRequest, at: string | null): Promise<void> {
-    const load = ++this.#loadCount;
-    const isOwn = request !== null && 'text' in request;
+    const loadNumber = ++this.#loadCount;
+    const isGivenAsText = request !== null && 'text' in request;
     const reel =
-      isOwn && request.text !== FREE_PLAY
+      isGivenAsText && request.text !== FREE_PLAY
         ? null
-        : await this.#loader.reel(isOwn ? FREE_PLAY_REEL : (request?.name ?? null));
-    if (load !== this.#loadCount) return;
-    if (reel === null) await this.#openInEngine(load, request, at);
+        : await this.#loader.reel(isGivenAsText ? FREE_PLAY_REEL : (request?.name ?? null));
+    if (loadNumber !== this.#loadCount) return;
+    if (reel === null) await this.#openInEngine(loadNumber, request, at);
     else {
       // The first picture has all it needs, so the network is free while it is drawn.
       if (!this.#isMinimal) void this.#loader.engine();
       this.#openOnHost(reel, request, at);
     }
-    this.#prefetchWhenIdle(load);
+    this.#prefetchWhenIdle(loadNumber);
   }
 
   /** Opens a story that has no reel, once the engine has loaded. */
-  async #openInEngine(load: number, request: StoryRequest, at: string | null): Promise<void> {
+  async #openInEngine(loadNumber: number, request: StoryRequest, at: string | null): Promise<void> {
     if (this.#store === null) render(html`<slot></slot>${loading()}`, this.#root);
     const engine = await this.#loader.engineFor(request);
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if ('host' in engine) this.#openOnHost(engine.host, request, at);
     else this.#showDownloadError(engine.failed, () => void this.#load(request, at));
   }
 
   /** Loads the engine to take over from the reel. After a failure, the next call tries again. */
   async #loadEngineForTakeover(): Promise<void> {
-    const load = this.#loadCount;
+    const loadNumber = this.#loadCount;
     const engine = await this.#loader.engine();
-    if (load !== this.#loadCount) return;
+    if (loadNumber !== this.#loadCount) return;
     if ('host' in engine) this.#store?.engineLoaded(engine.host);
     else this.#store?.engineFailed(engine.failed);
   }
 
   /** Downloads what may be needed later, the most urgent first, because the files share the bandwidth. */
-  #prefetchWhenIdle(load: number): void {
+  #prefetchWhenIdle(loadNumber: number): void {
     if (this.#isMinimal || this.#store === null) return;
     whenIdle(async () => {
-      if (load === this.#loadCount) await this.#loadEngineForTakeover();
-      if (load !== this.#loadCount) return;
+      if (loadNumber === this.#loadCount) await this.#loadEngineForTakeover();
+      if (loadNumber !== this.#loadCount) return;
       await Promise.all([fetchPanels(), this.#loadStoryList()]);
       if (this.#storage !== noStorage) onDemand('offerLanguage')(false, this.#root);
       // A failure is reported later, when a story's text is needed.
@@ -324,7 +324,8 @@ export class MountedPlayground {
     this.#address.isOpening = false;
     const { shown, trouble } = this.#store?.state ?? initialState;
     if (shown !== null) this.#events.ready();
-    else if (trouble !== null && !this.#isPage && troubleText(trouble).way === 'first-story') this.#fallBack(trouble);
+    else if (trouble !== null && !this.#isFullPage && troubleText(trouble).way === 'first-story')
+      this.#fallBack(trouble);
     for (const intent of this.#queued.splice(0)) this.send(intent);
   }
 
@@ -366,7 +367,7 @@ export class MountedPlayground {
     );
   }
 
-  get #isPage(): boolean {
+  get #isFullPage(): boolean {
     return this.#host.hasAttribute('fragment');
   }
 
@@ -423,7 +424,7 @@ export class MountedPlayground {
 
   /** On the full page a presenter's clicker works before anything has the focus. */
   readonly #onPageKeyDown = (event: KeyboardEvent) => {
-    if (this.#isPage && event.target === document.body && this.#store !== null)
+    if (this.#isFullPage && event.target === document.body && this.#store !== null)
       clickerKey(event, this.#store.state, (intent) => this.send(intent));
   };
 

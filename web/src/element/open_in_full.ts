@@ -6,14 +6,14 @@ import type { Store } from '../model/store';
 import { pageAddress, placeOf } from '../share/address';
 
 /** Browsers open a window or go full screen only for a few seconds after a click. */
-const POPUP_MS = 3_000;
+const POPUP_DEADLINE_MS = 3_000;
 
 export function canOpenInFull(host: HTMLElement): boolean {
   if (host.hasAttribute('fragment')) return host.hasAttribute('controls') || window !== window.top;
   return isServedFromPackage || (document.fullscreenEnabled && document.fullscreenElement !== host);
 }
 
-/** Where there is no such page, or no link to this run, the element fills the screen instead. */
+/** Opens the playground's page in a new tab. Without that page, or without a link to this run, goes full screen instead. */
 export async function openInFull(host: HTMLElement, store: Store): Promise<void> {
   store.send({ want: 'pause' });
   const address = isServedFromPackage || host.hasAttribute('fragment') ? await addressOf(host, store) : null;
@@ -33,7 +33,9 @@ async function addressOf(host: HTMLElement, store: Store): Promise<string | null
     }
     return address.href;
   }
-  const share = await inTime('the script that makes links', import('../share/make'), POPUP_MS).catch(() => null);
+  const share = await inTime('the script that makes links', import('../share/make'), POPUP_DEADLINE_MS).catch(
+    () => null,
+  );
   const link = await share?.makeLink(store);
   return link ? address.href + link : null;
 }

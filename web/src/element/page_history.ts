@@ -6,7 +6,7 @@ const PARAMETERS = ['story', 'at', 'learn'];
 
 /** Kept in `history.state` rather than in the address, so that nobody copies it by accident. */
 export interface HistoryEntryState {
-  /** The link to a run with pasted names. */
+  /** The link to a run that contains real names from the user's own cluster. */
   privateLink?: string | null;
   clusterOpen?: boolean;
   /** Ties the entry to the work in the tab's storage. A reload keeps it; a visit to the same address does not. */
@@ -16,7 +16,7 @@ export interface HistoryEntryState {
 export class PageHistory {
   readonly #host: HTMLElement;
   readonly #navigated: () => void;
-  /** Attributes that the page's author wrote win over the query, and are left alone. */
+  /** The parameters that are copied to attributes. Excludes attributes that the page's author wrote, which win over the query. */
   readonly #mirrored: readonly string[];
   #address = new URL(location.href);
 
@@ -34,7 +34,7 @@ export class PageHistory {
     return !this.#mirrored.includes('story') && name !== this.#host.getAttribute('story');
   }
 
-  /** Starts an entry for another story. One that is not shipped has no name; its link follows. */
+  /** Starts an entry for another story. `name` is null unless it is shipped; `replaceLink` adds its link later. */
   pushStory(name: string | null, level?: string): void {
     const address = new URL(location.href);
     address.hash = '';

@@ -1,7 +1,7 @@
 // The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx with Furo,
 // reveal.js); there, light text around the element means a dark page.
 
-/** Keeps a style sheet of the root in step with the page. */
+/** Adds a style sheet that forces the dark scheme, and enables it only on such a dark page. */
 export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   const dark = new CSSStyleSheet({ media: 'screen', disabled: true });
   dark.replaceSync(':host(:not([theme])){color-scheme:dark}');

@@ -3,11 +3,12 @@
 import type { Send } from '../model/intent';
 
 export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
-  const isOurs = (event: Event, hasFiles: boolean) => {
+  const shouldHandle = (event: Event, hasFiles: boolean) => {
     const path = event.composedPath();
     // Dialogs and text fields take pastes themselves.
-    const others = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';
-    const isTaken = event.defaultPrevented || path.some((node) => node instanceof Element && node.matches(others));
+    const selfHandlingSelector = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';
+    const isTaken =
+      event.defaultPrevented || path.some((node) => node instanceof Element && node.matches(selfHandlingSelector));
     return (
       !isTaken && host.getAttribute('controls') !== 'minimal' && (host.hasAttribute('fragment') || path.includes(host))
     );
@@ -17,7 +18,7 @@ export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSign
     const text = data?.getData('text/plain').trim() ? data.getData('text/plain') : '';
     // Office programs put a picture of the text on the clipboard too.
     const content = files.some(({ type }) => !type.startsWith('image/')) ? files : text;
-    if (content === '' || !isOurs(event, content === files)) return;
+    if (content === '' || !shouldHandle(event, content === files)) return;
     event.preventDefault();
     send({ want: 'your-cluster', open: true, pasted: { content } });
   };
@@ -26,7 +27,7 @@ export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSign
   document.addEventListener(
     'dragover',
     (event) => {
-      if (isOurs(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();
+      if (shouldHandle(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();
     },
     { signal },
   );

@@ -6,10 +6,11 @@ import { decode } from '../text/file_text';
 /** The file's text, or why there is none. Never rejects. */
 export async function fetchStory(src: string): Promise<{ text: string } | { problem: string }> {
   const direct = await fetchText(src);
-  if ('text' in direct || /^(\/|\w+:)/.test(src) || !/\/(index\.html)?$/.test(location.pathname)) return direct;
+  const isAbsolute = /^(\/|\w+:)/.test(src);
+  if ('text' in direct || isAbsolute || !/\/(index\.html)?$/.test(location.pathname)) return direct;
   // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside it is one folder up.
-  const above = await fetchText(`../${src}`);
-  return 'text' in above ? above : direct;
+  const fromParentFolder = await fetchText(`../${src}`);
+  return 'text' in fromParentFolder ? fromParentFolder : direct;
 }
 
 async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {

@@ -41,7 +41,7 @@ export class StorySource {
     return course === null ? { problem: troubleText(partMissing('course')).text } : course.storyOfLevel(name);
   }
 
-  /** The level that the attribute `learn` names, if this is its text. A link beside it may be of any story. */
+  /** The level that the attribute `learn` names, if `text` is that level's story. The element's link may hold another story. */
   async levelWithText(text: string): Promise<string | undefined> {
     const name = this.#host.getAttribute('learn');
     const level = name ? await this.level(name) : null;

@@ -1,4 +1,4 @@
-// Saves the user's work when the page is hidden or left, and finds it again after a reload.
+// Saves the user's work (branches and view) when the page is hidden or left, and finds it again after a reload.
 
 import { isSavedWork, type SavedWork } from '../model/saved_work';
 import type { Store } from '../model/store';
@@ -36,7 +36,7 @@ export class WorkKeeper {
   readonly save = (): void => {
     const store = this.#store();
     const { entryId } = this.#address.remembered;
-    // Work that has not been restored yet stays as it is.
+    // While a story is still opening, saving would overwrite work that has not been restored yet.
     if (!entryId || store === null || store.state.shown === null || this.#address.isOpening) return;
     const work = store.savedWork();
     this.#storage.write(KEY, work && { entryId, work });

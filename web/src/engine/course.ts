@@ -9,7 +9,7 @@ export interface Level {
   title: string;
   /** Null for the level that the search for a loss judges. */
   text: string | null;
-  /** Whether it has a question. */
+  /** Whether the story asks the learner to predict something. */
   asks: boolean;
 }
 

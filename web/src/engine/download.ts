@@ -1,4 +1,4 @@
-// A download that makes no progress counts as failed, so that the page can offer another try. Browsers wait for minutes.
+// A download that makes no progress counts as failed, so that the page can offer another try. A browser alone would wait for minutes.
 
 import type { StartedDownload } from './early_download';
 
@@ -15,7 +15,7 @@ export function inTime<T>(what: string, promise: Promise<T>, ms = STALL_MS): Pro
 
 let started = new Map<string, StartedDownload>();
 
-/** Each of these requests is used once, in place of a new one for its address. */
+/** Adopts the requests that the entry script started early. `download` uses each once, in place of a new request. */
 export function takeOverDownloads(byAddress: typeof started): void {
   started = byAddress;
 }
@@ -25,19 +25,21 @@ export async function download(address: string | URL): Promise<ReadableStream<Ui
   const early = started.get(String(address));
   started.delete(String(address));
   const request = early?.request ?? new AbortController();
-  const watched = <T>(step: Promise<T>) =>
+  const abortingIfStalled = <T>(step: Promise<T>) =>
     inTime(String(address), step).catch((error: unknown) => {
       request.abort();
       throw error;
     });
-  const { ok, status, headers, body } = await watched(early?.response ?? fetch(address, { signal: request.signal }));
+  const { ok, status, headers, body } = await abortingIfStalled(
+    early?.response ?? fetch(address, { signal: request.signal }),
+  );
   if (!ok || body === null) throw new Error(`status ${status} for ${address}`);
   // Some servers answer a request for a missing file with their start page.
   if (headers.get('content-type')?.startsWith('text/html')) throw new Error(`a web page in place of ${address}`);
   const reader = body.getReader();
   return new ReadableStream({
     async pull(stream) {
-      const { done, value } = await watched(reader.read());
+      const { done, value } = await abortingIfStalled(reader.read());
       if (done) stream.close();
       else stream.enqueue(value);
     },

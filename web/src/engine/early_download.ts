@@ -1,5 +1,5 @@
-// Requests the packed engine before the main script runs, for an element whose first picture needs it. Where that picture comes from
-// a recording, an early request would delay it. This is part of the entry script. `download.ts` takes the request over.
+// Requests the xz-compressed engine before the main script runs, for an element whose first picture needs it. Where that picture comes from
+// a reel, an early request would delay it. This is part of the entry script. `download.ts` takes the request over.
 
 export interface StartedDownload {
   response: Promise<Response>;
@@ -9,20 +9,24 @@ export interface StartedDownload {
 /** By address. */
 export const startedDownloads = new Map<string, StartedDownload>();
 
-let isTooLate = false;
+let isEarlyRequestClosed = false;
 
 /** From now on the main script requests the engine itself. */
 export function mainScriptRuns(): void {
-  isTooLate = true;
+  isEarlyRequestClosed = true;
 }
 
 export function requestEngine(): void {
   // In a variable, so that an embedder's bundler does not try to resolve it.
   const script = import.meta.url;
   // Only the package's own folder has the packed file.
-  if (isTooLate || typeof WebAssembly !== 'object' || !/^https?:.*\/highwater-playground\.js(\?|$)/.test(script))
+  if (
+    isEarlyRequestClosed ||
+    typeof WebAssembly !== 'object' ||
+    !/^https?:.*\/highwater-playground\.js(\?|$)/.test(script)
+  )
     return;
-  isTooLate = true;
+  isEarlyRequestClosed = true;
   const address = new URL('highwater-playground.wasm.xz', script).href;
   const request = new AbortController();
   const response = fetch(address, { signal: request.signal });

@@ -66,6 +66,7 @@ export interface Engine {
   whatIf(text: string, change: string): WhatIf;
   /** Whether the story describes somebody's own cluster under its real names. */
   hasPastedNames(text: string): boolean;
+  /** The story and the user's actions with those real names replaced. */
   withReplacedNames(text: string, byHand: string): [text: string, byHand: string];
   /** Completions at the end of a story that is cut off at the caret. */
   complete(text: string): StoryCompletion;
@@ -120,7 +121,8 @@ export interface Session {
   /** The time line from a position on. `mergeTimeline` appends it to the earlier part. */
   timeline(from: number): TimelinePart;
   /**
-   * The lanes of the partitions with these indexes: everything for `full`, only leader and ISR for `others`. `edges` are the
+   * A lane is one partition's history along the time line; a client mark is a client's event on it.
+   * Returns the lanes of the partitions with these indexes: everything for `full`, only leader and ISR for `others`. `edges` are the
    * bounds of the drawn columns as pairs of time and position; changes within a column are merged, and without edges none
    * are. Client marks within `perMark` columns are merged.
    */
@@ -147,7 +149,7 @@ export interface Session {
   narration(position: number): Narration | null;
   /** What to try next. The engine has run it on a clone. */
   suggestion(position: number): Suggestion | null;
-  /** The questions whose `reveal` the run has reached. A reel has none. */
+  /** The story's prediction questions whose outcome (`reveal`) the run has reached. A reel has none. */
   asks(): Ask[];
   /** Null if the story is no challenge. */
   challenge(): Challenge | null;
@@ -159,7 +161,7 @@ export interface Session {
   partitionFor(topic: string, key: string): number | undefined;
   /** The chain of causes that answers a question, at the position last passed to `board`. */
   answer(question: Question): Answer | null;
-  /** What the inspector shows of a `Entity`, and the questions about it. Null on a reel. */
+  /** What the inspector shows of an `Entity`, and the questions about it. Null on a reel. */
   inspect(position: number, viewport: Viewport, entity: { kind: string }): InspectorContent | null;
   /** The fate of the `newest` records sent, and of all lost or duplicated ones. */
   ledger(newest: number): Ledger;

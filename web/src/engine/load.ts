@@ -1,4 +1,4 @@
-// Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
+// Loads the WebAssembly module and its glue (wasm-bindgen's script) once per page, for all elements, and restarts it after a panic.
 
 import { inTime, loadingOnce } from './download';
 import type { EngineHost } from './engine';
@@ -13,7 +13,7 @@ export type EngineLoad =
 /** Cached separately, so that the module is not downloaded again if only the glue fails. */
 const loadModule = loadingOnce(engineModule);
 const loadHost = loadingOnce(start);
-const listeners = new Set<() => void>();
+const restartListeners = new Set<() => void>();
 
 /** An engine that knows no shipped story. Never rejects; after a failure the next call tries again. */
 export async function loadEngine(): Promise<EngineLoad> {
@@ -35,11 +35,11 @@ async function start(): Promise<EngineHost> {
     engine: withStories(glue as unknown as EngineExports, () => []),
     restart() {
       glue.__wbg_reset_state();
-      for (const rebuild of listeners) rebuild();
+      for (const rebuild of restartListeners) rebuild();
     },
     onRestart(rebuild) {
-      listeners.add(rebuild);
-      return () => listeners.delete(rebuild);
+      restartListeners.add(rebuild);
+      return () => restartListeners.delete(rebuild);
     },
     isDead: (error) => error instanceof WebAssembly.RuntimeError,
   };

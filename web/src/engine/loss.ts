@@ -20,6 +20,7 @@ export class LossClient extends WorkerClient<LossInput, null> {
       const report = await this.call<LossReport>(input, null);
       yield report;
       if (report.outcome.kind !== 'searching') return;
+      // Without a worker the search runs on the page's thread, so let the page draw between slices.
       if (this.workersFail) await new Promise((resume) => setTimeout(resume));
     }
   }

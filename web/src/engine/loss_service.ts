@@ -13,15 +13,15 @@ export interface LossInput {
 const SLICE_STEPS = 8_000;
 
 let current: { input: LossInput; search: LossSearch } | null = null;
-let started: Promise<unknown> | undefined;
+let wasmReady: Promise<unknown> | undefined;
 
 export async function serve({ module, input }: WorkerRequest<LossInput, null>): Promise<WorkerReply> {
   try {
-    started ??= init({ module_or_path: module });
-    await started;
+    wasmReady ??= init({ module_or_path: module });
+    await wasmReady;
     if (input !== null && input !== current?.input) {
       current?.search.free();
-      // The constructor may refuse the input.
+      // Cleared first, so that the freed search is not kept if the constructor throws.
       current = null;
       current = { input, search: new LossSearch(input.text, JSON.stringify(input.request)) };
     }
@@ -30,7 +30,7 @@ export async function serve({ module, input }: WorkerRequest<LossInput, null>): 
   } catch (error) {
     if (typeof error === 'string') return { refused: error };
     current = null;
-    started = undefined;
+    wasmReady = undefined;
     return { failed: String(error) };
   }
 }

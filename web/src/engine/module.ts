@@ -19,7 +19,7 @@ async function plainModule(): Promise<WebAssembly.Module> {
 async function packedModule(): Promise<WebAssembly.Module> {
   const packed = download(packageUrl('highwater-playground.wasm.xz'));
   const unpacker = inTime('the xz decoder', import('xz-decompress'));
-  // Without the decoder the packed file would only slow down the plain one.
+  // If the decoder fails to load, cancel the xz download, which would compete with that of the plain file.
   unpacker.catch(async () => (await packed).cancel()).catch(() => {});
   const [bytes, { default: xz }] = await Promise.all([packed, unpacker]);
   return compile(new xz.XzReadableStream(bytes));

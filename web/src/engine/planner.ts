@@ -1,4 +1,4 @@
-// The page's client for the planner, which runs in a worker.
+// The page's client for the planner, which answers questions about a pasted cluster and runs in a worker.
 
 import { loadingOnce } from './download';
 import type { AnswerView, Columns, Overview, Question } from './plan';

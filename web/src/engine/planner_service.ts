@@ -15,14 +15,14 @@ export type PlannerCall =
   | { want: 'answer'; question: Question }
   | { want: 'columns'; question: Question; filter: string; limit: number };
 
-/** Reading a paste costs more than most answers, so the last one is kept. */
+/** Reading a paste costs more than most answers, so the planner for the latest paste is kept. */
 let last: { input: PlannerInput; planner: Planner | null } | null = null;
-let started: Promise<unknown> | undefined;
+let wasmReady: Promise<unknown> | undefined;
 
 export async function serve({ module, input, call }: WorkerRequest<PlannerInput, PlannerCall>): Promise<WorkerReply> {
   try {
-    started ??= init({ module_or_path: module });
-    await started;
+    wasmReady ??= init({ module_or_path: module });
+    await wasmReady;
     if (input !== null && input !== last?.input) {
       last?.planner?.free();
       last = { input, planner: null };
@@ -34,7 +34,7 @@ export async function serve({ module, input, call }: WorkerRequest<PlannerInput,
   } catch (error) {
     if (typeof error === 'string') return { refused: error };
     last = null;
-    started = undefined;
+    wasmReady = undefined;
     return { failed: String(error) };
   }
 }

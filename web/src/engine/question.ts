@@ -1,6 +1,6 @@
 // The questions that the Why panel can ask. crates/explain answers them.
 
-/** Brokers are identified by id. Other processes, partitions, messages and parked requests use their names on the board. */
+/** Brokers are identified by id. Other processes, partitions, messages and parked (purgatory) requests use their names on the board. */
 export type Question =
   /** Is the record at this offset committed? */
   | { kind: 'record'; partition: string; offset: number }

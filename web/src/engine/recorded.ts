@@ -59,7 +59,7 @@ export class RecordedSession implements Partial<Session> {
     const later = <T extends { position: number }>(all: T[]) => all.filter(({ position }) => position >= from);
     return {
       ...timeline,
-      // Four numbers each, beginning with the position.
+      // A moment is four numbers, of which the first is its position. Keep or drop all four.
       moments: timeline.moments.filter((_, i, all) => (all[i - (i % 4)] as number) >= from),
       captions: later(timeline.captions),
       acts: later(timeline.acts),
@@ -67,12 +67,12 @@ export class RecordedSession implements Partial<Session> {
     };
   }
 
-  /** Shipped stories are short, so nothing needs to be merged by column. */
+  /** Each partition's history for the time line. Shipped stories are short, so nothing is merged by column. */
   lanes(_edges: Float64Array, _perMark: number, full: Uint32Array, others: Uint32Array): Lanes {
     const { lanes, clients } = this.#reel.lanes;
-    const of = (place: number) => lanes.filter(({ partition }) => partition === place);
+    const lanesOf = (index: number) => lanes.filter(({ partition }) => partition === index);
     return {
-      lanes: [...[...full].flatMap(of), ...[...others].flatMap(of).map((lane) => ({ ...lane, offsets: [] }))],
+      lanes: [...[...full].flatMap(lanesOf), ...[...others].flatMap(lanesOf).map((lane) => ({ ...lane, offsets: [] }))],
       clients: clients.filter(({ partition }) => partition === null || full.includes(partition)),
     };
   }
@@ -100,8 +100,9 @@ export class RecordedSession implements Partial<Session> {
   happened(position: number, count: number): TimedEvent[] {
     const upTo = this.#reel.happened.filter((one) => one.position <= position);
     // Like the engine, never split the events of one instant.
-    const oldest = upTo.at(-count)?.time;
-    const first = count === 0 ? upTo.length : oldest === undefined ? 0 : upTo.findIndex(({ time }) => time === oldest);
+    const oldestTime = upTo.at(-count)?.time;
+    const first =
+      count === 0 ? upTo.length : oldestTime === undefined ? 0 : upTo.findIndex(({ time }) => time === oldestTime);
     return upTo.slice(first);
   }
 
@@ -169,7 +170,7 @@ export class RecordedSession implements Partial<Session> {
   }
 }
 
-/** Trims a reel's full board to what the engine would return for this request. */
+/** Trims a reel's full board to what the engine would return for this viewport. */
 export function clipToViewport(
   board: Board,
   { records, open, idle, fields, message: selectedMessage }: Viewport,

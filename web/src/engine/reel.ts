@@ -14,7 +14,7 @@ export interface Reel {
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;
-  /** The full lanes of all partitions. */
+  /** The full history of each partition, as the time line draws it. */
   lanes: Lanes;
   happened: TimedEvent[];
   frames: ReelFrame[];
@@ -38,7 +38,7 @@ export interface RecordedAct {
 export interface ReelFrame {
   position: number;
   time: number;
-  /** The time of the next position, where that is not on the reel. */
+  /** The time (µs) of the next position if that one is not on the reel; otherwise infinity. */
   lasts: number;
   /** Decodes the frame when it is first called. */
   content(): FrameContent;
@@ -64,7 +64,7 @@ export function readReel(text: string): Reel {
   return decodeReel(JSON.parse(text));
 }
 
-/** The file has only what differs from the story's reel: no frames before the act. */
+/** Reads free play's recorded first acts. Their file omits the frames before each act, which `story` supplies. */
 export function readFirstActs(text: string, story: Reel): RecordedAct[] {
   const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({

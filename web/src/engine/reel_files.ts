@@ -1,7 +1,7 @@
 // Fetches the files that describe shipped stories without the engine: `NAME.reel` for one story (reel.ts), `all.stories` for
 // the list. This is part of the entry script, so it is kept small.
 
-/** The entry script passes this to the main script. If that imported it, the bundler would split off another file. */
+/** The entry script passes this to the main script. If both imported it, the bundler would split off another file. */
 export const reelFiles = {
   /** The story that is played when none is asked for. */
   first: 'the_life_of_a_batch',
@@ -18,9 +18,9 @@ async function fetchReelFile(file: string): Promise<string | null> {
     const script = import.meta.url;
     if (script.startsWith('file:')) return null;
     // The files are gzipped at build time, so that their size does not depend on the server.
-    const answer = await fetch(new URL(`./stories/${file}`, script));
-    if (!answer.ok || answer.body === null) return null;
-    return await new Response(answer.body.pipeThrough(new DecompressionStream('gzip'))).text();
+    const response = await fetch(new URL(`./stories/${file}`, script));
+    if (!response.ok || response.body === null) return null;
+    return await new Response(response.body.pipeThrough(new DecompressionStream('gzip'))).text();
   } catch {
     return null;
   }

@@ -17,5 +17,5 @@ export interface StoryCard extends StoryListing {
   picture: string;
 }
 
-/** The engine's own listing stands in for the card where the server does not have the cards. */
+/** A story's card, or only its plain listing if the cards could not be downloaded. */
 export type ListedStory = StoryListing & Partial<StoryCard>;

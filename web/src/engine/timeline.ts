@@ -18,7 +18,7 @@ export interface Timeline {
   begin: Mark;
   /** Where what has been played so far ends. */
   end: Mark;
-  /** Lanes and client marks refer to a partition by its index here. */
+  /** Lanes (the partitions' histories) and client events refer to a partition by its index here. */
   partitions: readonly string[];
   moments: readonly Moment[];
   captions: readonly Caption[];
@@ -27,10 +27,10 @@ export interface Timeline {
   findings: readonly FindingMark[];
 }
 
-/** Where a caption's step stops: at the caption, or later, when what it says can be seen. */
+/** Where playback stops for a caption: at the caption itself, or later, when what it says can be seen. */
 export const stopOf = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
 
-/** The caption that begins, or whose step stops, at a position. */
+/** The caption that begins at a position, or for which playback stops there. */
 export const captionMarking = ({ captions }: Timeline, position: number): Caption | undefined =>
   captions.find((caption) => caption.position === position || caption.stop?.position === position);
 
@@ -43,7 +43,7 @@ export function mergeTimeline(
 ): Timeline {
   const before = <T extends { position: number }>(all: readonly T[] | undefined) =>
     all?.filter(({ position }) => position < from) ?? [];
-  const withoutLostStop = ({ stop, ...caption }: Caption) =>
+  const withoutStopInReplacedPart = ({ stop, ...caption }: Caption) =>
     stop === undefined || stop.position > from ? caption : { ...caption, stop };
   const { begin, end, partitions } = part;
   return {
@@ -51,7 +51,7 @@ export function mergeTimeline(
     end,
     partitions,
     moments: before(known?.moments).concat(momentsOf(part, kinds)),
-    captions: [...before(known?.captions).map(withoutLostStop), ...part.captions],
+    captions: [...before(known?.captions).map(withoutStopInReplacedPart), ...part.captions],
     acts: [...before(known?.acts), ...part.acts],
     findings: [...before(known?.findings), ...part.findings],
   };

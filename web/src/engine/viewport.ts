@@ -2,15 +2,16 @@
 
 /** The part of the board to read, so that the cost depends on the screen and not on the cluster. */
 export interface Viewport {
-  /** Newest records of each replica of an open partition. */
+  /** How many of the newest records to return for each replica of a partition in `open`. */
   records: number;
   /** Up to this many partitions, all are returned. Above it, only the topics and the visible rows. */
   whole: number;
-  /** The visible rows, counted over the partitions of unfolded topics. */
+  /** The first visible row and the number of rows, counted over the partitions of unfolded topics. */
   first: number;
   count: number;
   /** Partitions whose logs are shown, wherever their rows are. */
   open: readonly string[];
+  /** Topics that are expanded to show their partitions. */
   unfolded: readonly string[];
   /** Only partitions whose name contains this. No topic is folded during a search. */
   find: string;

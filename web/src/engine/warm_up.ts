@@ -7,9 +7,10 @@ import { emptyViewport } from './viewport';
 const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3';
 const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
 /** µs; long enough for an election. */
-const AFTER_ACT = 11_000_000;
+const RUN_AFTER_ACT_MICROS = 11_000_000;
 
-/** Makes the engine calls of a typical first action. It yields between them, so that each idle period does only a part. */
+/** Makes the engine calls of a typical first action. It yields between them, so that each idle period does only a part.
+ * The amounts are arbitrary: what matters is which functions get called. */
 export function* rehearsal(engine: Engine): Generator<void> {
   const session = engine.open(STORY, '');
   let { position } = session.timeline(0).end;
@@ -19,7 +20,7 @@ export function* rehearsal(engine: Engine): Generator<void> {
     while (!started.advance(200));
     const acted = session.finishAct(position, started);
     yield;
-    position = session.runOn(AFTER_ACT).end.position;
+    position = session.runOn(RUN_AFTER_ACT_MICROS).end.position;
     yield;
     session.board(session.positionAt(acted.time + 6000).position, {
       ...emptyViewport,

@@ -23,13 +23,13 @@ export interface Service<Input, Call> {
   serve(request: WorkerRequest<Input, Call>): Promise<WorkerReply>;
 }
 
-/** Calls about the same input wait their turn. One about another input stops them, and their promises never settle. */
+/** Calls with the same input are queued. A call with another input cancels the queued ones, whose promises never settle. */
 export class WorkerClient<Input, Call> {
   readonly #service: Service<Input, Call>;
   #worker: Worker | null = null;
   /** The input that the worker has. */
-  #sent: Input | null = null;
-  #waiting: { resolve: (reply: WorkerReply) => void; reject: (error: unknown) => void }[] = [];
+  #inputInWorker: Input | null = null;
+  #pendingCalls: { resolve: (reply: WorkerReply) => void; reject: (error: unknown) => void }[] = [];
   protected workersFail = false;
 
   constructor(service: Service<Input, Call>) {
@@ -39,8 +39,8 @@ export class WorkerClient<Input, Call> {
   stop(): void {
     this.#worker?.terminate();
     this.#worker = null;
-    this.#sent = null;
-    this.#waiting = [];
+    this.#inputInWorker = null;
+    this.#pendingCalls = [];
   }
 
   protected async call<Result>(input: Input, call: Call): Promise<Result> {
@@ -52,23 +52,23 @@ export class WorkerClient<Input, Call> {
     });
     if ('json' in reply) return JSON.parse(reply.json);
     if ('refused' in reply) throw new Refusal(reply.refused);
-    for (const { resolve } of this.#waiting) resolve(reply);
+    for (const { resolve } of this.#pendingCalls) resolve(reply);
     this.stop();
     throw new Error(reply.failed);
   }
 
   #inWorker(request: WorkerRequest<Input, Call>): Promise<WorkerReply> {
-    if (this.#waiting.length > 0 && request.input !== this.#sent) this.stop();
+    if (this.#pendingCalls.length > 0 && request.input !== this.#inputInWorker) this.stop();
     return new Promise((resolve, reject) => {
       if (this.workersFail) throw new Error('no worker');
       this.#worker ??= new this.#service.Worker();
       this.#worker.onerror = (error) => {
-        for (const call of this.#waiting.splice(0)) call.reject(error);
+        for (const call of this.#pendingCalls.splice(0)) call.reject(error);
       };
-      this.#worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.#waiting.shift()?.resolve(data);
-      this.#waiting.push({ resolve, reject });
-      this.#worker.postMessage(request.input === this.#sent ? { ...request, input: null } : request);
-      this.#sent = request.input;
+      this.#worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => this.#pendingCalls.shift()?.resolve(data);
+      this.#pendingCalls.push({ resolve, reject });
+      this.#worker.postMessage(request.input === this.#inputInWorker ? { ...request, input: null } : request);
+      this.#inputInWorker = request.input;
     });
   }
 }

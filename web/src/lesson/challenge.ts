@@ -13,7 +13,7 @@ export class ChallengePlay {
   verdict: Verdict | null = null;
   /** Why the last press did nothing. */
   notice = '';
-  #judged: Pick<Shown, 'timeline' | 'position'> | null = null;
+  #lastJudgedAt: Pick<Shown, 'timeline' | 'position'> | null = null;
   /** The model time at which the wait that is being played ends. */
   #waitEnd: number | null = null;
   /** The solutions that have been reported. */
@@ -27,9 +27,9 @@ export class ChallengePlay {
   update({ timeline, position }: Shown): void {
     const { store } = this.context;
     if (store.state.playing === null) this.#waitEnd = null;
-    if (this.#judged?.timeline === timeline && this.#judged.position === position) return;
-    if (this.#judged?.position !== position) this.notice = '';
-    this.#judged = { timeline, position };
+    if (this.#lastJudgedAt?.timeline === timeline && this.#lastJudgedAt.position === position) return;
+    if (this.#lastJudgedAt?.position !== position) this.notice = '';
+    this.#lastJudgedAt = { timeline, position };
     const before = this.verdict;
     this.verdict = store.read((run) => run.session.judge(position));
     if (!isDecided(this.verdict) || isDecided(before)) return;
@@ -52,7 +52,7 @@ export class ChallengePlay {
     this.#reported.add(text);
     this.context.record({ done: true, solutions: [{ text, moves }] });
     const detail = { moves, fewest: this.challenge.fewest, solution: text };
-    // A listener may call the element, so it waits until the store has drawn.
+    // A listener may call the element, so the event is dispatched only after the store has drawn.
     queueMicrotask(() => this.context.dispatch('highwater-solved', detail));
   }
 
@@ -73,7 +73,7 @@ export class ChallengePlay {
     return error === null;
   }
 
-  /** Whether the ending has been started. */
+  /** Whether the player has started the challenge's ending: the closing story line that tests the moves. */
   get isFinishing(): boolean {
     const acts = this.context.store.state.shown?.timeline.acts ?? [];
     return acts.some(({ line }) => line === this.challenge.ending);

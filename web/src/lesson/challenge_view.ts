@@ -10,17 +10,17 @@ import { challengeWords as words } from '../text/learn';
 import { clock, duration } from '../text/quantity';
 import type { ChallengePlay } from './challenge';
 
-/** µs. */
+/** The durations (µs) that the wait buttons offer. */
 const WAITS = [100_000, 1_000_000, 10_000_000];
 
 /** A button that is off stays focusable, so that the keyboard does not lose its place. */
-const action = (label: unknown, look: string, press: () => unknown, isEnabled = true) =>
-  html`<button type="button" class=${look} aria-disabled=${!isEnabled} @click=${() => isEnabled && press()}>${label}</button>`;
+const action = (label: unknown, className: string, press: () => unknown, isEnabled = true) =>
+  html`<button type="button" class=${className} aria-disabled=${!isEnabled} @click=${() => isEnabled && press()}>${label}</button>`;
 
 /** A label does not wrap between "broker" and its number. */
-const keepingNumbers = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0');
+const withUnbrokenNumber = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0');
 
-const explained = (text: string) => guard([text], () => withTerms(text));
+const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text));
 
 export function challengeView(play: ChallengePlay, state: State, shown: Shown, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
@@ -28,7 +28,7 @@ export function challengeView(play: ChallengePlay, state: State, shown: Shown, n
   const statusLine = notice || status(play, state, shown, verdict);
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
-      <p class="situation">${explained(challenge.text)}</p>
+      <p class="situation">${withGlossaryTerms(challenge.text)}</p>
       <p class="now">${statusLine || words.standsStill}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
@@ -42,7 +42,7 @@ export function challengeView(play: ChallengePlay, state: State, shown: Shown, n
 function status(play: ChallengePlay, { stopped }: State, { caption, narration }: Shown, verdict: Verdict): unknown {
   const isStuck = stopped !== null && verdict.solvedAt === null && !verdict.failed && play.challenge.ending === null;
   const more = isStuck ? words.atRest : narration === null ? (caption?.text ?? '') : '';
-  return caption === null ? more : html`<b>${caption.headline}</b> ${explained(more)}`;
+  return caption === null ? more : html`<b>${caption.headline}</b> ${withGlossaryTerms(more)}`;
 }
 
 function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict): TemplateResult {
@@ -63,7 +63,7 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
       <ul>${goals.map(part)}</ul>
       ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
       ${!outcome && play.isFinishing ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
-      ${isSolved && closing ? html`<p class="closing">${explained(closing)}</p>` : nothing}
+      ${isSolved && closing ? html`<p class="closing">${withGlossaryTerms(closing)}</p>` : nothing}
     </div>
     ${next === null ? nothing : action(frameWords.nextLevel, 'primary', next)}
   </div>`;
@@ -83,7 +83,7 @@ function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verd
   const move = ({ label, line }: Challenge['moves'][number], index: number) => {
     const isEnabled = !isOver && available[index] === true;
     const press = () => (isEnabled ? play.move(line) : play.say(isOver ? words.failed : words.notNow));
-    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${press}>${keepingNumbers(label)}</button>`;
+    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${press}>${withUnbrokenNumber(label)}</button>`;
   };
   return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
     <h3>${words.moves}</h3>
@@ -107,7 +107,7 @@ function timeControls(play: ChallengePlay, { playing }: State, { time, timeline 
 function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Verdict): TemplateResult {
   const { challenge, context } = play;
   const { hints } = context.notes();
-  const own = context.progress()?.solutions[0];
+  const ownSolution = context.progress()?.solutions[0];
   const showSolution = () => {
     context.note({ hints: challenge.hints.length + 1 });
     void play.showSolution();
@@ -118,17 +118,17 @@ function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Ve
     hints < challenge.hints.length && solvedAt === null
       ? hint()
       : challenge.solution && action(words.showSolution, 'plain', showSolution);
-  // `hints` counts the open hints. One more than there are means that the solution was shown.
+  // `hints` counts the hints shown so far. `showSolution` sets it to one more than the challenge has.
   const isSolutionListed = hints > challenge.hints.length && challenge.solution !== '';
   return html`<div class="hints" data-news=${hints > 0 ? `hint ${hints}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !story?.showsSolution}>
-      ${challenge.hints.slice(0, isSolutionListed ? 0 : hints).map((text) => html`<p>${explained(text)}</p>`)}
+      ${challenge.hints.slice(0, isSolutionListed ? 0 : hints).map((text) => html`<p>${withGlossaryTerms(text)}</p>`)}
       ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(challenge)}</ol>` : nothing}
     </div>
     <div class="help-buttons">
       ${offer}
       ${action(frameWords.undo, 'plain', () => context.store.send({ want: 'undo' }), actToUndo !== null)}
       ${action(frameWords.startOver, 'plain', () => play.restart())}
-      ${own?.text ? action(words.showOwn, 'plain', () => play.replay(own.text)) : nothing}
+      ${ownSolution?.text ? action(words.showOwn, 'plain', () => play.replay(ownSolution.text)) : nothing}
     </div>`;
 }
 

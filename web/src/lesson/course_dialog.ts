@@ -26,7 +26,7 @@ export class CourseDialog {
   readonly #dialog: HTMLDialogElement;
   readonly #host: CourseHost;
   #chapters: readonly Chapter[] = [];
-  #current: string | undefined;
+  #currentLevelName: string | undefined;
   #notice = '';
   #link: { address: string; status: string } | null = null;
 
@@ -36,8 +36,8 @@ export class CourseDialog {
   }
 
   open(chapters: readonly Chapter[], current: string | undefined, notice: string): void {
-    [this.#chapters, this.#current, this.#notice, this.#link] = [chapters, current, notice, null];
-    // Another tab may have made progress.
+    [this.#chapters, this.#currentLevelName, this.#notice, this.#link] = [chapters, current, notice, null];
+    // Adding nothing reads the stored progress again, which another tab may have changed.
     this.#host.progress.add({});
     this.#draw();
     if (!this.#dialog.open) this.#dialog.showModal();
@@ -98,7 +98,7 @@ export class CourseDialog {
     return html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
       <p class="quiet">${summary} <span>${words.done(this.#countDone(levels), levels.length)}</span></p>
-      ${levelList(levels, this.#current, this.#host)}
+      ${levelList(levels, this.#currentLevelName, this.#host)}
     </li>`;
   }
 
@@ -131,7 +131,7 @@ function levelItem(level: Level, current: string | undefined, host: CourseHost):
   const predicted = predictions.length > 0 && words.predicted(predictions.filter(Boolean).length, predictions.length);
   const solved = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
   const follow = (event: MouseEvent) => {
-    // These open the address in another tab or window.
+    // With a modifier key, the browser opens the address in another tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     host.choose(level);

@@ -13,13 +13,13 @@ import { field, LossSearch, revealResult } from './loss_search';
 export { openLevel } from './loss_level';
 
 const tabs = ['stage', 'paste'] as const;
-const KINDS = ['isolate', 'crash', 'power-loss', 'lose-disk'] as const;
+const FAULT_KINDS = ['isolate', 'crash', 'power-loss', 'lose-disk'] as const;
 const EXAMPLE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
 
 interface Form {
   tab: (typeof tabs)[number];
   paste: string;
-  /** For each tab. Empty means as configured. */
+  /** The producer's acks to search with, for each tab. '' keeps the configured value. */
   acks: Record<Form['tab'], string>;
   allow: FaultKind[];
   faults: string;
@@ -29,7 +29,7 @@ export class FindLossDialog {
   readonly #root: ShadowRoot;
   readonly #dialog: TabbedDialog<Form['tab']>;
   readonly #search = new LossSearch(() => this.#dialog.draw(this.#isOpen ? this.#form.tab : null));
-  #form: Form = { tab: 'stage', paste: '', acks: { stage: '', paste: '' }, allow: [...KINDS], faults: '3' };
+  #form: Form = { tab: 'stage', paste: '', acks: { stage: '', paste: '' }, allow: [...FAULT_KINDS], faults: '3' };
   readonly #store: Store;
   #isOpen = false;
 
@@ -81,17 +81,17 @@ export class FindLossDialog {
     const acksOptions: Options<string> = [['', words.asConfigured], ...asOptions(['0', '1', 'all'])];
     const checkbox = (kind: FaultKind) =>
       html`<label><input type="checkbox" .checked=${allow.includes(kind)} ?disabled=${allow.length === 1 && allow.includes(kind)}
-        @change=${() => this.#change({ allow: KINDS.filter((one) => allow.includes(one) !== (one === kind)) })} />${words.kinds[kind]}</label>`;
-    const counts = asOptions(['1', '2', '3', '4', '5', '6']);
+        @change=${() => this.#change({ allow: FAULT_KINDS.filter((one) => allow.includes(one) !== (one === kind)) })} />${words.kinds[kind]}</label>`;
+    const maxFaultOptions = asOptions(['1', '2', '3', '4', '5', '6']);
     const play = (text: string) => {
       this.#store.send({ want: 'find-loss', request: null });
       this.#store.send({ want: 'own-story', text, title: words.storyTitle });
     };
     return html`<p>${words.about}</p>
       ${tab === 'paste' ? this.#pasteField() : nothing}
-      ${field(words.allowed, (label) => html`<div class="loss-kinds" role="group" aria-label=${label}>${KINDS.map(checkbox)}</div>`)}
+      ${field(words.allowed, (label) => html`<div class="loss-kinds" role="group" aria-label=${label}>${FAULT_KINDS.map(checkbox)}</div>`)}
       <div class="loss-fields">
-        ${field(words.most, (label) => choices(label, counts, [faults], (faults) => this.#change({ faults })))}
+        ${field(words.most, (label) => choices(label, maxFaultOptions, [faults], (faults) => this.#change({ faults })))}
         ${field(words.acks, (label) => choices(label, acksOptions, [acks[tab]], (value) => this.#change({ acks: { ...acks, [tab]: value } })))}
       </div>
       ${this.#search.view(words.search, this.#start, play)}`;

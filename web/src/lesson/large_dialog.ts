@@ -3,12 +3,12 @@
 import { sheet } from '../render/sheet';
 import style from './large_dialog.css?inline';
 
-/** `name` is its class. Its heading must have the id `NAME-title`. */
+/** Creates the dialog, with `name` as its CSS class. Its heading must have the id `NAME-title`. */
 export function largeDialog(root: ShadowRoot, name: string, dismiss: () => void): HTMLDialogElement {
   const dialog = Object.assign(document.createElement('dialog'), { className: `large-dialog ${name}` });
   dialog.setAttribute('aria-labelledby', `${name}-title`);
   dialog.setAttribute('closedby', 'any');
-  // The event comes a frame late, when the dialog may have been opened again.
+  // `close` fires a frame late. If the dialog has been opened again by then, it is not dismissed.
   dialog.addEventListener('close', () => dialog.open || dismiss());
   // The caller adds its own sheet after this one, and so overrides it.
   if (!root.adoptedStyleSheets.includes(sheet(style))) root.adoptedStyleSheets.push(sheet(style));

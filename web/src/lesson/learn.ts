@@ -35,9 +35,9 @@ export class Learn {
   #chapters: readonly Chapter[] | null = null;
   #isCourseRequested = false;
   /** What `state.learn` was when it was last acted on. */
-  #page: string | null = null;
+  #handledPage: string | null = null;
   /** The text of the story on screen, if it is a lesson. */
-  #story: string | null = null;
+  #lessonText: string | null = null;
   #lesson: ChallengePlay | Questions | null = null;
   #notes = NO_NOTES;
   #lastNewsKey: string | undefined;
@@ -80,10 +80,10 @@ export class Learn {
   update(): void {
     const { learn, story, shown } = this.#store.state;
     if (learn !== null || story?.level) void this.#fetchCourse();
-    if (learn !== this.#page && this.#chapters !== null) this.#turnTo(learn, this.#chapters);
+    if (learn !== this.#handledPage && this.#chapters !== null) this.#openPage(learn, this.#chapters);
     const isLesson = story?.name === null && Boolean(story.level || shown?.lesson);
     const text = isLesson ? this.#store.read((run) => run.story) : null;
-    if (text !== this.#story) this.#startLesson(text);
+    if (text !== this.#lessonText) this.#startLesson(text);
     if (shown !== null) this.#lesson?.update(shown);
     this.#draw();
   }
@@ -109,18 +109,18 @@ export class Learn {
 
   /** The level on screen. A story that was edited is no longer the level that it came from. */
   get #level(): Level | undefined {
-    return this.#levels.find(({ name, text }) => name === this.#store.state.story?.level && text === this.#story);
+    return this.#levels.find(({ name, text }) => name === this.#store.state.story?.level && text === this.#lessonText);
   }
 
   /** Null closes the course's list, and a level's name opens that level. '' or an unknown name opens the list. */
-  #turnTo(page: string | null, chapters: readonly Chapter[]): void {
-    this.#page = page;
+  #openPage(page: string | null, chapters: readonly Chapter[]): void {
+    this.#handledPage = page;
     const level = this.#levels.find(({ name }) => name === page);
     if (page === null) this.#dialog.close();
     else if (level !== undefined) queueMicrotask(() => this.#choose(level));
     else {
       this.#dialog.open(chapters, this.#store.state.story?.level, page && words.unknown(page));
-      this.#page = '';
+      this.#handledPage = '';
       this.#receiveProgress();
       queueMicrotask(() => {
         this.#store.send({ want: 'learn', page: '' });
@@ -133,7 +133,7 @@ export class Learn {
   #receiveProgress(): void {
     const fragment = location.hash;
     if (!this.#host.hasAttribute('fragment') || !fragment.startsWith(PROGRESS_LINK)) return;
-    if (this.#page === null) this.#store.send({ want: 'learn', page: '' });
+    if (this.#handledPage === null) this.#store.send({ want: 'learn', page: '' });
     else {
       history.replaceState(history.state, '', location.pathname + location.search);
       void this.#dialog.receive(fragment);
@@ -170,7 +170,7 @@ export class Learn {
   }
 
   #startLesson(text: string | null): void {
-    this.#story = text;
+    this.#lessonText = text;
     this.#lesson = null;
     if (text === null) return;
     const store = this.#store;
@@ -233,7 +233,7 @@ export class Learn {
     this.#bringNewsIntoView();
   }
 
-  /** On a phone a question, its outcome or a verdict may appear outside the window. An embed does not scroll its host. */
+  /** On a phone a question, its outcome or a verdict (marked `data-news`) may appear outside the window. An embed does not scroll its host. */
   #bringNewsIntoView(): void {
     const news = this.#container.querySelector<HTMLElement>('[data-news]');
     const key = news?.dataset.news;

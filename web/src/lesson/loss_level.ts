@@ -17,7 +17,7 @@ const OPTIONS = {
 };
 type Name = keyof typeof OPTIONS;
 
-/** It outlasts the dialog, so that the player can watch a loss and come back. */
+/** The player's settings. They outlast the dialog, so that the player can watch a loss and come back. */
 const chosen: Record<Name, string> = {
   'replication-factor': '1',
   'min.insync.replicas': '1',
@@ -41,6 +41,7 @@ export function openLevel(root: ShadowRoot, store: Store, solved: (solution: str
     outcome?.kind === 'not-found' && outcome.neverAcknowledged.length + outcome.refusingWithOneDown.length === 0;
   const start = async () => {
     const settings = Object.entries(chosen).map(([name, value]) => `${name}=${value}`);
+    // All settings but the last, `acks`, belong to the topic.
     const setUp = `cluster brokers=3\ntopic orders ${settings.slice(0, -1).join(' ')}\nproducer shop acks=${chosen.acks}\nrun 2s`;
     const allow: LossRequest['allow'] = ['isolate', 'lose-disk'];
     await search.run(setUp, { source: { kind: 'set-up' }, allow, faults: 3, diskFaults: 1, acks: null });

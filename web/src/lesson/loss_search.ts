@@ -26,7 +26,7 @@ export class LossSearch {
     return this.#report?.outcome ?? null;
   }
 
-  /** Resolves at the end of the search. After `stop` or `clear` it may never. */
+  /** Resolves at the end of the search. After `stop` or `clear` it may never resolve. */
   async run(text: string, request: LossRequest): Promise<void> {
     this.#request = request;
     this.#report = this.#error = null;
@@ -51,7 +51,7 @@ export class LossSearch {
     this.#changed();
   }
 
-  /** A result must not stand beside other settings than its own. */
+  /** Stops the search and drops its result, so that a stale result is not shown beside changed settings. */
   clear(): void {
     this.#request = this.#report = this.#error = null;
     this.stop();
@@ -82,13 +82,13 @@ export class LossSearch {
     if (report === null || report.outcome.kind === 'searching') return html`<p>${words.stopped(report?.runs ?? 0)}</p>`;
     const { outcome, cases, runs, states } = report;
     const notes = report.notes.map((note) => html`<p class="quiet">${note}</p>`);
-    const assumed = notes.length === 0 ? nothing : fold(words.notes, notes);
+    const foldedNotes = notes.length === 0 ? nothing : fold(words.notes, notes);
     if (outcome.kind === 'lost') {
       return html`<h3 class="error">${words.lost(outcome.faults.length)}</h3>
         <p>${cases.filter((_, index) => index === outcome.case).map(words.searched)}.
           ${cases.length > 1 ? words.weakest(cases.length) : nothing}</p>
         <ol>${outcome.faults.map((fault) => html`<li>${words.fault(fault)}</li>`)}</ol>
-        <button type="button" class="primary" @click=${() => play(outcome.story)}>${words.play}</button>${assumed}`;
+        <button type="button" class="primary" @click=${() => play(outcome.story)}>${words.play}</button>${foldedNotes}`;
     }
     const warning = (index: number) => {
       if (outcome.neverAcknowledged.includes(index)) return words.neverAcknowledged;
@@ -97,7 +97,7 @@ export class LossSearch {
     return html`<h3>${verdict}</h3>
       ${cases.map((one, index) => html`<p>${words.searched(one)}. <strong>${warning(index)}</strong></p>`)}
       <p class="quiet">${words.tried(runs, states, request.faults, request.allow)} ${words.method}</p>
-      <p class="quiet">${words.notTried}</p>${assumed}`;
+      <p class="quiet">${words.notTried}</p>${foldedNotes}`;
   }
 }
 

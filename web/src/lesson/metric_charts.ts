@@ -21,7 +21,7 @@ const WORTH_AN_ALERT = [
   'MaxLag',
   'PreferredReplicaImbalanceCount',
 ];
-/** Reading pauses after this many milliseconds, so that the page answers meanwhile. */
+/** Reading the metrics pauses after this many milliseconds, so that the page stays responsive. */
 const SLICE_MS = 30;
 
 export class MetricCharts {

@@ -13,8 +13,8 @@ export class Questions {
   #timeline: Timeline | null = null;
   #asks: Ask[] = [];
   /** The position of the last update. */
-  #position = Number.POSITIVE_INFINITY;
-  /** The id of the question that the learner last went on to from an outcome. */
+  #lastPosition = Number.POSITIVE_INFINITY;
+  /** The id of the question that `turnToWaiting` last showed. */
   #turnedTo: string | null = null;
 
   constructor(context: LessonContext) {
@@ -26,11 +26,11 @@ export class Questions {
     const { store } = this.#context;
     if (shown.timeline !== this.#timeline) this.#asks = store.read((run) => run.session.asks()) ?? [];
     this.#timeline = shown.timeline;
-    const [before, { answers }] = [this.#position, this.#context.notes()];
+    const [before, { answers }] = [this.#lastPosition, this.#context.notes()];
     const reached = this.#asks.find(
       ({ id, at }) => before < at.position && at.position <= shown.position && !Object.hasOwn(answers, id),
     );
-    this.#position = reached?.at.position ?? shown.position;
+    this.#lastPosition = reached?.at.position ?? shown.position;
     // The store is still drawing. A microtask comes before the browser paints what lies beyond the question.
     if (reached) queueMicrotask(() => store.send({ want: 'go', ...reached.at }));
     else if (shown.next === 'story' && store.state.hasInteracted && this.#context.progress()?.done === false)
@@ -51,7 +51,7 @@ export class Questions {
     return true;
   }
 
-  /** Turns from an outcome to the question that waits behind it, if one does. Returns whether it did. */
+  /** Replaces an answered question's outcome with the next question, if one is waiting (see `#waitingAt`). Returns whether it did. */
   turnToWaiting(): boolean {
     const { shown } = this.#context.store.state;
     const waiting = shown && this.#waitingAt(shown);
@@ -98,7 +98,7 @@ export class Questions {
     const chosen = Object.hasOwn(notes.answers, id) ? answers[notes.answers[id] as number] : undefined;
     const verdict = chosen === undefined ? words.unanswered : chosen.isRight ? words.right : words.wrong;
     const item = (one: Ask['answers'][number], index: number) => {
-      // Without a choice, as before an audience, every answer is explained.
+      // If no answer was chosen, as when a presenter skips the question, every answer is explained.
       const isExplained = isRevealed && (one.isRight || one === chosen || chosen === undefined);
       const mark = !isExplained ? null : one.isRight ? 'holds' : 'broken';
       const prefix = !isRevealed ? '' : one.isRight ? words.happened : one === chosen ? words.yours : '';

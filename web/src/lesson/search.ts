@@ -9,7 +9,7 @@ import { inSearchTerms } from './translated_search';
 /** How much a match counts in each field of a story's card. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
 /** A story that scores less than this share of the best one only mentions a word in passing. */
-const LEAST_SHARE = 0.1;
+const MIN_SCORE_SHARE = 0.1;
 
 /** Returns a search that gives the best match first, or null for a query without any word to look for. */
 export function storySearch(stories: readonly ListedStory[]): (query: string) => ListedStory[] | null {
@@ -31,15 +31,15 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
     if (termsOf(query).length === 0) return null;
     const withAllWords = index.search(query, { combineWith: 'AND' });
     const hits = withAllWords.length > 0 ? withAllWords : index.search(query);
-    const least = (hits[0]?.score ?? 0) * LEAST_SHARE;
-    // Without its filler words, a story's own question may fit other stories better.
-    const own = stories.find(
+    const minScore = (hits[0]?.score ?? 0) * MIN_SCORE_SHARE;
+    // A story whose question is exactly the query comes first, even if others score higher.
+    const exactMatch = stories.find(
       (story) => 'question' in story && String(story.question).toLowerCase() === query.trim().toLowerCase(),
     );
     const found = hits
-      .filter(({ score }) => score >= least)
+      .filter(({ score }) => score >= minScore)
       .flatMap(({ id }) => stories.filter(({ name }) => name === id));
-    return [...new Set(own === undefined ? found : [own, ...found])];
+    return [...new Set(exactMatch === undefined ? found : [exactMatch, ...found])];
   };
 }
 
@@ -51,10 +51,10 @@ function termsOf(text: string): string[] {
   const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
     .filter((word) => !fillerWords.has(word))
-    .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? withoutEnding(word));
+    .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? wordStem(word));
 }
 
 /** "restarts", "restarted" and "restarting" are one word. */
-function withoutEnding(word: string): string {
+function wordStem(word: string): string {
   return word.replace(/^(.{3,}?)(ing|ed|es|e|s)$/, '$1');
 }

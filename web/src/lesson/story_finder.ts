@@ -70,7 +70,7 @@ export class StoryFinder {
     );
   }
 
-  /** Enter opens the best match. On a touch screen it only puts the keyboard away, which would hide the stories. */
+  /** Enter opens the best match. On a touch screen it only closes the keyboard, which covers the stories. */
   #searchForm(best: ListedStory | undefined): TemplateResult {
     const isTouch = matchMedia('(pointer: coarse)').matches;
     const submit = (event: Event) => {

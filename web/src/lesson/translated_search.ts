@@ -8,7 +8,7 @@ const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').rep
 
 let known: { replacements: Map<string, string>; pattern: RegExp } | undefined;
 
-/** Drops filler words, replaces synonyms by their first, and cuts the remaining Chinese into overlapping pairs of characters. */
+/** Drops filler words, replaces each synonym by the first of its group, and cuts the remaining Chinese into overlapping pairs of characters. */
 export function inSearchTerms(text: string, words: Language['search']): string {
   known ??= knownWords(words);
   const { replacements, pattern } = known;
@@ -22,6 +22,7 @@ function knownWords({ fillerWords, synonyms }: Language['search']) {
   const replacements = new Map<string, string>(split(fillerWords).map((word) => [word, '']));
   for (const [first = '', ...others] of synonyms.map(split))
     for (const word of [first, ...others]) replacements.set(word, first);
+  // Longest first, so that the longest word wins. Without any words, `(?!)` matches nothing.
   const alternatives = [...replacements.keys()]
     .sort((a, b) => b.length - a.length)
     .map((word) => (/^\w/.test(word) ? `\\b${word}\\b` : word));

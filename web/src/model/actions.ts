@@ -23,10 +23,10 @@ import { freeOnFailure, runToEnd, type Work } from './work';
 type ActResult = { played: PlayedAct; at: Mark } | { error: StoryError | null };
 
 export class Actions extends StorePart {
-  /** The slice runner is computing an action. That depends on the current branches, so the next action cancels it. */
+  /** An action is being computed in slices, between frames. It depends on the current branches, so the next action cancels it. */
   #isBusy = false;
 
-  /** Sends one record to a partition, with the form's key, value and acks. */
+  /** Sends one record to a partition, with the form's key, value and acks. `losesAnswer` drops the leader's response. */
   sendRecord(name: string, losesAnswer = false): void {
     const { shown, draft } = this.presenter.state;
     const single = this.#singleRecordTo(name);
@@ -54,7 +54,7 @@ export class Actions extends StorePart {
       : produceLine({ ...draft, from: chooseProducer(shown.board, draft.acks) });
   }
 
-  /** A consumer without a group reads only what it is assigned. Free play's is assigned the partitions added to its topic. */
+  /** A consumer without a group reads only what it is assigned. Returns the lines that assign new partitions to free play's consumer. */
   #assignNewPartitions(topic: string): string {
     const { shown } = this.presenter.state;
     if (shown === null || topic !== FREE_PLAY_TOPIC || !isFreePlay(shown.timeline)) return '';
@@ -64,10 +64,10 @@ export class Actions extends StorePart {
     return unread.map(({ name }) => `consume ${name}\n`).join('');
   }
 
-  /** `before` is story text that runs first. */
-  produce(instead: Partial<Draft> = {}, before = ''): void {
+  /** Sends the produce form's record. `overrides` replaces fields of the form; `before` is story text that runs first. */
+  produce(overrides: Partial<Draft> = {}, before = ''): void {
     const { draft: typed } = this.presenter.state;
-    const draft = { ...typed, ...instead };
+    const draft = { ...typed, ...overrides };
     const line = this.#produceLine(draft);
     if (line === null) return;
     const error = this.act(this.#assignNewPartitions(draft.topic) + before + line);
@@ -92,7 +92,7 @@ export class Actions extends StorePart {
 
   #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
     if (this.#isBusy) this.slices.stop();
-    const isLong = this.slices.start(
+    const isStillRunning = this.slices.start(
       this.presenter.host,
       work,
       (result) => {
@@ -104,7 +104,7 @@ export class Actions extends StorePart {
         stopped?.();
       },
     );
-    if (!isLong) return false;
+    if (!isStillRunning) return false;
     this.#isBusy = true;
     this.player.pause();
     return true;
@@ -241,8 +241,8 @@ export class Actions extends StorePart {
     if (arrival === null) return;
     const { place, story } = arrival;
     const { tab } = this.presenter.state;
-    const isOther = !isSameStory(story, this.presenter.state.story);
-    if (isOther) {
+    const isOtherStory = !isSameStory(story, this.presenter.state.story);
+    if (isOtherStory) {
       this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
       if (tab === 'inspector') this.presenter.set({ tab: 'happened' });
     }

@@ -25,13 +25,14 @@ export interface Branch {
   title: string | null;
   /** The action that created it; null for the unchanged story. */
   act: Pick<ActMark, 'label' | 'time'> | null;
-  /** How many actions followed. */
+  /** How many of the user's actions followed `act`. */
   more: number;
   /** Where it forked, and from which branch; null for the first run of a story. */
   parted: ForkPoint | null;
 }
 
 export interface ForkPoint extends Mark {
+  /** The id of the parent branch. */
   from: number;
 }
 

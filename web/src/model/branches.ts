@@ -1,6 +1,6 @@
 // Keeps the branches: the run on screen and those left behind. Acting in the past forks a run, and both sides are kept.
 // Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
-// from their story and actions when needed.
+// from their story and actions when needed. A prefix (`isPrefix`) is a temporary branch that undo makes by cutting a run short.
 
 import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
@@ -33,7 +33,7 @@ export class Branches {
   /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
   /** A run belongs to the engine it was started in, so each engine is watched for restarts. */
-  readonly #listening = new Map<EngineHost, () => void>();
+  readonly #unsubscribeByHost = new Map<EngineHost, () => void>();
 
   constructor(presenter: Presenter) {
     this.#presenter = presenter;
@@ -77,19 +77,19 @@ export class Branches {
     const onScreen = this.#current;
     if (run === null || onScreen === null || state.shown === null) throw new Error('There is no run to act in.');
     const { position, time } = state.shown;
-    const left = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
+    const oldFuture = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
     let result: T;
     try {
       result = change(run);
     } catch (error) {
-      left?.free();
+      oldFuture?.free();
       throw error;
     }
     this.#forgetUndone();
     onScreen.isPrefix = false;
-    if (left !== null) {
+    if (oldFuture !== null) {
       // The old future keeps the branch's identity, and the changed run gets a new one.
-      onScreen.run = left;
+      onScreen.run = oldFuture;
       this.#savePlace();
       this.#all = [...this.#all.filter((one) => one !== onScreen), onScreen];
       this.#current = this.#add(run, onScreen.story, { position, time, from: onScreen.id });
@@ -153,9 +153,9 @@ export class Branches {
     const act = undoneBranch === undefined ? undefined : lastAct(undoneBranch.run.timeline);
     if (undoneBranch === undefined || act === undefined) return null;
     this.#savePlace();
-    const part = this.#current;
+    const leftBranch = this.#current;
     const arrival = this.#makeCurrent(undoneBranch, act);
-    if (part?.isPrefix) this.#drop(part);
+    if (leftBranch?.isPrefix) this.#drop(leftBranch);
     this.#presenter.set(this.listed());
     return arrival;
   }
@@ -218,8 +218,8 @@ export class Branches {
   }
 
   free(): void {
-    for (const stop of this.#listening.values()) stop();
-    this.#listening.clear();
+    for (const stop of this.#unsubscribeByHost.values()) stop();
+    this.#unsubscribeByHost.clear();
     for (const { run } of this.#all) run.free();
     this.#all = [];
     this.#current = null;
@@ -243,8 +243,8 @@ export class Branches {
 
   #watchEngineRestarts(): void {
     const { host } = this.#presenter;
-    if (!this.#listening.has(host))
-      this.#listening.set(
+    if (!this.#unsubscribeByHost.has(host))
+      this.#unsubscribeByHost.set(
         host,
         host.onRestart(() => this.#dropSessions()),
       );

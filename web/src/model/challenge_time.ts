@@ -7,9 +7,9 @@ import type { Presenter } from './presenter';
 
 const SECOND = 1_000_000;
 /** *Let it run* plays at least this far (µs), even if nothing happens: a goal may have to hold for a while. */
-const MIN_RUN = 30 * SECOND;
-/** *One step* looks for the next moment this far ahead (µs), one after the other. The longest covers a shrinking ISR. */
-const STEP_SEARCH = [SECOND, 15 * SECOND, 60 * SECOND];
+const MIN_RUN_MICROS = 30 * SECOND;
+/** *One step* tries these distances in turn until it finds a moment. The longest is enough for an ISR to shrink. */
+const LOOK_AHEAD_MICROS = [SECOND, 15 * SECOND, 60 * SECOND];
 
 /** Plays `micros` of model time and stops. With `jumps` it goes there at once. */
 export function wait(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
@@ -20,7 +20,7 @@ export function wait(presenter: Presenter, player: Player, micros: number, jumps
 }
 
 export function letItRun(presenter: Presenter, player: Player): void {
-  planAhead(presenter, MIN_RUN);
+  planAhead(presenter, MIN_RUN_MICROS);
   player.play('forwards');
 }
 
@@ -29,7 +29,7 @@ export function oneStep(presenter: Presenter, player: Player): boolean {
   const { run, state } = presenter;
   const { shown } = state;
   if (run === null || shown === null) return false;
-  for (const micros of STEP_SEARCH) {
+  for (const micros of LOOK_AHEAD_MICROS) {
     run.reachTime(shown.time + micros);
     presenter.replan();
     if (presenter.plan === null || nextStop(presenter.plan, shown.position) === null) continue;
@@ -47,7 +47,7 @@ function planAhead(presenter: Presenter, micros: number): Mark | null {
   const { shown } = presenter.state;
   if (run === null || shown === null) return null;
   const wanted = Math.round(shown.time) + micros;
-  // A run ends at its last step, and an idle cluster takes one at least every second.
+  // A run ends at its last step, and even an idle cluster takes a step each second, so one more second is sure to cover `wanted`.
   run.reachTime(wanted + SECOND);
   const { end } = run.timeline;
   const time = Math.max(shown.time, Math.min(wanted, end.time));

@@ -15,8 +15,8 @@ import { Run } from './run';
 import { type PlaybackSchedule, placeAt, wallOf } from './schedule';
 import type { Shown } from './state';
 
-/** Lighter moments, such as a fetch, are no stop for *Back* and *Next*. */
-const STOP_WEIGHT = 4;
+/** *Back* and *Next* skip moments of a lower weight (importance), such as a fetch. */
+const MIN_STOP_WEIGHT = 4;
 
 /** The runs number their steps differently, so on the shared time line a position is a time. */
 const markAt = (time: number): Mark => ({ position: time, time });
@@ -26,15 +26,15 @@ export class Comparison {
   /** The run as it was, and the changed one. */
   readonly runs: readonly [Run, Run];
   readonly schedule: PlaybackSchedule;
-  /** µs. */
+  /** The model time (µs) at which the shared time line ends. */
   readonly end: number;
   time: number;
   /** The partition that both stages show. */
   partition: string | null;
-  readonly #stops: readonly number[];
+  readonly #stopTimes: readonly number[];
   /** Free play has a producer for each acks. Those that the user has not used are left off the stages. */
-  readonly #unused: readonly string[];
-  readonly #boards = new WeakMap<Board, Board>();
+  readonly #unusedProducers: readonly string[];
+  readonly #filteredBoards = new WeakMap<Board, Board>();
   readonly #changed: () => void;
   readonly #playback = new Playback();
   readonly #frames = new FrameScheduler((now) => this.#advance(now));
@@ -49,7 +49,7 @@ export class Comparison {
     this.end = first.end.time;
     this.time = this.end;
     const used = first.acts.flatMap(({ processes }) => processes);
-    this.#unused = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !used.includes(name)) : [];
+    this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !used.includes(name)) : [];
     const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SHOWN, partition: null });
     const moments = [...first.moments, ...second.moments]
       .map((moment) => ({ ...moment, position: moment.time }))
@@ -57,8 +57,8 @@ export class Comparison {
       .sort((a, b) => a.time - b.time);
     const shared: Timeline = { ...first, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
     const groups = groupsOf(shared, shared.end, this.partition);
-    const stops = groups.filter(({ weight }) => weight >= STOP_WEIGHT);
-    this.#stops = stops.map(({ place }) => place.time);
+    const stops = groups.filter(({ weight }) => weight >= MIN_STOP_WEIGHT);
+    this.#stopTimes = stops.map(({ place }) => place.time);
     this.schedule = isFreePlay
       ? freePlaySchedule(shared.begin, shared.end, stops)
       : eventSchedule(shared, shared.end, groups);
@@ -79,10 +79,10 @@ export class Comparison {
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionOf(time);
     const fullBoard = run.board(position, viewport);
-    const producers = fullBoard.producers.filter(({ node }) => !this.#unused.includes(node));
+    const producers = fullBoard.producers.filter(({ node }) => !this.#unusedProducers.includes(node));
     // The stage draws anew whenever the board is another object.
-    const board = this.#boards.get(fullBoard) ?? { ...fullBoard, producers };
-    this.#boards.set(fullBoard, board);
+    const board = this.#filteredBoards.get(fullBoard) ?? { ...fullBoard, producers };
+    this.#filteredBoards.set(fullBoard, board);
     const happened = run.session.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
     return { ...original, timeline, position, time, board, happened, focus, caption: null, narration: null };
@@ -116,7 +116,7 @@ export class Comparison {
   }
 
   #step(by: 1 | -1): void {
-    const stops = this.#stops;
+    const stops = this.#stopTimes;
     this.seek(
       by > 0 ? (stops.find((time) => time > this.time) ?? this.end) : (stops.findLast((time) => time < this.time) ?? 0),
     );

@@ -23,7 +23,7 @@ export function clientsOf(board: Board, tool: Tool): readonly string[] {
   return clients.map(({ node }) => node);
 }
 
-/** The story line that prints the tool's output. An empty line prints all commands run so far; null prints nothing. */
+/** The story line that prints the tool's output. Tool `ran` gives '', which prints all commands run so far. Null prints nothing. */
 export function printingLine(
   { tool, topic, client, option }: OpenConsole,
   board: Board,

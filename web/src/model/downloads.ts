@@ -1,4 +1,4 @@
-// Tells the user about downloads that they wait for: a slow one is named, and a failed one can be tried again.
+// Tells the user about downloads that they wait for: a slow one gets a notice, and a failed one can be tried again.
 
 import { inTime } from '../engine/download';
 import { type Part, partMissing, type Trouble } from '../text/trouble';
@@ -7,7 +7,7 @@ import type { Presenter } from './presenter';
 /** A download that is quicker than this (ms) is not mentioned. */
 const NOTICE_DELAY_MS = 300;
 
-/** Resolves to null if the download fails. `retry` is then what *Try again* does. */
+/** Awaits `pending`, the download of a part of the page; null if it fails. `retry` is then what *Try again* does. */
 export type Download = <T>(part: Part, pending: Promise<T>, retry: () => void) => Promise<T | null>;
 
 export class Downloads {

@@ -1,10 +1,10 @@
-// The record that the produce form is about to send.
+// The draft is the record that the produce form is about to send.
 
 import type { Board } from '../engine/view';
 import type { Acks, Draft } from './intent';
 import { isInternal, topicsOf } from './partition_name';
 
-/** The draft, aimed at the run's first topic if the run does not have the draft's. */
+/** Fits the draft to a run: a missing topic becomes the first topic, and a missing partition becomes `auto`. */
 export function aimedAt(draft: Draft, partitions: readonly string[]): Draft {
   const topics = topicsOf(partitions.filter((name) => !isInternal(name)));
   if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
@@ -12,7 +12,7 @@ export function aimedAt(draft: Draft, partitions: readonly string[]): Draft {
   return isGone ? { ...draft, partition: 'auto' } : draft;
 }
 
-/** The draft after it was sent. A key that ends in a number counts on and keeps its width: order-009, order-010. */
+/** The draft after it was sent. A key that ends in a number rises by the count sent, at the same width: order-009, order-010. */
 export function nextDraft(draft: Draft): Draft {
   const sent = BigInt(Number.parseInt(draft.count, 10) || 1);
   const key = draft.key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));

@@ -6,6 +6,7 @@ export type Entity =
   | { kind: 'replica'; partition: string; broker: number }
   | { kind: 'record'; partition: string; broker: number; offset: number }
   | { kind: 'message'; key: string }
+  /** A request that a broker holds until it can answer. */
   | { kind: 'parked'; key: string }
   | { kind: 'producer'; node: string }
   | { kind: 'consumer'; node: string }

@@ -8,7 +8,7 @@ import type { Run } from './run';
 const SETUP_COMMANDS = ['cluster', 'topic', 'producer', 'console-producer', 'consumer'];
 
 /**
- * A story with a `begin` line opens there. With `atStop`, and a caption at `begin`, it opens where that caption's step stops.
+ * A story with a `begin` line opens there. With `atStop`, and a caption at `begin`, it opens where playback pauses for that caption.
  * A story without the line starts before there is a cluster, so it opens after its setup: at its first caption or just before
  * its first action. Time zero does not move, because links and `run to` count from it.
  */

@@ -1,4 +1,4 @@
-// The fields that an action's form shows first, with their common values. All other optional fields are folded.
+// The fields that an action's form shows first, with their common values. All other optional fields are collapsed.
 
 import type { ActMark, Board } from '../engine/view';
 import { numbersOf, topicsOf } from './partition_name';
@@ -21,7 +21,7 @@ export const replacedBy: Readonly<Record<string, readonly string[]>> = {
   to: ['shift-by', 'by-duration'],
 };
 
-/** By field name. `subject` is the partition, topic or process whose menu has the command. */
+/** The defaults of a command's form, by field name. `subject` is the partition, topic or process whose menu has the command. */
 export function formDefaults(
   context: MenuContext,
   command: string,
@@ -29,7 +29,7 @@ export function formDefaults(
 ): Readonly<Record<string, Defaults>> {
   const { board, partitions } = context;
   const partition = board.partitions.find(({ name }) => name === subject);
-  const copies = [1, 2, 3, 4, 5].slice(0, board.brokers.length);
+  const replicaCounts = [1, 2, 3, 4, 5].slice(0, board.brokers.length);
   switch (command) {
     case 'slow':
     case 'slow-disk':
@@ -50,8 +50,8 @@ export function formDefaults(
       return {
         name: [freeName('topic', topicsOf(partitions))],
         partitions: [1, 1, 2, 3, 6],
-        'replication-factor': [Math.min(3, copies.length), ...copies],
-        'min.insync.replicas': ['', ...copies.slice(0, 3)],
+        'replication-factor': [Math.min(3, replicaCounts.length), ...replicaCounts],
+        'min.insync.replicas': ['', ...replicaCounts.slice(0, 3)],
       };
     case 'create-partitions': {
       const count = numbersOf(partitions, subject).length;

@@ -12,7 +12,7 @@ export const FREE_PLAY: string = text;
 export const FREE_PLAY_TOPIC = 'orders';
 /** The name of its reel. */
 export const FREE_PLAY_REEL = 'free_play';
-/** On the stage they are one producer with a choice of acks. */
+/** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
 /** µs by which a connection between brokers is slowed. A follower counts as slow only beyond `USUAL_DELAY`. */
@@ -23,13 +23,13 @@ export const USUAL_DELAY = 200_000;
 export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
 
 /** ms on the screen for 1 µs of the cluster: ten times slower than real time. */
-const SLOW_MOTION = 0.01;
+const WALL_MS_PER_MICRO = 0.01;
 /** µs. A longer wait is shortened, except for its start and for the flight of the message that ends it. */
-const LONG_WAIT = 700_000;
-const BEFORE_FOLD = 120_000;
-const FLIGHT = 100_000;
+const LONG_WAIT_MICROS = 700_000;
+const KEPT_BEFORE_FOLD_MICROS = 120_000;
+const FLIGHT_MICROS = 100_000;
 /** ms between the answer to an acks=1 record and its first copy: time enough to crash the leader. */
-const TIME_TO_LOSE = 2400;
+const CRASH_WINDOW_MS = 2400;
 /** The controllers' connections are not slowed, so the last `QUICK_FLIGHT` µs before their moments take `QUICK_FLIGHT_WALL` ms. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
@@ -37,20 +37,20 @@ const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
 /** Slow motion from one group of moments to the next. A long wait is folded, that is, skipped in at most 3.6 s. */
 export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
   const schedule = new ScheduleBuilder(begin);
-  const travel = (to: Mark, minWall = 0, most?: number) =>
-    schedule.go('travel', to, Math.max(minWall, (to.time - schedule.place.time) * SLOW_MOTION), most);
+  const travel = (to: Mark, minWall = 0, maxPosition?: number) =>
+    schedule.go('travel', to, Math.max(minWall, (to.time - schedule.place.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
     const { position, time } = schedule.place;
     const wait = place.time - time;
-    if (wait > LONG_WAIT) {
-      travel({ position, time: time + BEFORE_FOLD }, 0, place.position - 1);
-      const until = place.time - (ARRIVALS.has(kind) ? FLIGHT : 1);
+    if (wait > LONG_WAIT_MICROS) {
+      travel({ position, time: time + KEPT_BEFORE_FOLD_MICROS }, 0, place.position - 1);
+      const until = place.time - (ARRIVALS.has(kind) ? FLIGHT_MICROS : 1);
       schedule.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
     }
     if (QUORUM_MOMENT.test(kind)) {
       travel({ position, time: Math.max(schedule.place.time, place.time - QUICK_FLIGHT) }, 0, place.position - 1);
       travel(place, QUICK_FLIGHT_WALL);
-    } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? TIME_TO_LOSE : 0);
+    } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? CRASH_WINDOW_MS : 0);
   });
   travel(end);
   return schedule.build();

@@ -1,5 +1,6 @@
 // Chooses the moments worth showing and groups the repeated ones. A cluster does most things once per replica, per partition
 // or per retry; each such series is shown as one moment with a count.
+// A row is a partition; the open row is the one that the user is looking at. A moment's weight is its importance.
 
 import { firstWhere } from '../engine/sorted';
 import { type Moment, stopOf, type Timeline } from '../engine/timeline';
@@ -15,9 +16,9 @@ export interface MomentGroup {
   weight: number;
   partition: string | null;
   count: number;
-  /** From the first of them to the last (µs). */
+  /** The time from its first moment to its last (µs). */
   lasts: number;
-  /** How many captions stop here. */
+  /** For how many captions playback pauses here. */
   captions: number;
 }
 
@@ -29,7 +30,7 @@ export const ALWAYS_SHOWN = 9;
 const FEW_ROWS = 8;
 const MILLISECOND = 1000;
 /** Attempts up to this far apart (µs) are one retry loop. A client backs off for up to 1.2 s. */
-const RETRY_APART = 2_000_000;
+const MAX_RETRY_GAP_MICROS = 2_000_000;
 /** A loop begins when something is refused or lost … */
 const STARTS_RETRY_LOOP: ReadonlySet<string> = new Set(['produce-refused', 'connection-lost']);
 /** … goes on with what is tried again … */
@@ -86,7 +87,7 @@ class Grouping {
   /** By kind: the last group of that kind, and the time of its first moment. */
   readonly #recent = new Map<string, { group: MomentGroup; since: number }>();
   /** By partition: a retry loop that goes on, and the time of its last try. */
-  readonly #loops = new Map<string | null, { group: MomentGroup; since: number; last: number }>();
+  readonly #retryLoops = new Map<string | null, { group: MomentGroup; since: number; last: number }>();
 
   /** Adds the moments of one step, as a new group or to an existing one. */
   add(step: readonly Moment[]): void {
@@ -94,9 +95,9 @@ class Grouping {
     if (first === undefined) return;
     const main = step.reduce((a, b) => (b.weight > a.weight ? b : a));
     const { position, time, kind, weight, partition } = main;
-    for (const moment of step) if (ENDS_RETRY_LOOP.has(moment.kind)) this.#loops.delete(moment.partition);
-    const loop = this.#loops.get(partition);
-    if (loop !== undefined && CONTINUES_RETRY_LOOP.has(kind) && time - loop.last <= RETRY_APART) {
+    for (const moment of step) if (ENDS_RETRY_LOOP.has(moment.kind)) this.#retryLoops.delete(moment.partition);
+    const loop = this.#retryLoops.get(partition);
+    if (loop !== undefined && CONTINUES_RETRY_LOOP.has(kind) && time - loop.last <= MAX_RETRY_GAP_MICROS) {
       loop.last = time;
       loop.group.count += step.length;
       loop.group.lasts = time - loop.since;
@@ -113,15 +114,15 @@ class Grouping {
     const group = { place: { position, time }, kind, weight, partition, count: step.length, lasts: 0, captions: 0 };
     this.groups.push(group);
     this.#recent.set(kind, { group, since: time });
-    if (STARTS_RETRY_LOOP.has(kind)) this.#loops.set(partition, { group, since: time, last: time });
+    if (STARTS_RETRY_LOOP.has(kind)) this.#retryLoops.set(partition, { group, since: time, last: time });
   }
 }
 
 /** Tracks the rows (partitions) in focus, that is, those whose moments are shown. Must be queried with ascending positions. */
 class Focus {
   readonly #timeline: Timeline;
-  readonly #byHand: readonly ActMark[];
-  readonly #open: ReadonlySet<string> | null;
+  readonly #userActs: readonly ActMark[];
+  readonly #openRows: ReadonlySet<string> | null;
   readonly #partitions: ReadonlySet<string>;
   #captionIndex = -1;
   #actIndex = -1;
@@ -135,18 +136,18 @@ class Focus {
 
   constructor(timeline: Timeline, open: string | null) {
     this.#timeline = timeline;
-    this.#byHand = timeline.acts.filter(({ byHand }) => byHand);
+    this.#userActs = timeline.acts.filter(({ byHand }) => byHand);
     // A group commits every few seconds. Following each commit to its replicas would take minutes.
     this.#partitions = new Set(timeline.partitions.filter((name) => !isInternal(name)));
-    this.#open = open !== null && hasManyRows(timeline) ? new Set([open]) : null;
-    this.#captionRows = this.#open;
+    this.#openRows = open !== null && hasManyRows(timeline) ? new Set([open]) : null;
+    this.#captionRows = this.#openRows;
   }
 
   /** Null means all rows. */
   rowsAt(position: number): ReadonlySet<string> | null {
     if (position >= this.#nextChange) {
       this.#current = this.#advanceTo(position);
-      const next = [this.#timeline.captions[this.#captionIndex + 1], this.#byHand[this.#actIndex + 1]];
+      const next = [this.#timeline.captions[this.#captionIndex + 1], this.#userActs[this.#actIndex + 1]];
       this.#nextChange = Math.min(...next.map((mark) => mark?.position ?? Number.POSITIVE_INFINITY));
     }
     return this.#current;
@@ -157,14 +158,15 @@ class Focus {
     while ((captions[this.#captionIndex + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
       this.#captionIndex += 1;
       const named = captions[this.#captionIndex]?.focus.filter((name) => this.#partitions.has(name)) ?? [];
-      this.#captionRows = named.length > 0 ? new Set(named) : this.#open;
+      this.#captionRows = named.length > 0 ? new Set(named) : this.#openRows;
     }
-    while ((this.#byHand[this.#actIndex + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
+    while ((this.#userActs[this.#actIndex + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
       this.#actIndex += 1;
-      const reached = firstPartitionAfter(this.#timeline, this.#byHand[this.#actIndex] as ActMark);
-      this.#actRows = this.#open === null || reached === null ? this.#open : new Set([...this.#open, reached]);
+      const reached = firstPartitionAfter(this.#timeline, this.#userActs[this.#actIndex] as ActMark);
+      this.#actRows =
+        this.#openRows === null || reached === null ? this.#openRows : new Set([...this.#openRows, reached]);
     }
-    const acted = this.#actIndex < 0 ? undefined : this.#byHand[this.#actIndex];
+    const acted = this.#actIndex < 0 ? undefined : this.#userActs[this.#actIndex];
     const isSinceCaption = acted !== undefined && acted.position >= (captions[this.#captionIndex]?.position ?? 0);
     return isSinceCaption ? this.#actRows : this.#captionRows;
   }

@@ -1,5 +1,6 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents that need more are queued until the
-// engine has loaded and taken over at the current position. Free play's likeliest first acts are recorded too.
+// engine has loaded and taken over at the current position. Free play's likeliest first acts are precomputed ("recorded") too.
+// `host.recorded` is defined only while a reel stands in for the engine.
 
 import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
@@ -33,7 +34,7 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
     'stop-opening',
   ] as const),
 ]);
-/** The reel has only part of what these show. */
+/** A reel serves these only in part, so they also ask for the engine. */
 const BETTER_WITH_ENGINE: ReadonlySet<Intent['want']> = new Set(['select', 'ask', 'pace', 'idle-messages']);
 
 const isAct = ({ want }: Intent) => want === 'act' || want === 'send-record' || want === 'produce';
@@ -48,7 +49,7 @@ export class Handover {
     this.#presenter = presenter;
   }
 
-  /** Where the reel has a recording of this act. An act must not overtake one that waits. */
+  /** The place at which the reel has this act precomputed. Null if it has not, or if an earlier act still waits. */
   placeOfRecorded(line: string): Mark | null {
     return this.#waiting.some(isAct) ? null : (this.#presenter.run?.session.placeOfRecorded?.(line) ?? null);
   }

@@ -13,6 +13,7 @@ export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
 
 export type Acks = '0' | '1' | 'all';
 
+/** The record that the produce form is about to send. */
 export interface Draft {
   size?: string;
   topic: string;
@@ -98,11 +99,12 @@ export type Intent =
   | { want: 'rename'; branch: number; title: string }
   | { want: 'undo' }
   | { want: 'redo' }
-  /** Null closes the row that is open below an overview. */
+  /** Null closes the row that is open below the overview of all partitions. */
   | { want: 'open-partition'; partition: string | null }
-  /** Scrolls the lanes of the other partitions to this row. */
+  /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
   | { want: 'lane-rows'; first: number }
   | { want: 'details'; open: boolean }
+  /** Shows or hides the grid of all partitions, or the stage's layer of offsets, metadata and single messages. */
   | { want: 'overview' | 'internals'; shown: boolean }
   /** Starts free play from its beginning, or a variant of it. */
   | { want: 'free-play'; text?: string }

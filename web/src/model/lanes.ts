@@ -6,11 +6,11 @@ import { type PlaybackSchedule, placeAt } from './schedule';
 
 /** The resolution: changes within one of this many columns are merged. */
 const COLUMNS = 640;
-/** Client marks within this many columns are merged. */
-const PER_MARK = 4;
+/** Symbols for client events within this many columns are merged. */
+const COLUMNS_PER_MARK = 4;
 /** How many other partitions are visible at once. Their neighbours are fetched too, for scrolling. */
 export const VISIBLE_LANES = 3;
-const OVERSCAN = 3;
+const EXTRA_LANES_PER_SIDE = 3;
 
 /** Partitions by their index in the time line. */
 export interface LaneRows {
@@ -39,13 +39,14 @@ export function rowsOf(partitions: readonly string[], open: string | null, first
   };
 }
 
-/** The other partitions whose lanes are drawn, each with its row. */
+/** The other partitions whose lanes are drawn, each with its index in the time line (`place`) and its row on screen. */
 export function drawn({ others, first }: LaneRows): readonly { place: number; row: number }[] {
-  const from = Math.max(0, first - OVERSCAN);
-  return others.slice(from, first + VISIBLE_LANES + OVERSCAN).map((place, i) => ({ place, row: from + i }));
+  const from = Math.max(0, first - EXTRA_LANES_PER_SIDE);
+  return others.slice(from, first + VISIBLE_LANES + EXTRA_LANES_PER_SIDE).map((place, i) => ({ place, row: from + i }));
 }
 
 export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): Lanes {
+  // Two numbers for each column edge: its model time, and the lowest position it may have.
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
     const place = placeAt(schedule, (column / COLUMNS) * schedule.length);
@@ -54,7 +55,7 @@ export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): L
   }
   const full = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
   const others = Uint32Array.from(drawn(rows), ({ place }) => place);
-  return joinRecreatedTopic(run.session.lanes(edges, PER_MARK, full, others), rows);
+  return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_MARK, full, others), rows);
 }
 
 /** A topic that was deleted and created again is drawn as one lane. */

@@ -25,7 +25,7 @@ export interface LinkContent {
   /** Outcome digest at the moment: 16 hex digits. */
   outcome: string;
   story: LinkedStory;
-  /** The user's actions, as `Session.byHand` writes it. */
+  /** The user's actions, as `Session.byHand` writes them. */
   byHand: string;
   at: LinkedPlace;
   selected: Entity | null;
@@ -42,7 +42,7 @@ export interface OpenedLink {
   linked: LinkContent;
   head: StoryHead;
   text: string;
-  /** Engine version and story are those of the link, so only the outcome is left to check. */
+  /** The engine version and the story are the same as when the link was made, so only the outcome is left to check. */
   isAsMade: boolean;
   /** The notice to show for the actual outcome, if any. */
   judge: (outcome: string) => TroubleText | null;

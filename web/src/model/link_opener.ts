@@ -1,4 +1,4 @@
-// Opens links. A run that the user acted in is kept as a branch, and a bad link leaves it on screen.
+// Opens links. A run that the user acted in is kept as a branch, and a bad link leaves the current run on screen.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
@@ -8,7 +8,7 @@ import { Run } from './run';
 import { StorePart } from './store_part';
 import { listsOf } from './story_opener';
 
-/** Units of work that a link may take without asking, since a stranger may have made it: ten minutes of a small cluster. */
+/** A stranger's link may cost this many units of work (about one per step) without asking: ten minutes of a small cluster. */
 export const LINK_WORK = 150_000;
 
 export class LinkOpener extends StorePart {
@@ -27,12 +27,12 @@ export class LinkOpener extends StorePart {
   }
 
   /** `beforeShow` is called before anything changes on screen. */
-  open(host: EngineHost, link: OpenedLink, beforeShow: () => void, mostWork: number | undefined = LINK_WORK): void {
+  open(host: EngineHost, link: OpenedLink, beforeShow: () => void, maxWorkUnits: number | undefined = LINK_WORK): void {
     const { linked, text, broken } = link;
     this.#openAnyway = null;
     this.presenter.deferred = null;
     const { byHand, at } = linked;
-    this.slices.open(host, [text, byHand, at.time, mostWork, 'name' in linked.story], (opened) => {
+    this.slices.open(host, [text, byHand, at.time, maxWorkUnits, 'name' in linked.story], (opened) => {
       if ('run' in opened) {
         beforeShow();
         this.#show(opened.run, link);

@@ -1,4 +1,5 @@
 // Builds an entity's menu from the engine's list of commands, and turns a chosen entry into a story line.
+// An "offer" is a `MenuEntry`. A command's `words` are its positional arguments, and its `keys` those written `name=value`.
 
 import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -25,7 +26,7 @@ export interface Field {
   /** Kafka's default, for a setting. */
   fallback: string;
   isOptional: boolean;
-  /** Others are folded. */
+  /** Shown at once; the other fields are collapsed. */
   isCommon: boolean;
 }
 
@@ -109,10 +110,11 @@ export function isPlain({ fields }: MenuEntry): boolean {
 // ── subjects ──
 
 function subjectsOf(board: Board, target: Target, formValues: FormValues): Subject[] {
-  const broker = (id: number): Subject[] => named('broker', board.brokers.find((broker) => broker.id === id)?.node);
+  const broker = (id: number): Subject[] =>
+    subjectIfNamed('broker', board.brokers.find((broker) => broker.id === id)?.node);
   const partition = (name: string): Subject[] => [
-    ...named('partition', name),
-    ...named('topic', board.partitions.find((partition) => partition.name === name)?.topic),
+    ...subjectIfNamed('partition', name),
+    ...subjectIfNamed('topic', board.partitions.find((partition) => partition.name === name)?.topic),
   ];
   switch (target.kind) {
     case 'cluster':
@@ -145,7 +147,7 @@ function subjectsOf(board: Board, target: Target, formValues: FormValues): Subje
   }
 }
 
-function named(of: string, name: string | undefined): Subject[] {
+function subjectIfNamed(of: string, name: string | undefined): Subject[] {
   return name === undefined ? [] : [{ of, name }];
 }
 
@@ -245,7 +247,7 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
       filled[arg.name] = name;
     if ((of === 'producer' || of === 'consumer') && (arg.kind === 'server' || arg.kind === of || arg.name === 'client'))
       filled[arg.name] = name;
-    // The console has the dry run.
+    // A menu always executes; only the console offers the dry run.
     if (arg.name === 'execute') filled[arg.name] = 'true';
     if (of === 'rack' && ['broker', 'server', 'connection'].includes(arg.kind)) filled[arg.name] = `rack:${name}`;
     if (of === 'cluster' && arg.kind === 'connection') filled[arg.name] = '';

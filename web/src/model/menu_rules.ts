@@ -3,7 +3,7 @@
 
 import type { Board, CommandListing, ProcessState } from '../engine/view';
 
-/** By command. One that is not named is offered. */
+/** Whether each command is offered, by name. The caller decides about commands that are not listed. */
 type Availability = Readonly<Record<string, boolean>>;
 
 export function isApplicable(
@@ -70,10 +70,11 @@ function voterCommands({ quorum }: Board, controller: string): Availability {
   };
 }
 
-const RARE =
+const RARE_COMMANDS =
   `lose-disk, unregister, config process, config cluster, retention, hold-replica, release-replica, reassign cancel,
   reassign list, delete-topic, describe, get-offsets, console-producer, print, hold, release, step, reset, transaction copy,
   add-controller`.split(/,\s+/);
 
 /** Whether a menu keeps the entry under "More actions". A new command is shown until it is listed here. */
-export const isRare = (command: string, choice: string): boolean => RARE.includes(command) || choice === 'unclean';
+export const isRare = (command: string, choice: string): boolean =>
+  RARE_COMMANDS.includes(command) || choice === 'unclean';

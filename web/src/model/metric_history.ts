@@ -16,7 +16,7 @@ export interface Series {
 /** Every reading replays part of the run, so their number is bounded. */
 export const MAX_MOMENTS = 200;
 /** Brokers hear of the controller's decisions a little later, so each moment is read again after this many µs. */
-const AFTERWARDS = 5_000;
+const REREAD_AFTER_MICROS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
@@ -25,7 +25,7 @@ export function readingTimes({ timeline: { begin, end, moments } }: Run): number
   const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_MOMENTS);
   const stride = (end.time - begin.time) / EVEN_READINGS;
   const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.time + i * stride));
-  const all = new Set([...even, ...important.flatMap(({ time }) => [time, time + AFTERWARDS])]);
+  const all = new Set([...even, ...important.flatMap(({ time }) => [time, time + REREAD_AFTER_MICROS])]);
   return [...all].filter((time) => time >= begin.time).sort((a, b) => a - b);
 }
 
@@ -36,7 +36,7 @@ export class MetricHistory {
     return [...this.#series.values()];
   }
 
-  /** Adds the reading at a time later than those before. */
+  /** Reads all metrics at the time `at` (µs). Must be called with ascending times. */
   read(run: Run, at: number): void {
     const { position, time, brokers, controllers } = run.board(run.positionOf(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];

@@ -12,14 +12,14 @@ export function captionOf({ headline, text, subjects }: Narration): NonNullable<
   return { headline: joined(headline), text: joined(text), subjects };
 }
 
-/** The engine tries each suggestion on a clone, so it is asked again only after something has happened. */
+/** The engine tries each suggestion on a clone, so the result is kept until the number of past `moments` changes. */
 const cached = new WeakMap<Timeline, { moments: number; suggestion: Suggestion | null }>();
 
 /** What to try next in free play: offered once nothing more is about to happen, unless it cannot wait. */
 export function suggestionAt(run: Run, shown: Omit<Shown, 'suggestion'>): Suggestion | null {
   const { live, narration, next, timeline, position, time } = shown;
   if (!live || narration === null) return null;
-  // Right after an act nothing lies ahead only because it is not computed yet.
+  // Offer only an urgent suggestion while a stop lies ahead, or while the future is not computed yet, as right after an act.
   if (narration.urgent !== null || next === 'step' || timeline.end.time <= time) return narration.urgent;
   const moments = firstFrom(timeline.moments, position + 1);
   if (cached.get(timeline)?.moments !== moments)

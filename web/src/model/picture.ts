@@ -18,12 +18,12 @@ export function hasOverview({ overview, shown }: State): boolean {
 export const offersOverview = (state: State): boolean =>
   state.overview !== null || hasOverview(state) || (state.shown?.timeline.partitions.length ?? 0) > MAX_PARTITIONS;
 
-/** The partitions that groups and transactions use do not count, unless they are many, as in a pasted internal topic. */
+/** Partitions of Kafka's internal topics count only towards a second, five times higher limit. */
 function hasFewPartitions(names: readonly string[]): boolean {
   return names.length <= 5 * MAX_PARTITIONS && names.filter((name) => !isInternal(name)).length <= MAX_PARTITIONS;
 }
 
-/** Whether the board has something that the first picture's script does not draw. */
+/** Whether the board has something that only the stage's separately loaded extension draws, such as a quorum or groups. */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
   return (
     (quorum ?? groups) !== undefined ||

@@ -1,5 +1,6 @@
 // Playing past the end of the run. At event pace a copy of the run searches for the next moment; if there is none within six
 // minutes, playing stops and reports the pending timers. At steady pace time just goes on.
+// Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen (wall time).
 
 import type { NextTimer } from '../engine/explain';
 import type { Mark, ScheduledEvent } from '../engine/view';

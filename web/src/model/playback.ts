@@ -1,4 +1,4 @@
-// Advances along a playback schedule in wall time, one animation frame at a time.
+// Advances along a playback schedule in wall time (ms on screen), one animation frame at a time.
 
 import type { Mark } from '../engine/view';
 import { type PlaybackSchedule, placeAt, type SchedulePoint, wallOf } from './schedule';
@@ -6,13 +6,13 @@ import { type PlaybackSchedule, placeAt, type SchedulePoint, wallOf } from './sc
 export type Direction = 'forwards' | 'backwards';
 
 /** Caps the time of a frame (ms), so that playback does not jump after a hidden tab or a long task. */
-const LONGEST_FRAME = 100;
+const MAX_FRAME_MS = 100;
 
 export class Playback {
   #schedule: PlaybackSchedule | null = null;
   #direction: Direction = 'forwards';
-  #wall = 0;
-  #target = 0;
+  #wallMs = 0;
+  #targetWallMs = 0;
   #lastFrameTime: number | null = null;
   speed = 1;
 
@@ -20,13 +20,13 @@ export class Playback {
     return this.#schedule === null ? null : this.#direction;
   }
 
-  /** Plays from a place, skipping any hold there, up to `until` or the end of the schedule. */
+  /** Plays from a place, skipping the schedule's pause there, if any, up to `until` or the end of the schedule. */
   start(schedule: PlaybackSchedule, from: Mark, direction: Direction, until?: Mark): void {
     const forwards = direction === 'forwards';
     this.#schedule = schedule;
     this.#direction = direction;
-    this.#wall = wallOf(schedule, from, forwards);
-    this.#target = until === undefined ? (forwards ? schedule.length : 0) : wallOf(schedule, until);
+    this.#wallMs = wallOf(schedule, from, forwards);
+    this.#targetWallMs = until === undefined ? (forwards ? schedule.length : 0) : wallOf(schedule, until);
     this.#lastFrameTime = null;
   }
 
@@ -45,13 +45,13 @@ export class Playback {
   /** The place at this frame, and whether it is the last one. */
   advance(now: number): { place: SchedulePoint; ended: boolean } | null {
     if (this.#schedule === null) return null;
-    const passed = this.#lastFrameTime === null ? 0 : Math.min(LONGEST_FRAME, now - this.#lastFrameTime);
+    const passed = this.#lastFrameTime === null ? 0 : Math.min(MAX_FRAME_MS, now - this.#lastFrameTime);
     this.#lastFrameTime = now;
     const forwards = this.#direction === 'forwards';
-    const next = this.#wall + (forwards ? passed : -passed) * this.speed;
-    const ended = forwards ? next >= this.#target : next <= this.#target;
-    this.#wall = ended ? this.#target : next;
-    const place = placeAt(this.#schedule, this.#wall);
+    const next = this.#wallMs + (forwards ? passed : -passed) * this.speed;
+    const ended = forwards ? next >= this.#targetWallMs : next <= this.#targetWallMs;
+    this.#wallMs = ended ? this.#targetWallMs : next;
+    const place = placeAt(this.#schedule, this.#wallMs);
     if (ended || place === undefined) this.#schedule = null;
     return place === undefined ? null : { place, ended };
   }
@@ -63,8 +63,8 @@ export class FrameScheduler {
   #requestId: number | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The time of the last frame, and how long after the one before it came (ms). */
-  #last = 0;
-  #interval = 0;
+  #lastFrameMs = 0;
+  #frameIntervalMs = 0;
 
   constructor(work: (now: number) => void) {
     this.#work = work;
@@ -76,14 +76,14 @@ export class FrameScheduler {
    */
   request(delay = 0): void {
     clearTimeout(this.#timer);
-    if (delay > 0 && this.#interval > 0 && this.#interval < LONGEST_FRAME) {
+    if (delay > 0 && this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS) {
       this.#timer = setTimeout(() => this.request(), delay);
       return;
     }
     this.#requestId ??= requestAnimationFrame((now) => {
       this.#requestId = null;
-      this.#interval = now - this.#last;
-      this.#last = now;
+      this.#frameIntervalMs = now - this.#lastFrameMs;
+      this.#lastFrameMs = now;
       this.#work(now);
     });
   }

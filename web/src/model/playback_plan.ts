@@ -16,23 +16,23 @@ export interface PlaybackPlan {
   end: Mark;
   schedule: PlaybackSchedule;
   groups: readonly MomentGroup[];
-  /** The row that was open on the board. */
+  /** The partition that was open on the board when the plan was made. */
   open: string | null;
-  /** Free play. */
+  /** Whether the run is free play. */
   live: boolean;
   /** Whether the story is a challenge, or has questions. */
   lesson: 'challenge' | 'ask' | null;
 }
 
 /** After the last thing that happened, this much is shown (µs). */
-const TAIL = 5_000;
+const TAIL_MICROS = 5_000;
 
-/** `open` is the row that is open on the board, `visited` the last place that the user went to. */
+/** `open` is the partition that is open on the board, `visited` the last place that the user went to. */
 export function planPlayback(run: Run, pace: Pace, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const live = isFreePlay(timeline);
   if (live && pace.kind === 'event') return planFreePlay(run, open, visited);
-  const end = pace.kind === 'steady' ? timeline.end : worthShowing(run, timeline, visited);
+  const end = pace.kind === 'steady' ? timeline.end : endWorthShowing(run, timeline, visited);
   const groups = groupsOf(timeline, end, open);
   const schedule =
     pace.kind === 'event' ? eventSchedule(timeline, end, groups) : steadySchedule(timeline, end, pace.rate);
@@ -44,23 +44,23 @@ function lessonIn(story: string): PlaybackPlan['lesson'] {
 }
 
 /** Free play is planned this far (µs) beyond the last thing that happens, and then planned again. */
-const LIVE_TAIL = 1_500_000;
+const FREE_PLAY_TAIL_MICROS = 1_500_000;
 /** Lighter moments, such as a lost connection, do not interrupt a shortened wait. */
-const LIVE_WEIGHT = 4;
+const FREE_PLAY_MIN_WEIGHT = 4;
 
 function planFreePlay(run: Run, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const { begin } = timeline;
-  const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= LIVE_WEIGHT);
-  const time = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time) + LIVE_TAIL;
+  const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= FREE_PLAY_MIN_WEIGHT);
+  const time = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time) + FREE_PLAY_TAIL_MICROS;
   const end = time < timeline.end.time ? { position: run.positionOf(time), time } : timeline.end;
   return { timeline, end, schedule: freePlaySchedule(begin, end, groups), groups, open, live: true, lesson: null };
 }
 
 /** Trims an idle tail from the run, unless the user went there. */
-function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timeline, visited: Mark | null): Mark {
+function endWorthShowing(run: Run, { begin, end, moments, captions, acts }: Timeline, visited: Mark | null): Mark {
   const marks = [moments.at(-1), captions.map(stopOf).at(-1), acts.at(-1), begin];
-  const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL;
+  const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL_MICROS;
   if (visited !== null && visited.time > last) return visited.position > end.position ? end : visited;
   if (end.time <= last) return end;
   return { position: run.positionOf(last), time: last };
@@ -104,8 +104,9 @@ export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { positi
 /** Where "back" leads: to the caption before, or after an act of the user to the moment before. */
 export function stopBefore(plan: PlaybackPlan, place: Mark): Mark {
   const { captions, acts, begin } = plan.timeline;
-  const isOwn = captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
-  return isOwn
+  const goesByMoments =
+    captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
+  return goesByMoments
     ? adjacentMoment(plan, place, -1)
     : (captions.map(stopOf).findLast(({ position }) => position < place.position && position >= begin.position) ??
         begin);

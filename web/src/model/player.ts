@@ -14,11 +14,11 @@ import type { Shown, State } from './state';
 /** Minimum time between redraws under `prefers-reduced-motion`. */
 const REDUCED_MOTION_INTERVAL_MS = 250;
 
-/** The state without playback and its labels. */
+/** The change of state that ends playback and clears its notes about skipped waits and idle stops. */
 export const paused: Partial<State> = { playing: null, skipping: null, stopped: null };
 
 /** One press of "next" plays for at most this long, however much lies between two captions. */
-const MAX_STEP_MS = 7000;
+const MAX_NEXT_MS = 7000;
 
 export class Player {
   readonly #presenter: Presenter;
@@ -27,10 +27,10 @@ export class Player {
   /** Playback has no target, so it continues past the end of the run. */
   #playsPastEnd = false;
   /** The run is being extended in search of the next moment. */
-  #searching = false;
+  #isSearchingPastEnd = false;
   /** The time of the last redraw under reduced motion. */
   #lastRedraw = 0;
-  /** Speeds up one press of "next" so that it fits into `MAX_STEP_MS`. */
+  /** Speeds up one press of "next" so that it fits into `MAX_NEXT_MS`. */
   #speedFactor = 1;
   /** Play was pressed after the last moment: if nothing more happens, idle traffic is shown instead of stopping again. */
   #showsIdleAtEnd = false;
@@ -54,13 +54,13 @@ export class Player {
     const { shown } = this.#presenter.state;
     if (shown === null || this.#presenter.run === null) return;
     const from = { position: shown.position, time: shown.time };
-    this.#searching = false;
+    this.#isSearchingPastEnd = false;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
     const wall = wallOf(shown.schedule, from, true);
     const isAtEnd = this.#playsPastEnd && wall >= shown.schedule.length;
     this.#showsIdleAtEnd = this.#playsPastEnd && nextStop(shown, shown.position) === null;
     this.#isShowingIdle = false;
-    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallOf(shown.schedule, until) - wall) / MAX_STEP_MS);
+    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallOf(shown.schedule, until) - wall) / MAX_NEXT_MS);
     this.#presenter.set({ playing: direction, stopped: null, hasInteracted: true });
     if (isAtEnd) {
       this.#playback.stop();
@@ -81,7 +81,7 @@ export class Player {
   /** Stops playback without changing the state. */
   halt(): void {
     this.#playback.stop();
-    this.#searching = false;
+    this.#isSearchingPastEnd = false;
     this.#speedFactor = 1;
     this.#presenter.run?.forgetAhead();
   }
@@ -167,7 +167,7 @@ export class Player {
   #frame(now: number): void {
     const paintsFirst = this.#paintsFirst;
     this.#paintsFirst = false;
-    if (this.#searching) {
+    if (this.#isSearchingPastEnd) {
       if (paintsFirst) this.#frames.request();
       else this.#computeNextSlice();
       return;
@@ -190,7 +190,7 @@ export class Player {
       const position = this.#presenter.run.positionAt(place.time, place.least, place.most);
       this.#presenter.place({ position, time: shown?.live ? place.time : this.#presenter.timeOf(position) });
     }
-    // Pause once, when the suggestion appears. Play then lets the chance pass.
+    // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const { shown: after, playing } = this.#presenter.state;
     if (playing === 'forwards' && this.waitsForReader && after?.suggestion?.pauses && !shown?.suggestion?.pauses) {
       this.waitsForReader = false;
@@ -223,7 +223,7 @@ export class Player {
   playPastEnd(): void {
     const { shown, playing } = this.#presenter.state;
     if (shown === null || playing !== 'forwards') return;
-    this.#searching = true;
+    this.#isSearchingPastEnd = true;
     this.#frames.request();
   }
 
@@ -235,7 +235,7 @@ export class Player {
     const found = this.#isShowingIdle ? 'nothing' : this.#search(run, shown);
     if (found === 'nothing' && this.#showsIdleAtEnd && this.#playIdleRound(run, shown)) return;
     if (found === 'nothing') {
-      this.#searching = false;
+      this.#isSearchingPastEnd = false;
       this.#presenter.refresh({ playing: null, skipping: null, stopped: describeStop(run, shown) });
       this.#presenter.speak();
       return;
@@ -267,7 +267,7 @@ export class Player {
     const to = run.reachTime(timer.time + ROUTINE);
     this.#presenter.replan(to);
     this.#presenter.set({ stopped });
-    this.#searching = false;
+    this.#isSearchingPastEnd = false;
     this.#isShowingIdle = true;
     this.#playback.start(idleRoundSchedule({ position, time }, timer.time, to), { position, time }, 'forwards');
     this.#frames.request();

@@ -34,7 +34,7 @@ export class Presenter {
   plan: PlaybackPlan | null = null;
   /** The last position of this run that was ever shown. */
   furthestPosition = 0;
-  #furthest: Mark = { position: 0, time: 0 };
+  #furthestPlace: Mark = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
   /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
@@ -78,7 +78,7 @@ export class Presenter {
     this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
   }
 
-  /** The row that is open on the board. */
+  /** The name of the partition that is open on the board. */
   get openRow(): string | null {
     const { shown, selected, openPartition } = this.state;
     return shown === null ? null : (partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? null);
@@ -103,7 +103,7 @@ export class Presenter {
     const narrated = narration && (isNewBoard ? captionOf(narration) : before.caption);
     const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    if (position >= this.furthestPosition) this.#furthest = { position, time };
+    if (position >= this.furthestPosition) this.#furthestPlace = { position, time };
     const { topic, key } = this.state.draft;
     const happened = isNewBoard ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.happened;
     const shown: Omit<Shown, 'suggestion'> = {
@@ -116,12 +116,12 @@ export class Presenter {
       wall: wallOf(plan.schedule, { position, time }),
       rows,
       lanes,
-      reached: wallOf(plan.schedule, this.#furthest),
+      reached: wallOf(plan.schedule, this.#furthestPlace),
       narration,
       caption: narrated ?? captionAt(plan.timeline, position),
       focus,
       happened,
-      printed: this.#printed(plan, board, position),
+      printed: this.#consoleOutput(plan, board, position),
       keyPartition: key === '' ? null : (run.session.partitionFor(topic, key) ?? null),
       ledger: this.#ledger(isNewBoard ? null : before.ledger),
       next: this.#nextKind(plan, position),
@@ -136,7 +136,7 @@ export class Presenter {
       this.set({ announcement: `${narrated.headline} ${narrated.text}` });
   }
 
-  /** Cached until the schedule or the visible rows change. */
+  /** The time line's lanes (each is one partition's history). Cached until the schedule or the visible rows change. */
   #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
     const { selected, openPartition, firstLane } = this.state;
     const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
@@ -183,7 +183,7 @@ export class Presenter {
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
     this.set({ shown: { ...shown, rows, lanes, ...this.#sidePanel(run, board, focus) } });
     if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
-      // With many rows only the open one is paced, so the schedule depends on it.
+      // With many partitions, playback slows down only for the open one's moments, so the schedule depends on it.
       this.replan();
       this.refresh();
     }
@@ -209,7 +209,7 @@ export class Presenter {
   }
 
   /** The console's output at the position of the last board; null while the console is closed. */
-  #printed({ timeline }: PlaybackPlan, board: Board, position: number): Printed[] | null {
+  #consoleOutput({ timeline }: PlaybackPlan, board: Board, position: number): Printed[] | null {
     const { console } = this.state;
     if (console === null || this.run === null) return null;
     const acts = timeline.acts.filter((act) => act.position <= position);

@@ -10,7 +10,7 @@ export interface Solution {
 
 export interface LevelProgress {
   done: boolean;
-  /** The player's own, the shortest first. */
+  /** The player's solutions, the one with the fewest moves first. */
   solutions: Solution[];
   /** By the id of a question: whether it was ever answered right. */
   answers: Record<string, boolean>;
@@ -19,6 +19,7 @@ export interface LevelProgress {
 /** By the name of a level. Names that this version's course lacks are kept. */
 export type Progress = Record<string, LevelProgress>;
 
+/** Why stored progress cannot be read: it is malformed, or in a newer format. */
 export type Unreadable = 'damaged' | 'newer';
 
 const VERSION = 1;
@@ -75,7 +76,7 @@ export class SavedProgress {
   readonly #storage: ProgressStorage | null;
   readonly #key: string;
 
-  /** `storage` is a function because a browser may throw when it is merely looked at. An embed has none. */
+  /** `storage` is a function because a browser may throw when it is merely looked at. It is null in an embed. */
   constructor(storage: ProgressStorage | null, key: string) {
     this.#storage = storage;
     this.#key = key;

@@ -7,7 +7,7 @@ import { isInternal, topicsOf } from './partition_name';
 
 interface Situation {
   board: Board;
-  /** Free play. */
+  /** Whether the run is free play. */
   live: boolean;
   timeline: Pick<Timeline, 'acts' | 'partitions'>;
 }
@@ -24,10 +24,10 @@ export function freeClientName({ board, acts }: { board: Board; acts: Timeline['
   return freeName(stem, [...clients, ...acts.flatMap(({ processes }) => processes)]);
 }
 
-/** Like free play's other clients, so that its messages can be seen. */
+/** In free play, the line that slows a new client like the others, so that its messages can be seen. */
 const slowed = ({ live }: Situation, name: string) => (live ? `slow ${name} by=80ms\n` : '');
 
-/** One more member that reads what the group reads. Without a group, the first member of one that reads the first topic. */
+/** Lines that add a member to `group`, reading the same topics. Without a group, they start one that reads the first topic. */
 export function addMember(situation: Situation, group?: GroupView): string | null {
   const { board, timeline } = situation;
   const read = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);

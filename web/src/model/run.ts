@@ -28,8 +28,8 @@ type TriedLine = { position: number; line: string };
 /** How far event pace searches for the next moment (µs of model time). */
 export const LOOK_AHEAD = 360_000_000;
 /** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
-const MIN_SLICE = 5_000_000;
-const MAX_SLICE = 20_000_000;
+const MIN_SLICE_MICROS = 5_000_000;
+const MAX_SLICE_MICROS = 20_000_000;
 
 /** An act that has been played on a copy of the run. */
 export interface PlayedAct extends TriedLine {
@@ -42,9 +42,9 @@ export class Run {
   /** Actions that came with the story, as from a link. */
   readonly #byHand: string;
   /** Null while the run is unloaded. It is then replayed when it is next needed. */
-  #loaded: Session | null;
+  #loadedSession: Session | null;
   /** How far it had been played when it was unloaded. */
-  #played = 0;
+  #playedPosition = 0;
   /** What `byHand` gave when it was unloaded. Null if the session was lost in a panic instead. */
   #savedByHand: string | null = null;
   /** A clone that is played on in search of a moment. It becomes the run if one is found. */
@@ -55,7 +55,7 @@ export class Run {
   #board: Board | null = null;
   #viewport: Viewport | null = null;
   #acts: readonly Act[] = [];
-  #kinds: readonly MomentKindView[] | null = null;
+  #momentKinds: readonly MomentKindView[] | null = null;
   /** The run has reached its limit, or nothing is scheduled. */
   isOver = false;
   /** The call during which the engine panicked. The next call replaces it. */
@@ -65,20 +65,21 @@ export class Run {
     this.#engine = engine;
     this.story = story;
     this.#byHand = byHand;
-    this.#loaded = session;
+    this.#loadedSession = session;
   }
 
   /** A run that is computed only when it is needed, from what `saved` gave. */
   static unloaded(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
     const run = new Run(engine, story, byHand, null);
-    run.#played = played;
+    run.#playedPosition = played;
     run.#savedByHand = byHand;
     return run;
   }
 
   /** What is needed besides the story to rebuild this run. An unloaded run stays unloaded. */
   saved(): { byHand: string; played: number } {
-    if (this.#loaded === null && this.#savedByHand !== null) return { byHand: this.#savedByHand, played: this.#played };
+    if (this.#loadedSession === null && this.#savedByHand !== null)
+      return { byHand: this.#savedByHand, played: this.#playedPosition };
     return { byHand: this.byHand(), played: this.timeline.end.position };
   }
 
@@ -122,7 +123,7 @@ export class Run {
     return this.#board;
   }
 
-  /** The last position whose time is not after `time`, between two positions. */
+  /** The last position whose time is not after `time`, clamped to the positions `least` to `most`. */
   positionAt(time: number, least: number, most: number): number {
     if (least >= most) return least;
     return Math.min(most, Math.max(least, this.session.positionAt(Math.floor(time)).position));
@@ -194,6 +195,7 @@ export class Run {
     }
   }
 
+  /** Makes an act that was played on a copy part of this run, in place of any later acts. */
   adopt({ position, line, copy }: PlayedAct): Mark {
     this.forgetAhead();
     const end = this.#recordingCall({ position, line }, (session) => session.finishAct(position, copy));
@@ -274,7 +276,7 @@ export class Run {
     }
   }
 
-  /** Plays on until a position has been played, as far as a run goes. */
+  /** Computes the run up to `position`, or to its end if that comes first. */
   reach(position: number): void {
     const before = this.timeline.end.position;
     if (position <= before) return;
@@ -295,7 +297,7 @@ export class Run {
     const { session, played } = this.#ahead;
     const looked = played.time - end.time;
     if (played.over || looked >= LOOK_AHEAD) return null;
-    const piece = Math.min(LOOK_AHEAD, looked + Math.min(MAX_SLICE, Math.max(MIN_SLICE, looked)));
+    const piece = Math.min(LOOK_AHEAD, looked + Math.min(MAX_SLICE_MICROS, Math.max(MIN_SLICE_MICROS, looked)));
     const until = end.time + piece;
     // The last step may lie before the time that was played.
     this.#ahead.played = this.#recordingCall({ until }, () => session.runOn(until - played.end.time));
@@ -307,7 +309,7 @@ export class Run {
     if (this.#ahead === null) return;
     const before = this.timeline.end.position;
     free(this.session);
-    this.#loaded = this.#ahead.session;
+    this.#loadedSession = this.#ahead.session;
     const { over } = this.#ahead.played;
     this.#ahead = null;
     this.#changedFrom(before);
@@ -324,7 +326,7 @@ export class Run {
   /** From a reel to the engine. */
   moveTo(engine: Engine): void {
     this.#engine = engine;
-    this.#played = this.timeline.end.position;
+    this.#playedPosition = this.timeline.end.position;
     this.rebuild();
   }
 
@@ -336,35 +338,35 @@ export class Run {
 
   /** Forgets the session without freeing it, as after a panic. */
   dropSession(): void {
-    if (this.#loaded !== null) this.#savedByHand = null;
+    if (this.#loadedSession !== null) this.#savedByHand = null;
     this.#ahead = null;
-    this.#loaded = null;
+    this.#loadedSession = null;
     this.#changedFrom(0);
     this.#timeline = null;
   }
 
   /** Frees the session. It is replayed when next needed. */
   unload(): void {
-    if (this.#loaded === null) return;
+    if (this.#loadedSession === null) return;
     const { byHand, played } = this.saved();
     this.free();
     this.dropSession();
-    this.#played = played;
+    this.#playedPosition = played;
     this.#savedByHand = byHand;
   }
 
   /** Replays the run first if it is unloaded. Callers may read the session, but change it only through this class. */
   get session(): Session {
-    return this.#loaded ?? runToEnd(this.loading());
+    return this.#loadedSession ?? runToEnd(this.loading());
   }
 
   /** Replays an unloaded run. If that is cancelled, it stays unloaded. */
   *loading(): Work<Session> {
-    if (this.#loaded === null) {
+    if (this.#loadedSession === null) {
       const session = yield* opening(this.#engine, [this.story, this.#byHand]);
-      this.#loaded = yield* freeOnFailure(session, this.#replaying(session));
+      this.#loadedSession = yield* freeOnFailure(session, this.#replaying(session));
     }
-    return this.#loaded;
+    return this.#loadedSession;
   }
 
   *#replaying(session: Session): Work {
@@ -373,12 +375,12 @@ export class Run {
       if (line === null) session.undoTo(position);
       else session.finishAct(position, yield* trying(session, position, line));
     }
-    yield* reaching(session, this.#played);
+    yield* reaching(session, this.#playedPosition);
   }
 
   free(): void {
     this.forgetAhead();
-    if (this.#loaded !== null) free(this.#loaded);
+    if (this.#loadedSession !== null) free(this.#loadedSession);
   }
 
   /** Invalidates what is cached after this position. */
@@ -389,14 +391,15 @@ export class Run {
   }
 
   #readTimeline(session: Session, known: Timeline | null, from: number): Timeline {
-    this.#kinds ??= this.#engine.momentKinds();
-    return mergeTimeline(known, session.timeline(from), from, this.#kinds);
+    this.#momentKinds ??= this.#engine.momentKinds();
+    return mergeTimeline(known, session.timeline(from), from, this.#momentKinds);
   }
 }
 
 function free(session: Session): void {
   try {
     // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's memory.
+    // So this harmless call is a probe: if it throws, `free` is skipped.
     session.partitionFor('', '');
     session.free();
   } catch {

@@ -1,5 +1,6 @@
 // All that the user has done on the page, as plain data that outlives a reload. A link has only the run on screen, and is
 // written with a delay.
+// A branch is one version of the run that the user can return to.
 
 import type { ActMark, Mark } from '../engine/view';
 import type { Branch, StoryHead } from './branch';
@@ -12,7 +13,7 @@ import type { State } from './state';
 export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'parted'> {
   /** The user's actions after the fork, as of when it was left. */
   acts: readonly ActMark[];
-  /** Where it was left, and the furthest position that was shown. */
+  /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
   at: Mark;
   seen: number;
   /** Made by undo. It is a prefix of another branch, so it is not listed. */

@@ -1,5 +1,6 @@
 // A schedule maps wall time to places in the run and back, as a chain of linear segments. Playback moves along it in either
 // direction, and the scrubber and the lanes are drawn along it.
+// Wall time is time on screen (ms). A place, or `Mark`, is a position together with a model time (µs).
 
 import { firstWhere } from '../engine/sorted';
 import type { Mark } from '../engine/view';
@@ -19,9 +20,9 @@ export interface Segment {
   to: Mark;
   /** The highest position within the segment. The engine finds the exact one from the time. */
   most: number;
-  /** The moments that a hold shows as one. */
+  /** Set on a 'hold' that shows several moments as one. */
   group?: MomentGroup;
-  /** ms of wall time from the start of the schedule. */
+  /** `starts` and `ends` are ms of wall time from the start of the schedule. */
   starts: number;
   ends: number;
 }

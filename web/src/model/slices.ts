@@ -6,10 +6,10 @@ import { groupsOf } from './grouping';
 import { Run } from './run';
 import { freeOnFailure, opening, PIECE, type Work } from './work';
 
-/** Units of work done at once. Work of ordinary length fits in, so it is synchronous on any machine. */
-const FIRST_SLICE = 6_000;
+/** Units of work (about one per step) done at once. Ordinary work fits in, so it is synchronous on any machine. */
+const FIRST_SLICE_UNITS = 6_000;
 /** After this many units, the progress tells whether the work can fit into the first slice. */
-const SAMPLE = 1_000;
+const SAMPLE_UNITS = 1_000;
 const SLICE_MS = 20;
 
 export type OpenResult = { run: Run } | { error: StoryError };
@@ -43,7 +43,7 @@ export class SliceRunner {
     this.start(host, openingRun(host.engine, request, time), done);
   }
 
-  /** Short work is done at once. Long work takes the place of any that is under way, and true is returned. */
+  /** Finishes short work at once and returns false. Long work replaces any that is under way, and returns true. */
   start<T>(host: EngineHost, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
     const first = firstSlice(work);
     if (first.done) {
@@ -90,12 +90,12 @@ export class SliceRunner {
   }
 }
 
-/** Works synchronously up to `FIRST_SLICE` units. It gives up early if the progress shows that the work will not fit. */
+/** Works synchronously up to `FIRST_SLICE_UNITS` units. It gives up early if the progress shows that the work will not fit. */
 function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
   for (let units = PIECE; ; units += PIECE) {
     const piece = work.next();
-    if (piece.done || units > FIRST_SLICE) return piece;
-    if (units === SAMPLE && piece.value < (100 * SAMPLE) / FIRST_SLICE) return piece;
+    if (piece.done || units > FIRST_SLICE_UNITS) return piece;
+    if (units === SAMPLE_UNITS && piece.value < (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS) return piece;
   }
 }
 

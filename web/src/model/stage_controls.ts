@@ -5,6 +5,7 @@ import { FREE_PLAY, FREE_PLAY_TOPIC, LINK_DELAY } from './free_play';
 import type { Intent } from './intent';
 import { MAX_BROKERS } from './picture';
 
+/** A number with − and + buttons. `less` and `more` are the intents that they send. */
 export interface Stepper {
   name: 'partitions' | 'copies' | 'minIsr';
   value: number;
@@ -23,7 +24,7 @@ const targetReplicas = ({ replicas }: PartitionView) =>
 export function topicSteppers(board: Board, topic: string): Stepper[] {
   const all = board.partitions.filter((one) => one.topic === topic);
   const last = all.at(-1);
-  // A large board has only some of the partitions.
+  // Only a large board lists `topics`. It has only some of the partitions, so it gets no steppers.
   if (last === undefined || board.topics.length > 0) return [];
   const [first, ...rest] = targetReplicas(last);
   const copies = rest.length + 1;
@@ -60,8 +61,8 @@ function reassign(all: PartitionView[], replicas: (one: PartitionView) => number
 
 /** Keeps the leader, then the replicas in sync, each in its place in the assignment. */
 function withoutFollower(partition: PartitionView, copies: number): number[] {
-  const worth = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
-  const kept = targetReplicas(partition).sort((a, b) => worth(b) - worth(a));
+  const keepPriority = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
+  const kept = targetReplicas(partition).sort((a, b) => keepPriority(b) - keepPriority(a));
   return targetReplicas(partition).filter((id) => kept.indexOf(id) < copies);
 }
 
@@ -87,11 +88,11 @@ function restartWith(all: PartitionView[]): string {
     .replace('assignment=1,2,3 min.insync.replicas=2', topic)
     .replaceAll('value=order', 'value=order partition=0')
     .replace('slow producer ', `${slowed.join('')}$&`)
-    .replace(WELCOME, RESTARTED);
+    .replace(WELCOME_CAPTION, RESTARTED_CAPTION);
 }
 
-const WELCOME = '"Kafka keeps three copies of this log." "Send a record, then crash the leader."';
-const RESTARTED =
+const WELCOME_CAPTION = '"Kafka keeps three copies of this log." "Send a record, then crash the leader."';
+const RESTARTED_CAPTION =
   '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
 
 /** `link` is a connection such as b3-b1. Healing also ends free play's own delay, which is then set again. */

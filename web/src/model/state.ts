@@ -48,22 +48,23 @@ export interface Shown extends PlaybackPlan {
   wall: number;
   /** The furthest wall time that has been shown. */
   reached: number;
-  /** The partitions that the time line shows, and their lanes. */
+  /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
   rows: LaneRows;
   lanes: Lanes;
   caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
   /** Set after an act of the user. `caption` is then made from it. */
   narration: Narration | null;
   suggestion: Suggestion | null;
+  /** The partitions that the caption or the user's last act is about. */
   focus: string[];
   happened: TimedEvent[];
   /** This and the next four are empty while the side panel is closed. */
   log: LogLine[];
   question: Question | null;
   answer: Answer | null;
-  /** Of the selection; null until the engine has loaded. */
+  /** The inspector's content for the selection; null until the engine has loaded. */
   inspected: InspectorContent | null;
-  /** Of the selected broker or controller. */
+  /** The metrics of the selected broker or controller. */
   metrics: ExplainedMetric[];
   /** What the console prints; null while it is closed. */
   printed: Printed[] | null;
@@ -150,7 +151,7 @@ export class State {
   findingLoss: { paste?: string } | null = null;
   /** The story finder is open. */
   finderOpen = false;
-  /** The course is open: empty for its list, or the name of a level that is no story. */
+  /** The open page of the course: empty for its list, or the name of a level that is not a story. Null if closed. */
   learn: string | null = null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen = false;

@@ -1,5 +1,6 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
+// An intent is a request of the user. `host.recorded` is defined only while a reel stands in for the engine.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
@@ -190,7 +191,7 @@ export class Store {
     return this.#presenter.host.engine;
   }
 
-  /** Runs a part of the store that is loaded on demand. */
+  /** Lets code that is loaded on demand use the presenter and the player, with recovery from panics. */
   drive(work: (presenter: Presenter, player: Player) => void): void {
     this.#withPanicRecovery(() => work(this.#presenter, this.#player));
   }
@@ -212,7 +213,7 @@ export class Store {
     this.#takeOver();
   }
 
-  /** The recordings of first acts have loaded. One of them may be what waits. */
+  /** Free play's precomputed first acts have loaded. Sends the waiting intents again, as the reel may now serve them. */
   recordedActsLoaded(): void {
     if (this.state.actsWaiting === 0 || !this.state.waiting) return;
     this.#withPanicRecovery(() => {
@@ -372,7 +373,7 @@ export class Store {
     // The reel may have been waiting at its end, from which the act leads away.
     const waiting = this.#handover.takeQueue().filter(({ want }) => want !== 'play-on');
     this.#player.go(place);
-    // The idle seconds that were watched beyond this place are no branch.
+    // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
     this.#presenter.furthestPosition = place.position;
     this.#handle(intent);
     for (const other of waiting) this.send(other);

@@ -27,7 +27,7 @@ export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'p
 }
 
 export class StoryOpener extends StorePart {
-  /** The full page opens a story where its first step stops. An embed opens at `begin`, which host pages rely on. */
+  /** The full page opens a story where playback pauses for its first caption. An embed opens at `begin`, which host pages rely on. */
   isPage = false;
 
   /** Opens a story by name or text; with null, the first one of the list. */
@@ -85,7 +85,7 @@ export class StoryOpener extends StorePart {
     this.prefillDraft();
   }
 
-  /** Goes to a place written as in `at`; stays where it is when there is no such place. */
+  /** Goes to a time (`3.2s`) or a caption's id; stays where it is when there is no such place. */
   goTo(at: string): void {
     const { run } = this.presenter;
     const mark = run && markOf(run, at);
@@ -120,7 +120,7 @@ export class StoryOpener extends StorePart {
   }
 }
 
-/** `3.2s`, `450ms`, or the id of a caption. */
+/** The place that `at` names: a time since the story's begin (`3.2s`, `450ms`) or the id of a caption. Null if neither. */
 function markOf(run: Run, at: string): Mark | null {
   const { begin, end, captions } = run.timeline;
   const caption = captions.find(({ id }) => id === at);

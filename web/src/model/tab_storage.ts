@@ -10,7 +10,7 @@ export interface TabStorage {
 /** An embed stores nothing. */
 export const noStorage: TabStorage = { read: () => null, write: () => true };
 
-/** Several copies of the playground may be served from one origin. */
+/** Includes the page's path, because several copies of the playground may be served from one origin. */
 export const storageKey = (key: string) => `highwater ${location.pathname.replace(/index\.html$/, '')} ${key}`;
 
 /** Browsers throw when storage is forbidden, as in a sandboxed frame, or full. The result is then undefined. */
@@ -26,7 +26,7 @@ export const tabStorage: TabStorage = {
   read: (key) => tryStorage(() => JSON.parse(sessionStorage.getItem(storageKey(key)) ?? 'null')) ?? null,
   write: (key, value) =>
     tryStorage(() => {
-      // An old value must not stand in for one that does not fit.
+      // Remove first, so that no stale value is left if the new one exceeds the quota.
       sessionStorage.removeItem(storageKey(key));
       if (value !== null) sessionStorage.setItem(storageKey(key), JSON.stringify(value));
       return true;

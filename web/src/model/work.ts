@@ -8,7 +8,7 @@ import { type Engine, isStoryError, type PendingRun, type Session } from '../eng
  */
 export type Work<T = void> = Generator<number, T, number | undefined>;
 
-/** A unit is a step, or a replica changed in one. */
+/** Units of work between two yields. Each step is a unit, and so is each replica that it changes. */
 export const PIECE = 200;
 
 export function runToEnd<T>(work: Work<T>): T {
@@ -52,7 +52,7 @@ function* advancing(started: PendingRun): Work {
   }
 }
 
-/** Plays on until a position has been played, as far as the run goes. */
+/** Computes the run up to `position`, or to its end if that comes first. */
 export function* reaching(session: Session, position: number): Work {
   if (position === 0) return;
   let played = session.reach(0);

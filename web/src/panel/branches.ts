@@ -1,4 +1,5 @@
 // Undo, redo, and the list of branches with their names.
+// A branch is one version of the run that the user can return to; `parted` says where it forked from its parent.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory } from '../model/branch';

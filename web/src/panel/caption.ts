@@ -22,18 +22,18 @@ export function caption(state: State, send: Send): TemplateResult {
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
-    <div class="caption-way">${primaryButton(state, send)}${shortcut(state, send)}${changes(shown)}</div>
+    <div class="caption-way">${primaryButton(state, send)}${secondaryButton(state, send)}${changes(shown)}</div>
     ${stoppedNote(state, send)}
   </section>`;
 }
 
 export function primaryButton({ shown, story }: State, send: Send): TemplateResult | typeof nothing {
-  const words = shown && (shown.next === 'story' && story?.level ? frameWords.nextLevel : nextWords(shown));
+  const words = shown && (shown.next === 'story' && story?.level ? frameWords.nextLevel : nextButtonLabel(shown));
   if (words === null) return nothing;
   return html`<button type="button" class="primary ${shown?.live ? 'try' : ''}" @click=${() => send({ want: 'next' })}>${words}</button>`;
 }
 
-function nextWords(shown: Shown): string | null {
+function nextButtonLabel(shown: Shown): string | null {
   if (shown.live) return shown.suggestion && frameWords.tryThis(say(shown.suggestion.words));
   if (shown.next !== 'step') return shown.next === 'story' ? page.nextStory : page.playOn;
   const act = firstProcessAct(actsAhead(shown, shown.position));
@@ -43,7 +43,7 @@ function nextWords(shown: Shown): string | null {
 /**
  * A secondary button. It continues past a suggestion that has paused playback, or jumps to the story's first action on a process.
  */
-function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeof nothing {
+function secondaryButton({ shown, playing }: State, send: Send): TemplateResult | typeof nothing {
   if (shown === null || playing !== null) return nothing;
   if (shown.suggestion?.pauses)
     return html`<button type="button" class="plain suggestion"

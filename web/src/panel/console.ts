@@ -1,5 +1,6 @@
 // The console panel. It shows exactly what Kafka's tools would print at this moment, and explains a field when it is selected.
 // `web/src/terminal` renders the prompt into the element reserved here.
+// Besides Kafka's tools there are `typed` (the user types commands) and `ran` (a transcript of all commands so far).
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
@@ -47,7 +48,7 @@ function hint(tool: Tool, runs: readonly Printed[]): string {
 }
 
 /** These tools get a button each; the others are in a drop-down list. */
-const COMMON: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
+const COMMON_TOOLS: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
 
 /** The tools that have something to show, and the options of the chosen one. */
 function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: Send): TemplateResult {
@@ -62,8 +63,8 @@ function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: 
   };
   const tools = (Object.entries(toolNames) as [Tool, string][]).filter(([tool]) => isAvailable[tool] ?? true);
   const choose = (tool: Tool | '') => ask({ tool: tool || 'describe', option: '', client: null });
-  const common = tools.filter(([tool]) => COMMON.includes(tool));
-  const others = tools.filter(([tool]) => !COMMON.includes(tool));
+  const common = tools.filter(([tool]) => COMMON_TOOLS.includes(tool));
+  const others = tools.filter(([tool]) => !COMMON_TOOLS.includes(tool));
   const topics = ['describe', 'get-offsets', 'reassign generate'].includes(open.tool)
     ? topicsOf(timeline.partitions)
     : [];
@@ -71,7 +72,7 @@ function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: 
   const options = Object.entries(toolOptions[open.tool] ?? {});
   return html`<div class="console-tools">
     ${choices(words.tool, common, [open.tool], choose)}
-    ${select(words.otherTool, [['', words.moreTools], ...others], COMMON.includes(open.tool) ? '' : open.tool, choose)}
+    ${select(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(open.tool) ? '' : open.tool, choose)}
     ${topics.length > 1 ? select(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
     ${clients.length > 1 ? select(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
     ${options.length > 0 ? select(words.option, options, open.option, (option) => ask({ option })) : nothing}

@@ -57,7 +57,7 @@ export function fold(summary: string, content: unknown): TemplateResult {
   return html`<details class="folded"><summary>${summary}</summary><div>${content}</div></details>`;
 }
 
-/** Moves the focus among the handler's descendants that match `selector`, by the step for the pressed key. Returns the new one. */
+/** Moves the focus among the handler's descendants that match `selector`, by `steps[event.key]` items. Returns the newly focused element. */
 export function moveFocus(event: KeyboardEvent, selector: string, steps: Record<string, number>) {
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
   const [index, step] = [items.indexOf(event.target as HTMLElement), steps[event.key]];

@@ -1,6 +1,7 @@
 // The lanes of the expanded time line: leader, ISR, offsets, clients and actions. The x axis is playback time, so a shortened
 // wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all lanes, and
 // each other partition one line.
+// A lane is one horizontal row; a band is a stretch of it during which the leader or the ISR stays the same.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Band, Lane, LaneOffsets, Mark } from '../engine/view';
@@ -32,8 +33,8 @@ import { type LineMark, marks, toolbar } from './marks';
 export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
 const BAND_HEIGHT = 14;
 /** Heights within a compact lane: leader above, ISR below. */
-const THIN = { leader: 6, isr: 2 } as const;
-const TICKS = 6;
+const COMPACT_HEIGHTS = { leader: 6, isr: 2 } as const;
+const AXIS_TICK_COUNT = 6;
 
 /** The data of all lanes. `at` maps a moment to its share of the width. */
 export interface LaneData {
@@ -204,11 +205,11 @@ function partitionName(partition: string): TemplateResult {
 /** A compact lane: the leader above, and the ISR below. The ISR line is dashed where the ISR is below its largest size. */
 function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
   const largestIsr = Math.max(...bands.map(({ isr }) => isr.length));
-  const top = (heights.other - THIN.leader - THIN.isr - 1) / 2;
+  const top = (heights.other - COMPACT_HEIGHTS.leader - COMPACT_HEIGHTS.isr - 1) / 2;
   const bar = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
-    svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(THIN.leader)} />`;
+    svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(COMPACT_HEIGHTS.leader)} />`;
   const isrLine = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
-    svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + THIN.leader + 2)} y2=${remOf(top + THIN.leader + 2)} />`;
+    svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + COMPACT_HEIGHTS.leader + 2)} y2=${remOf(top + COMPACT_HEIGHTS.leader + 2)} />`;
   return [...stretches(bands, at, bandLabel.leader).map(bar), ...stretches(bands, at, bandLabel.isr).map(isrLine)];
 }
 
@@ -224,13 +225,13 @@ function shortenedWaits(schedule: PlaybackSchedule): SVGTemplateResult[] {
 
 /** Evenly spaced time labels. Their values are uneven, because waits are shortened. */
 function axis(schedule: PlaybackSchedule): SVGTemplateResult[] {
-  const labels = Array.from({ length: TICKS }, (_, i) => placeAt(schedule, (i / TICKS) * schedule.length)).map(
-    (place) => (place === undefined ? '' : `${clock(place.time)} s`),
-  );
+  const labels = Array.from({ length: AXIS_TICK_COUNT }, (_, i) =>
+    placeAt(schedule, (i / AXIS_TICK_COUNT) * schedule.length),
+  ).map((place) => (place === undefined ? '' : `${clock(place.time)} s`));
   return labels.flatMap((label, i) =>
     label === labels[i - 1]
       ? []
-      : svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / TICKS)} overflow="visible">
+      : svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / AXIS_TICK_COUNT)} overflow="visible">
           <line y2=${remOf(12)} /><text x=${remOf(3)} y=${remOf(12)}>${label}</text></svg>`,
   );
 }

@@ -5,7 +5,7 @@ import { language } from '../text/language';
 import { languageWords as words } from '../text/language_choice';
 import { translations } from '../text/languages';
 
-const KEY = 'highwater-language';
+const LANGUAGE_STORAGE_KEY = 'highwater-language';
 const current = language ? language.code : 'en';
 
 /** An embed's language is its author's choice, so the style sheet hides the switch there. */
@@ -27,8 +27,8 @@ export function offerLanguage(root: ShadowRoot): void {
   const offered = translations.find(({ code }) => code === best);
   if (offered === undefined || root.host.hasAttribute('lang')) return;
   try {
-    if (localStorage.getItem(KEY) !== null) return;
-    localStorage.setItem(KEY, current);
+    if (localStorage.getItem(LANGUAGE_STORAGE_KEY) !== null) return;
+    localStorage.setItem(LANGUAGE_STORAGE_KEY, current);
   } catch {
     // Without storage the offer would come at every visit.
     return;
@@ -46,9 +46,9 @@ export function offerLanguage(root: ShadowRoot): void {
 /** A reload keeps the user's work, and loads the scripts of the other language. */
 function switchTo(code: string): void {
   try {
-    if (window === window.top) localStorage.setItem(KEY, code);
+    if (window === window.top) localStorage.setItem(LANGUAGE_STORAGE_KEY, code);
   } catch {
-    // The address still has the choice.
+    // Storage is forbidden. The `lang` parameter below still carries the choice.
   }
   const address = new URL(location.href);
   address.searchParams.set('lang', code);

@@ -152,7 +152,7 @@ function recipes(shown: Shown, target: Target, send: Send): unknown {
   const member = line === null ? nothing : entry(words.member, { want: 'act', line }, send);
   if (target.kind === 'group') return member;
   const current = words.controllers(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
-  // The last choice is three combined nodes.
+  // The last choice (index 3) is three combined nodes, each both broker and controller.
   const counts = [1, 3, 5, 3];
   const names = counts.map((count, index) => words.controllers(count, index === 3));
   const choose = (name: string) =>

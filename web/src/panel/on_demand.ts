@@ -1,4 +1,4 @@
-// Loads the panels that the first picture does not need, when one is first drawn or the page is idle. Until then, a notice
+// Loads the separately bundled panels, when one is first drawn or the page is idle. Until then, a notice
 // replaces each panel that is needed.
 
 import { html, nothing } from 'lit/html.js';
@@ -14,7 +14,7 @@ const RETRY_MS = 3_000;
 let panels: Loaded | null = null;
 let download: Promise<void> | null = null;
 /** Whether the last attempt to load them failed. */
-let isMissing = false;
+let hasLoadFailed = false;
 const redraws = new Set<() => void>();
 
 function drawAgain(): void {
@@ -29,7 +29,7 @@ export function fetchPanels(): Promise<void> {
       drawAgain();
     },
     () => {
-      isMissing = true;
+      hasLoadFailed = true;
       drawAgain();
       setTimeout(() => {
         download = null;
@@ -57,6 +57,6 @@ export function onDemand<Name extends keyof Panels>(name: Name) {
     if (panels !== null) return (panels[name] as (...args: unknown[]) => unknown)(...args);
     if (!isNeeded) return nothing;
     void fetchPanels();
-    return html`<p class="loading for-panel" role="status">${isMissing ? panelMissing : partLoading('panel')}</p>`;
+    return html`<p class="loading for-panel" role="status">${hasLoadFailed ? panelMissing : partLoading('panel')}</p>`;
   };
 }

@@ -1,4 +1,4 @@
-// The buttons that add to the picture: the overview of all partitions, and the stage's layer of internals.
+// The buttons that add to the picture: the overview of all partitions, and the stage's internals (offsets, metadata, single messages).
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';

@@ -10,12 +10,13 @@ import { type LaneData, stretches, tone } from './lanes';
 
 /** The share of the playback schedule that the line spans. Free play is computed ahead, and its line ends at the present. */
 export function spanOf({ live, reached, schedule }: Shown): number {
-  return live && schedule.length > 0 ? Math.min(1, Math.max(reached, MIN_SPAN) / schedule.length) : 1;
+  return live && schedule.length > 0 ? Math.min(1, Math.max(reached, MIN_SPAN_MS) / schedule.length) : 1;
 }
 
 /** In free play the line spans at least this many ms of playback. */
-const MIN_SPAN = 12_000;
+const MIN_SPAN_MS = 12_000;
 
+/** The line's dots: one per caption and per act of the user. `x` is a share (0 to 1) of the playback schedule. */
 export function pointsOf({ timeline }: Shown, { at }: LaneData): (Mark & { x: number })[] {
   const moments = [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)];
   return moments.map((mark) => ({ ...mark, x: at(mark) }));

@@ -21,17 +21,17 @@ import { timeLine } from './time_line';
 export function timeBar(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
-  const isOpen = lanesOpen || (state.sideOpen && !isMinimal);
+  const areDetailsOpen = lanesOpen || (state.sideOpen && !isMinimal);
   const hasActed = lastAct(shown.timeline) !== undefined;
-  const hasRun = hasActed || (!shown.live && shown.next !== 'step');
+  const offersWhatIf = hasActed || (!shown.live && shown.next !== 'step');
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
     <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
     ${timeLine(shown, state, send)}
     <p class="fold-note">${playbackNote(state)}</p>
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
-      ${isMinimal || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
-      ${isMinimal || isOpen || !hasActed ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
+      ${isMinimal || areDetailsOpen || !offersWhatIf ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
+      ${isMinimal || areDetailsOpen || !hasActed ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
       ${shown.live && !isMinimal && (hasActed || state.branches.length > 1) ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       ${pictureSwitches(state, 'way roomy', send)}
       ${guard([], legend)}
@@ -86,11 +86,11 @@ function timeKey(event: KeyboardEvent, { playing, compared, lanesOpen }: State, 
   const target = event.target as HTMLElement;
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   // Leave arrow keys to a select, and Space to a button.
-  const isList = target.localName === 'select';
+  const isDropDown = target.localName === 'select';
   // With the details closed, arrow keys on a button are left to `clickerKey`, which moves by story steps.
   if (!lanesOpen && event.key.startsWith('Arrow') && target.localName === 'button') return;
   const intent = intentOfKey(event, playing !== null, compared);
-  if (intent === null || isList || (event.key === ' ' && target.localName === 'button')) return;
+  if (intent === null || isDropDown || (event.key === ' ' && target.localName === 'button')) return;
   event.preventDefault();
   send(intent);
 }

@@ -1,5 +1,6 @@
 // The interactive time line: lanes, playhead and a hover readout. A press seeks to the nearest mark or to the pointer, and
 // dragging scrubs. The slider serves keyboards and screen readers.
+// A lane is one row of the time line, and a mark is a symbol on it, such as an act. `.over` is the overlay across the time axis.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';

@@ -20,7 +20,7 @@ export function why({ shown, selected, userQuestion }: State, hiddenClass: strin
   );
   const hasSeveralPartitions = (board?.partitions.length ?? 0) > 1;
   const partition = question !== null && 'partition' in question && hasSeveralPartitions ? question.partition : null;
-  const offersDefault =
+  const offersDefaultQuestion =
     (selected !== null || userQuestion !== null) &&
     !isDefaultQuestion(question) &&
     !others.some((one) => isDefaultQuestion(one.question));
@@ -29,7 +29,7 @@ export function why({ shown, selected, userQuestion }: State, hiddenClass: strin
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
     ${questionButtons(others, send)}
-    ${offersDefault ? html`<button type="button" class="plain ask" @click=${() => send({ want: 'select', entity: null })}>${page.askAboutHighWatermark}</button>` : nothing}
+    ${offersDefaultQuestion ? html`<button type="button" class="plain ask" @click=${() => send({ want: 'select', entity: null })}>${page.askAboutHighWatermark}</button>` : nothing}
   </section>`;
 }
 
@@ -59,13 +59,14 @@ function countCauses(chain: readonly Step[]): number {
 function causeItem(
   { message, branches }: Step,
   isLast: boolean,
-  isLong: boolean,
+  collapsesCauses: boolean,
   markedTerms: Set<Entry>,
 ): TemplateResult {
   const isRoot = isLast && branches.length === 0;
-  const expanded = isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
+  const expanded =
+    collapsesCauses && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
   const branch = (markedTerms: Set<Entry>) => (chain: Step[]) =>
-    html`<li>${causeList(chain, isLong, markedTerms)}</li>`;
+    html`<li>${causeList(chain, collapsesCauses, markedTerms)}</li>`;
   return html`<li class=${isRoot ? 'root' : ''}>
     ${isRoot ? html`<span class="unseen">${whyWords.root}: </span>` : nothing}${withTerms(say(message), markedTerms)}
     ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, expanded).map(branch(markedTerms))}</ul>`}
@@ -74,10 +75,10 @@ function causeItem(
 }
 
 /** A long chain shows its first cause and its root. A single step between them is not worth collapsing. */
-function causeList(chain: readonly Step[], isLong: boolean, markedTerms: Set<Entry>): TemplateResult {
+function causeList(chain: readonly Step[], collapsesCauses: boolean, markedTerms: Set<Entry>): TemplateResult {
   const one = (markedTerms: Set<Entry>) => (cause: Step) =>
-    causeItem(cause, cause === chain.at(-1), isLong, markedTerms);
-  if (!isLong || chain.length < 4) return html`<ol class="chain">${chain.map(one(markedTerms))}</ol>`;
+    causeItem(cause, cause === chain.at(-1), collapsesCauses, markedTerms);
+  if (!collapsesCauses || chain.length < 4) return html`<ol class="chain">${chain.map(one(markedTerms))}</ol>`;
   const between = chain.slice(1, -1);
   return html`<ol class="chain">${chain.slice(0, 1).map(one(markedTerms))}
     <li class="between"><details><summary>${whyWords.stepsBetween(between.length)}</summary><ol class="chain">${between.map(one(new Set(markedTerms)))}</ol></details></li>

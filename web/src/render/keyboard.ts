@@ -11,11 +11,11 @@ const DIRECTIONS: Record<string, Direction> = {
   ArrowUp: 'up',
   ArrowDown: 'down',
 };
-const RECORD = '.hw-record-stop';
+const RECORD_SELECTOR = '.hw-record-stop';
 
-/** Returns a function that calls `draw` and keeps one item in the tab order. If that item goes, a replica takes its place and its focus. */
+/** Returns a function that calls `draw` and keeps one item in the tab order. If that item disappears, a replica takes its place and its focus. */
 export function navigateByKeys(root: HTMLElement, activate: (event: Event) => void): (draw: () => void) => void {
-  const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD})`)].filter(isInteractive);
+  const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD_SELECTOR})`)].filter(isInteractive);
   let tabStop: Interactive | undefined;
   /** What `tabStop` represented when it was chosen. Its node may since have been reused for another item. */
   let entity: Entity | undefined;
@@ -33,7 +33,7 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
     if (event.altKey || event.ctrlKey || event.metaKey || focused.matches('button, input, summary, ul, section'))
       return;
     const next = destination(event.key, focused, items());
-    if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD) });
+    if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD_SELECTOR) });
     else if (event.key === 'Enter' || event.key === ' ') activate(event);
     else if (next === undefined) return;
     event.preventDefault();
@@ -54,8 +54,8 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
 function destination(key: string, focused: HTMLElement, items: HTMLElement[]): Element | null | undefined {
   const direction = DIRECTIONS[key];
   if (key === 'Enter' || key === ' ')
-    return focused.matches('[aria-selected=true]') ? focused.querySelector(`${RECORD}:last-child`) : null;
-  if (focused.matches(RECORD)) {
+    return focused.matches('[aria-selected=true]') ? focused.querySelector(`${RECORD_SELECTOR}:last-child`) : null;
+  if (focused.matches(RECORD_SELECTOR)) {
     if (direction === 'left') return focused.previousElementSibling;
     if (direction === 'right') return focused.nextElementSibling;
     return direction || key === 'Escape' ? focused.closest('[role=gridcell]') : undefined;

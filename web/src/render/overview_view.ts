@@ -1,4 +1,4 @@
-// The overview of many partitions, above the stage. It asks the engine only for the page of partitions that it shows, so its cost
+// The overview: a grid of brokers by partitions. It asks the engine only for the page of partitions that it shows, so its cost
 // follows the screen and not the cluster.
 
 import { guard } from 'lit/directives/guard.js';
@@ -32,7 +32,7 @@ import { styled } from './styled';
 export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
 
 /** Widths in em: the minimum and maximum of a column, and the column of broker names on a narrow and a wide screen. */
-const [MIN_COLUMN, MAX_COLUMN, NARROW_NAMES, WIDE_NAMES] = [2.1, 12, 6.3, 14];
+const [MIN_COLUMN_EM, MAX_COLUMN_EM, NARROW_NAMES_EM, WIDE_NAMES_EM] = [2.1, 12, 6.3, 14];
 /** The size in px of a cell in a topic's health map, for a mouse and for touch. */
 const [MAP_CELL, TOUCH_MAP_CELL] = [10, 24];
 
@@ -72,7 +72,7 @@ export class OverviewView {
     this.#frame = frame;
     this.#onStage = onStage;
     if (before === null) this.#measure();
-    else if (onStage[0] !== this.#followed) this.#follow(frame.board);
+    else if (onStage[0] !== this.#followed) this.#pageToStagedPartition(frame.board);
     else if (!isSame) this.#draw();
   }
 
@@ -83,20 +83,20 @@ export class OverviewView {
   }
 
   get #namesWidth(): number {
-    return this.#size.width < 50 * this.#size.em ? NARROW_NAMES : WIDE_NAMES;
+    return this.#size.width < 50 * this.#size.em ? NARROW_NAMES_EM : WIDE_NAMES_EM;
   }
 
   #measure(): void {
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;
-    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / MIN_COLUMN));
+    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / MIN_COLUMN_EM));
     this.#page = { ...this.#page, count };
-    this.#follow(this.#frame.board);
+    this.#pageToStagedPartition(this.#frame.board);
   }
 
   /** Goes to the page of the partition that is on the stage, unless a search is active. */
-  #follow({ partitions, topics }: Board): void {
+  #pageToStagedPartition({ partitions, topics }: Board): void {
     const shown = partitions.find(({ name }) => name === this.#onStage[0]);
     const { count } = this.#page;
     this.#followed = this.#onStage[0];
@@ -148,20 +148,20 @@ export class OverviewView {
   /** One cell for each partition of a topic. The keyboard reaches them through the topic's columns or the search. */
   #healthMap(topic: TopicView): TemplateResult {
     const cell = matchMedia('(pointer: coarse)').matches ? TOUCH_MAP_CELL : MAP_CELL;
-    const across = Math.max(1, Math.floor(this.#size.width / cell) - 2);
+    const cellsPerRow = Math.max(1, Math.floor(this.#size.width / cell) - 2);
     const withCellAtPointer =
       (use: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
         const map = event.currentTarget as HTMLElement;
         const [{ left, top }, size] = [map.getBoundingClientRect(), cell * scaleOf(map)];
-        const column = Math.min(across - 1, Math.floor((event.clientX - left) / size));
-        const index = Math.floor((event.clientY - top) / size) * across + column;
+        const column = Math.min(cellsPerRow - 1, Math.floor((event.clientX - left) / size));
+        const index = Math.floor((event.clientY - top) / size) * cellsPerRow + column;
         if (index >= 0 && index < topic.health.length)
           use(`${topic.name}-${index}`, topic.health[index] as Health, map);
       };
-    const paths = Object.entries(mapPaths(topic, across, cell));
+    const paths = Object.entries(mapPaths(topic, cellsPerRow, cell));
     return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.open)}
       @pointermove=${withCellAtPointer((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
-      <svg width=${across * cell} height=${Math.ceil(topic.health.length / across) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
+      <svg width=${cellsPerRow * cell} height=${Math.ceil(topic.health.length / cellsPerRow) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
     </div>`;
   }
 
@@ -176,25 +176,25 @@ export class OverviewView {
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {
-    const ems = Math.min(
-      MAX_COLUMN,
+    const columnEm = Math.min(
+      MAX_COLUMN_EM,
       (this.#size.width / this.#size.em - this.#namesWidth) / Math.max(1, columns.length),
     );
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
       return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
-        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && ems > 11 ? ` · ${warning}` : ''}</span>`;
+        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > 11 ? ` · ${warning}` : ''}</span>`;
     };
-    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#namesWidth === NARROW_NAMES}
-      ${styled(`--columns:${this.#namesWidth}em repeat(${Math.max(1, columns.length)},${ems.toFixed(3)}em)`)}>
+    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#namesWidth === NARROW_NAMES_EM}
+      ${styled(`--columns:${this.#namesWidth}em repeat(${Math.max(1, columns.length)},${columnEm.toFixed(3)}em)`)}>
       <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + 2}/span ${span}`)}>${name}</b>`)}</div>
       <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
-      ${rows.map((row, index) => this.#row(row, rows[index - 1], ems))}
+      ${rows.map((row, index) => this.#row(row, rows[index - 1], columnEm))}
     </div>`;
   }
 
   /** The first broker of a rack is preceded by the rack's heading. */
-  #row({ broker, state, tiles }: OverviewRow, previous: OverviewRow | undefined, ems: number): TemplateResult {
+  #row({ broker, state, tiles }: OverviewRow, previous: OverviewRow | undefined, columnEm: number): TemplateResult {
     const [frame, { send }] = [this.#frame as Frame, this.#intents];
     const { id, rack, leads } = broker;
     const entity = { kind: 'broker', id } as const;
@@ -205,7 +205,7 @@ export class OverviewView {
     <div class="ov-row" role="row" data-ov-broker=${id}>
       <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${state !== ''}
         .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + 2}`, tileWords(one.tile, ems)))}
+      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + 2}`, tileWords(one.tile, columnEm)))}
     </div>`;
   }
 }

@@ -46,7 +46,7 @@ const filteredBoards = new WeakMap<Board, Board>();
 
 /**
  * At the end of a story's set-up, handshakes and empty fetches are still in flight. An embed's opening picture hides them,
- * because they are not what the story is about. They appear once the reader moves in time.
+ * because they are not what the story is about. They appear once the user moves in time.
  */
 function withoutSetUpTraffic(board: Board): Board {
   const filtered = filteredBoards.get(board) ?? {
@@ -66,16 +66,16 @@ export function isSamePicture(a: Frame, b: Frame): boolean {
 }
 
 /** Up to this many partitions, the whole board is requested. */
-const WHOLE_BOARD = 40;
+const WHOLE_BOARD_LIMIT = 40;
 
 /** The number of message fields in a tooltip. The inspector shows all. */
 export const TOOLTIP_FIELDS = 6;
 
-/** The part of the board that the stage needs: so many records of the logs that it draws, and the selected item. */
+/** The part of the board that the stage needs: `records` records of each partition in `drawn`, and the selected item. */
 export function viewportOf({ selected }: Frame, drawn: readonly string[], records: number): Viewport {
   const picked =
     selected?.kind === 'partition' ? selected.name : selected && 'partition' in selected && selected.partition;
   const open = [...new Set(picked ? [...drawn, picked] : drawn)];
   const message = selected && 'key' in selected ? selected.key : null;
-  return { ...emptyViewport, whole: WHOLE_BOARD, open, message, records, idle: true, fields: TOOLTIP_FIELDS };
+  return { ...emptyViewport, whole: WHOLE_BOARD_LIMIT, open, message, records, idle: true, fields: TOOLTIP_FIELDS };
 }

@@ -24,7 +24,7 @@ export function endpointsOf(message: MessageView) {
 
 /**
  * A message's progress from 0 (sender) to 1 (receiver). One that is not moving is drawn halfway. Under a bandwidth limit, the
- * engine says how far it has come.
+ * engine says how far it has come, in thousandths.
  */
 export function progress({ view, boardTime }: Flight, time: number, reducedMotion: boolean): number {
   const { transfer, deliverAt } = view;

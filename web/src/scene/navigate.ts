@@ -20,11 +20,11 @@ export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, directi
     if (key === from) continue;
     const { x, y } = middle(rect);
     const ahead = (isHorizontal ? x - origin.x : y - origin.y) * forward;
-    if (ahead < 2) continue;
+    if (ahead < MIN_AHEAD_PX) continue;
     const aside = isHorizontal
       ? distanceToInterval(origin.y, rect.y, rect.height)
       : distanceToInterval(origin.x, rect.x, rect.width);
-    const cost = ahead + (isHorizontal && aside > 0 ? OFF_ROW_PENALTY : 0) + aside * 1.5;
+    const cost = ahead + (isHorizontal && aside > 0 ? OFF_ROW_PENALTY : 0) + aside * SIDEWAYS_WEIGHT;
     if (cost < lowestCost) {
       lowestCost = cost;
       best = key;
@@ -33,6 +33,7 @@ export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, directi
   return best;
 }
 
+const [MIN_AHEAD_PX, SIDEWAYS_WEIGHT] = [2, 1.5];
 /** A cost penalty larger than any distance on screen. */
 const OFF_ROW_PENALTY = 100_000;
 

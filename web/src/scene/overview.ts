@@ -8,7 +8,7 @@ import { brokerState } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** The partitions to show. `first` and `count` refer to the `row` numbers that the engine gives partitions. */
+/** The partitions to show. `first` and `count` refer to the engine's list of partitions (`row`); `find` and `troubled` filter it. */
 export interface Page {
   first: number;
   count: number;
@@ -74,7 +74,8 @@ export function tileWords({ sign, end, behind }: TileScene, ems: number): string
   const lag = behind > 0 ? text.behind(behind) : '';
   const wordings = [[sign, end, lag && `(${lag})`], [sign, lag || end], [sign || lag]];
   const written = wordings.map((words) => words.join(' ').trim());
-  return written.find((words) => 0.6 * words.length + 0.5 <= ems) ?? sign;
+  const [letterEms, paddingEms] = [0.6, 0.5];
+  return written.find((words) => letterEms * words.length + paddingEms <= ems) ?? sign;
 }
 
 export type Health = keyof typeof text.health;

@@ -2,11 +2,11 @@
 
 const narrow = /[iIjlt.,;:'|!()[\] f·]/;
 const wide = /[mwMW@%—…★☆✓✕]/;
-const tall = /[A-Z0-9]/;
+const capitalOrDigit = /[A-Z0-9]/;
 
 const emsOf = (letter: string) =>
-  narrow.test(letter) ? 0.32 : wide.test(letter) ? 0.92 : tall.test(letter) ? 0.66 : 0.56;
-const latin1 = Array.from({ length: 256 }, (_, code) => emsOf(String.fromCharCode(code)));
+  narrow.test(letter) ? 0.32 : wide.test(letter) ? 0.92 : capitalOrDigit.test(letter) ? 0.66 : 0.56;
+const latin1Ems = Array.from({ length: 256 }, (_, code) => emsOf(String.fromCharCode(code)));
 
 /** Width in px at the given font size. */
 export function textWidth(text: string, size: number, { bold = false, mono = false } = {}): number {
@@ -15,7 +15,7 @@ export function textWidth(text: string, size: number, { bold = false, mono = fal
     // Chinese, Japanese and Korean characters are full width.
     if (letter >= '\u2e80') ems += 1.05;
     else if (mono) ems += 0.61;
-    else ems += latin1[letter.charCodeAt(0)] ?? emsOf(letter);
+    else ems += latin1Ems[letter.charCodeAt(0)] ?? emsOf(letter);
   }
   return ems * size * (bold ? 1.05 : 1);
 }

@@ -21,8 +21,9 @@ type Tab = (typeof tabs)[number];
 interface ShareOptions {
   tab: Tab;
   embed: EmbedChoices;
+  /** Whether the diagram includes routine messages. */
   idle: boolean;
-  /** µs of the run. */
+  /** The interval to export, in µs of model time. */
   from: number;
   to: number;
   /** The status message, such as the result of copying. */
@@ -39,6 +40,7 @@ export class ShareDialog {
   #shared: SharedRun | null = null;
   /** The run has pasted names, and the user has not decided yet what to do with them. */
   #asksAboutNames = false;
+  /** The link's fragment: null while it is being made, and empty if it would be too long. */
   #link: string | null = null;
   #options: ShareOptions = { tab: 'link', embed: rememberedChoices(), idle: false, from: 0, to: 0, status: '' };
   /** The text of the open tab, cached by the options that it was made from. */
@@ -120,19 +122,19 @@ export class ShareDialog {
       });
     }
     const text = this.#text();
-    const missing = this.#whyUnavailable(text);
+    const unavailableReason = this.#whyUnavailable(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
       ${this.#optionsForm()}
       ${tab === 'picture' ? this.#picture.preview() : nothing}
       ${
-        missing === null
+        unavailableReason === null
           ? html`<label class="share-content ${tab}"><span class="unseen">${words.content[tab]}</span>
               <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text} @focus=${selectAll}></textarea></label>`
-          : html`<p>${missing}</p>`
+          : html`<p>${unavailableReason}</p>`
       }
       ${tab === 'embed' ? this.#embedPreview() : nothing}</div>
       <div class="share-ways">
-        <button type="button" class="primary" ?disabled=${missing !== null || text === ''} @click=${() => this.#copy(text)}>${words.copy[tab]}</button>
+        <button type="button" class="primary" ?disabled=${unavailableReason !== null || text === ''} @click=${() => this.#copy(text)}>${words.copy[tab]}</button>
         ${tab === 'picture' ? this.#picture.buttons() : nothing}
         <span class="share-said" role="status">${status}</span>
         ${tab === 'link' && this.#link ? html`<span class="quiet share-length">${words.length(text.length)}</span>` : nothing}

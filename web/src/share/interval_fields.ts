@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit/html.js';
 import { shareWords as words } from '../text/share';
 import type { SharedRun } from './shared_run';
 
-/** µs of the run. */
+/** An interval of the run, in µs of model time. */
 export interface Times {
   from: number;
   to: number;

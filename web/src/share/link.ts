@@ -1,4 +1,4 @@
-// Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; readers of old versions stay.
+// Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; old versions stay readable.
 
 import type { LinkContent } from '../model/link_content';
 import * as v1 from './link_v1';
@@ -31,13 +31,13 @@ export async function readLink(fragment: string): Promise<LinkRead> {
 }
 
 /**
- * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a foreign character either
- * ends the link or was put into it. The checksum tells which reading is right.
+ * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a character outside base64url
+ * either ends the link or was put into it. The checksum tells which reading is right.
  */
 async function unpackPasted(pasted: string): Promise<Unpacked> {
   const pieces = pasted.replace(/[&?#].*/s, '').split(/%[0-9a-f]{2}|[^\w-]/i);
-  const [first = ''] = pieces;
-  const joined = pieces.join('');
-  const unpacked = await unpack(joined);
-  return 'wrong' in unpacked && first !== joined ? unpack(first) : unpacked;
+  const [firstPiece = ''] = pieces;
+  const allPieces = pieces.join('');
+  const unpacked = await unpack(allPieces);
+  return 'wrong' in unpacked && firstPiece !== allPieces ? unpack(firstPiece) : unpacked;
 }

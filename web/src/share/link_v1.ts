@@ -1,5 +1,5 @@
 // Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything runs.
-// A wrong type, an oversized value or an unknown key is refused by name.
+// A wrong type, an oversized value or an unknown key is refused, and the error names the key.
 
 import type { Entity } from '../model/entity';
 import type { LinkContent, LinkedPlace, LinkedStory } from '../model/link_content';
@@ -58,7 +58,7 @@ function parseContent(parsed: unknown): LinkContent {
     outcome: parseText(fields, 'outcome', 16, /^[0-9a-f]{16}$/),
     story: parseStory(fields),
     byHand: fields.has('done') ? parseText(fields, 'done', MAX_STORY_BYTES) : '',
-    at: parsePlace(fields),
+    at: parseTimeAndStepsBack(fields),
     selected: fields.has('selected') ? parseEntity(fields.get('selected')) : null,
     openPartition: fields.has('open') ? parseText(fields, 'open', MAX_NAME_LENGTH) : null,
     pace: fields.has('pace') ? parsePace(fields.get('pace')) : null,
@@ -77,7 +77,7 @@ function parseStory(fields: Map<string, unknown>): LinkedStory {
   };
 }
 
-function parsePlace(fields: Map<string, unknown>): LinkedPlace {
+function parseTimeAndStepsBack(fields: Map<string, unknown>): LinkedPlace {
   const at = fields.get('at');
   if (!Array.isArray(at) || at.length < 1 || at.length > 2) throw new InvalidField('at');
   const [time, back = 0] = at;

@@ -1,4 +1,4 @@
-// Resolves a fragment to its story, and prepares the notices about it.
+// Opens a shared link: finds the story of its URL fragment, and prepares notices in case the story or engine has changed.
 
 import type { Engine } from '../engine/engine';
 import type { LinkContent, OpenedLink } from '../model/link_content';
@@ -25,13 +25,14 @@ export async function linkedStory(fragment: string): Promise<{ name: string; has
 
 function resolveStory(linked: LinkContent, engine: Engine): OpenedLink | { trouble: TroubleText } {
   const { story } = linked;
-  const [made, here] = [linked.engine, engine.engineVersion()];
+  const [linkVersion, ownVersion] = [linked.engine, engine.engineVersion()];
   const withNotices = (text: string, head: OpenedLink['head'], isSameStory: boolean): OpenedLink => ({
     linked,
     text,
     head,
-    isAsMade: isSameStory && made === here,
-    judge: (outcome) => linkNews({ made, here, isSameStory, isSameOutcome: outcome === linked.outcome }),
+    isAsMade: isSameStory && linkVersion === ownVersion,
+    judge: (outcome) =>
+      linkNews({ made: linkVersion, here: ownVersion, isSameStory, isSameOutcome: outcome === linked.outcome }),
     broken: ({ code, message }) => (code === 'too-much-work' ? linkTrouble.long(message) : linkTrouble.broken(message)),
   });
   if ('text' in story) {

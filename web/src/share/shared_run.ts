@@ -28,7 +28,7 @@ export class SharedRun {
   /** Null if it would be too long. */
   readonly link: Promise<string | null>;
   readonly story: string;
-  /** Times (µs): the run's bounds, the moment on screen, and the start of its caption or act. */
+  /** Times (µs): the run's bounds, the moment on screen, and (`caption`) the start of the last caption or user's act before it. */
   readonly begin: number;
   readonly end: number;
   readonly now: number;
@@ -117,7 +117,7 @@ export class SharedRun {
 
   /** `from` and `to` are times; `write` gets them as positions. */
   #export(from: number, to: number, write: (run: Run, from: number, to: number) => string): string {
-    const text = this.#store.read((run) => write(run, placeBefore(run, from), run.positionOf(to)));
+    const text = this.#store.read((run) => write(run, positionBefore(run, from), run.positionOf(to)));
     // Exporting has moved the session away from the position on screen.
     this.#store.read((run) => run.outcomeAt(this.#shown));
     return text ?? '';
@@ -125,7 +125,7 @@ export class SharedRun {
 }
 
 /** The last position before `time`, so that the export includes the events at that time. */
-function placeBefore(run: Run, time: number): Mark['position'] {
+function positionBefore(run: Run, time: number): Mark['position'] {
   const { begin } = run.timeline;
   return time <= begin.time ? begin.position : run.positionOf(time - 1);
 }

@@ -40,18 +40,18 @@ export class Prompt {
   }
 
   template(): TemplateResult {
-    const isRecord = this.#terminal.isProducing;
+    const isTypingRecord = this.#terminal.isProducing;
     return html`<div class="command-line">
-        <span aria-hidden="true">${isRecord ? '>' : '$'}</span>
+        <span aria-hidden="true">${isTypingRecord ? '>' : '$'}</span>
         <textarea rows=${Math.min(MAX_ROWS, this.#text.split('\n').length)} spellcheck="false" autocapitalize="off" autocomplete="off"
-          autocorrect="off" enterkeyhint="send" aria-label=${isRecord ? words.record : words.command}
-          placeholder=${isRecord ? words.recordPlaceholder : words.placeholder} .value=${live(this.#text)}
+          autocorrect="off" enterkeyhint="send" aria-label=${isTypingRecord ? words.record : words.command}
+          placeholder=${isTypingRecord ? words.recordPlaceholder : words.placeholder} .value=${live(this.#text)}
           @input=${() => this.read()} @focus=${() => this.read()} @click=${() => this.read()}
           @keydown=${(event: KeyboardEvent) => this.#handleKey(event) && event.preventDefault()}></textarea>
-        <button type="button" class="quiet-button" @click=${() => this.#submit()}>${isRecord ? words.send : words.run}</button>
-        ${isRecord ? html`<button type="button" class="quiet-button" @click=${() => this.#stop()}>${words.stop}</button>` : nothing}
+        <button type="button" class="quiet-button" @click=${() => this.#submit()}>${isTypingRecord ? words.send : words.run}</button>
+        ${isTypingRecord ? html`<button type="button" class="quiet-button" @click=${() => this.#stop()}>${words.stop}</button>` : nothing}
       </div>
-      <div class="suggestions" role="group" aria-label=${words.suggestions} ?hidden=${isRecord}>
+      <div class="suggestions" role="group" aria-label=${words.suggestions} ?hidden=${isTypingRecord}>
         ${this.#completion.candidates
           .slice(0, MAX_SUGGESTIONS)
           .map(
@@ -61,7 +61,7 @@ export class Prompt {
       </div>`;
   }
 
-  /** Takes over the field's text, and suggests what may follow at its cursor. */
+  /** Copies the field's text, and suggests what may follow at its cursor. */
   read(): void {
     const field = this.#host.field();
     if (field === null) return;
@@ -102,15 +102,15 @@ export class Prompt {
     const { selectionStart: start, selectionEnd: end } = event.target as HTMLTextAreaElement;
     const key = (event.ctrlKey ? 'Ctrl+' : '') + event.key;
     const isEmpty = this.#text === '';
-    const isRecord = this.#terminal.isProducing;
+    const isTypingRecord = this.#terminal.isProducing;
     if (key === 'Enter' && !this.#terminal.needsMore(this.#text)) this.#submit();
     // On an empty line Tab moves the focus, so the keyboard is never trapped.
-    else if (key === 'Tab' && !isEmpty && isRecord) this.#replace('\t', start, end);
+    else if (key === 'Tab' && !isEmpty && isTypingRecord) this.#replace('\t', start, end);
     else if (key === 'Tab' && !isEmpty) this.#complete();
-    else if (key === 'ArrowUp' && !isRecord && this.#mayRecall(0, start)) this.#recall(this.#historyDepth + 1);
-    else if (key === 'ArrowDown' && !isRecord && this.#mayRecall(end)) this.#recall(this.#historyDepth - 1);
+    else if (key === 'ArrowUp' && !isTypingRecord && this.#mayRecall(0, start)) this.#recall(this.#historyDepth + 1);
+    else if (key === 'ArrowDown' && !isTypingRecord && this.#mayRecall(end)) this.#recall(this.#historyDepth - 1);
     else if (key === 'Ctrl+c' && start === end && !isEmpty) this.#replace('');
-    else if ((key === 'Ctrl+c' || (key === 'Ctrl+d' && isRecord)) && isEmpty) this.#stop();
+    else if ((key === 'Ctrl+c' || (key === 'Ctrl+d' && isTypingRecord)) && isEmpty) this.#stop();
     else if (key === 'Ctrl+l') this.#host.perform(() => this.#terminal.clear());
     else return false;
     return true;
@@ -121,7 +121,7 @@ export class Prompt {
     this.#insert(this.#completion.candidates);
   }
 
-  /** In a text of several lines the arrows move the cursor first. */
+  /** An arrow key recalls history only if this range of the text has no line break; otherwise it moves the cursor. */
   #mayRecall(from: number, to?: number): boolean {
     return !this.#text.slice(from, to).includes('\n');
   }

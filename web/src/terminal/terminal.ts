@@ -20,15 +20,16 @@ import { storedLines } from '../model/tab_storage';
 import { terminalWords as words } from '../text/terminal';
 
 const MAX_ENTRIES = 200;
+const MAX_STORED_COMMANDS = 500;
 
 export interface Entry {
   id: number;
   command: string;
   output: ConsoleText[];
   failed: boolean;
-  /** Its change to the run, if it made one. */
+  /** The command's change to the run, if it made one. */
   act: ActMark | undefined;
-  /** A client that it started is still running, in this run or in another. */
+  /** The command started a job (a console producer or consumer) that is still running, in this run or in another branch. */
   hasJob: boolean;
 }
 
@@ -59,7 +60,7 @@ export class Terminal {
     return this.#call((shell, [session, position]) => shell.jobs(session, position)) ?? [];
   }
 
-  /** A producer takes what is typed. */
+  /** Whether a console producer is running, so that typed lines are records and not commands. */
   get isProducing(): boolean {
     return this.jobs.some(({ takesInput }) => takesInput);
   }
@@ -91,7 +92,7 @@ export class Terminal {
     this.#runRequests();
   }
 
-  /** Stops a job. Without one it is Ctrl+C. */
+  /** Stops `job`, or without one acts as Ctrl+C. While a long story line is being played, stops that instead. */
   stop(job?: ConsoleJob): void {
     if (this.#isBusy) this.#store.send({ want: 'stop-opening' });
     else {
@@ -124,7 +125,7 @@ export class Terminal {
     this.#shell = undefined;
   }
 
-  /** Null while there is no run or no engine. */
+  /** Calls `work` with the shell and the place on screen. Returns null while there is no run or no engine. */
   #call<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
     return this.#store.read((run, { shown }) => {
       if (!isAlive(this.#shell)) this.#startShell();
@@ -197,11 +198,12 @@ export class Terminal {
     if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
     if (kind !== 'input' && kind !== 'job-end' && this.history.at(-1) !== command) {
       this.history.push(command);
-      this.#store.storage.write('console', this.history.slice(-500));
+      this.#store.storage.write('console', this.history.slice(-MAX_STORED_COMMANDS));
     }
     return entry;
   }
 
+  /** Plays a long story line a little at a time, so that the page stays responsive, and reports to `entry`. */
   #actInSlices(entry: Entry, line: string): void {
     const fail = (text: string) => {
       entry.failed = true;
@@ -229,7 +231,7 @@ export class Terminal {
   }
 }
 
-/** A restart of the engine, by any element of the page, ends all its objects. */
+/** Probes the shell with a harmless call, which throws if any element of the page has restarted the engine since. */
 function isAlive(shell: Shell | undefined): shell is Shell {
   try {
     return shell?.needsMore('') === false;

@@ -1,4 +1,4 @@
-// Draws the terminal into the place that the console panel keeps for it. This is where the on-demand script begins.
+// Draws the terminal into the place that the console panel keeps for it. Entry point of a script that is loaded on demand.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
@@ -17,7 +17,7 @@ export class TerminalView {
   readonly #terminal: Terminal;
   readonly #prompt: Prompt;
   #container: HTMLElement | null = null;
-  #drawnFor: unknown[] = [];
+  #lastInputs: unknown[] = [];
 
   constructor(root: ShadowRoot, store: Store) {
     this.#root = root;
@@ -35,8 +35,8 @@ export class TerminalView {
     const { shown, console, opening } = this.#store.state;
     const isNew = !this.#container?.isConnected;
     const inputs = [shown?.position, shown?.timeline, console?.tool, opening === null];
-    if (!isNew && inputs.every((part, n) => part === this.#drawnFor[n])) return;
-    this.#drawnFor = inputs;
+    if (!isNew && inputs.every((part, n) => part === this.#lastInputs[n])) return;
+    this.#lastInputs = inputs;
     if (isNew) this.#container = this.#root.querySelector('.terminal');
     this.#draw();
     if (!isNew) return;
@@ -46,7 +46,7 @@ export class TerminalView {
     if (matchMedia('(pointer: fine)').matches) this.#focus();
   }
 
-  /** The panel's script may arrive after this one. The page is then drawn again with the same state. */
+  /** Opens the terminal if its container has appeared since `open`, as when the panel's script arrives after this one. */
   update(): void {
     if (this.#container === null && this.#store.state.console !== null && this.#root.querySelector('.terminal'))
       this.open();
@@ -82,9 +82,9 @@ export class TerminalView {
   #draw(): void {
     if (this.#container === null) return;
     const terminal = this.#terminal;
-    const isTyped = this.#store.state.console?.tool === 'typed';
+    const showsTranscript = this.#store.state.console?.tool === 'typed';
     render(
-      html`${isTyped ? transcript(terminal, (job) => this.#perform(() => terminal.stop(job))) : nothing}
+      html`${showsTranscript ? transcript(terminal, (job) => this.#perform(() => terminal.stop(job))) : nothing}
         ${terminal.editor === null ? this.#prompt.template() : this.#editor(terminal.editor)}`,
       this.#container,
     );

@@ -8,7 +8,7 @@ import { explainedOutput } from '../panel/console';
 import { terminalWords as words } from '../text/terminal';
 import type { Entry, Terminal } from './terminal';
 
-/** Of one output; pipes and files get all lines. */
+/** Only this many last lines of an output are shown. Pipes and files get all lines. */
 const SHOWN_LINES = 400;
 
 export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void): TemplateResult {

@@ -2,7 +2,7 @@
 
 import type { MessageView } from '../engine/view';
 
-/** By API: the labels of the request and of its response. */
+/** By API name: [label of the request, label of its response]. An empty string means no label. */
 const known: Readonly<Record<string, readonly [string, string]>> = {
   AlterPartition: ['change the ISR', 'ISR changed'],
   AlterPartitionReassignments: ['move the partition', 'accepted'],

@@ -7,6 +7,7 @@ import { duration, plural } from './quantity';
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 const range = (first: number, count: number) => (count > 1 ? `${first}–${first + count - 1}` : first);
 
+/** How a record relates to a transaction. */
 const nature = {
   open: 'in an open transaction',
   committed: 'in a committed transaction',
@@ -50,6 +51,7 @@ export const boardText = {
   highWatermark: (offset: number) => `HW ${offset}`,
   saved: (offset: number) => `saved ${offset}`,
   flushed: (offset: number) => `${offset} flushed`,
+  /** A tile is a small box that stands for one replica whose log is not drawn. */
   tileRole: {
     leader: 'leader',
     believes: 'believes it leads',
@@ -59,7 +61,7 @@ export const boardText = {
   tileSigns: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
   tileSaid: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
     `${partition} on broker ${broker}: ${list(marks)}, log end offset ${end}${behind > 0 ? `, ${behind} behind` : ''}`,
-  /** The label of a folded column, in three or four characters. `topic` is null if it is the topic of the log beside it. */
+  /** Abbreviates a partition that is drawn as a slim column: "or2", or "p2" if `topic` is null (same topic as the log beside it). */
   foldedName: (topic: string | null, partition: number) =>
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',
@@ -69,6 +71,7 @@ export const boardText = {
     `Log start offset ${logStartOffset}, high watermark ${highWatermark ?? 'not known'}, log end offset ${logEndOffset}.`,
   flushedSaid: (offset: number) => `Flushed to disk below ${offset}.`,
   divergesSaid: (offset: number) => `From ${offset} on its log is not the leader's.`,
+  /** What a leader knows of the follower `broker`. A negative offset means that it has not fetched yet. */
   followerSaid: (broker: number, offset: number) =>
     offset < 0
       ? `It has not heard from broker ${broker} in this epoch.`
@@ -98,6 +101,7 @@ export const boardText = {
   held: 'held',
   slowedBy: (one: string, other: string, ms: number) => `${one} to ${other} and back: each message ${ms} ms longer`,
   between: (one: string, other: string) => `Connection of ${one} and ${other}`,
+  /** Describes a parked request: one that waits at its broker until it can be answered. */
   waitsFor: (kind: ParkedKind, offset: number) =>
     kind === 'produce' ? `waits for HW ${offset}` : `fetch at ${offset} waits`,
   endsIn: (micros: number) => `at most ${duration(micros)} more`,

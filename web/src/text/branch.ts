@@ -1,4 +1,4 @@
-// Texts about branches. A branch is named after the action that started it.
+// Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first action.
 
 import { clock, plural } from './quantity';
 
@@ -8,7 +8,7 @@ export const branchWords = {
   asTold: 'original',
   /** Describes the original run, which no action started. */
   first: 'the story without your actions',
-  /** Where a run branches from another. */
+  /** Says at which time (µs) a run branches from the run named `from`. */
   parts: (from: string, time: number) => `branches from “${from}” at ${clock(time)} s`,
   more: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
   ofStory: (title: string) => `from another story: ${title}`,

@@ -1,4 +1,5 @@
-// The texts of the Your cluster page. Notes and answers come from the planner, which the command line shares.
+// Texts of the "Your cluster" page, where users paste the output of Kafka's tools and ask what a fault would do. The answers
+// themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
 import { frameWords } from './frame';
@@ -8,7 +9,9 @@ import { plural } from './quantity';
 export const clusterWords = {
   name: frameWords.yourCluster,
   invitation: 'Bring your cluster, and ask what would happen.',
+  /** The subtitle: examples of questions that the page answers. */
   promise: 'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
+  /** Introduces a shell script that users run against their real cluster. */
   collect: 'This script collects what the answers need. It changes nothing in your cluster.',
   pasteLabel: 'Paste or drop cluster.txt, or just the output of kafka-topics --describe',
   addLabel: 'Your paste is too long to edit here. What you put in this field is added to it.',
@@ -26,6 +29,7 @@ export const clusterWords = {
   tooLarge: (mebibytes: number) => `That is more than ${mebibytes} MiB. Highwater reads at most 64 MiB of text.`,
   failed: (detail: string) => `That did not work (${detail}). Your text is still here; try again.`,
   replaced: 'This replaced your previous cluster.',
+  /** Follows `replaced`: merges the new paste into the previous cluster. */
   addInstead: 'Add it to that one instead',
   changePaste: 'Change the paste',
   edit: 'Edit the cluster',
@@ -48,11 +52,14 @@ export const clusterWords = {
   },
   rackFails: (rack: string) => `Rack ${rack} fails`,
   faults: { stop: 'Restart', crash: 'Crash', gone: 'Gone for good' } satisfies Record<Fault, string>,
+  /** Takes the place of Restart and Crash for a broker that is not running. */
   start: 'Start',
   whatIf: 'What if?',
   broker: (id: number) => `Broker ${id}`,
   rack: (name: string) => `rack ${name}`,
+  /** The label, for screen readers, of a button that belongs to one broker. */
   ofBroker: (action: string, id: number) => `${action} (broker ${id})`,
+  /** This and `isDown` correct a guess about a broker. A late broker or copy is running, but out of the ISR. */
   onlyLate: 'Mark as late',
   isDown: 'Mark as down',
   caughtUp: 'Mark caught up',
@@ -65,8 +72,10 @@ export const clusterWords = {
   showMore: 'Show more',
   lateHint: 'A late copy stays behind until you press it to say that it has caught up.',
   minIsr: 'min.insync.replicas',
+  /** Buttons for the values 1, 2 and 3 complete the sentence. */
   minIsrMissing: 'min.insync.replicas is not in the text. Yours is',
   whatWasRead: 'What was read',
+  /** The kinds of notes about the paste that are shown as warnings. */
   doubts: {
     Guessed: 'guessed',
     Missing: 'missing',
@@ -81,13 +90,16 @@ export const clusterWords = {
   },
   nothingToDo: 'Nothing to do',
   noSteps: 'No steps to offer',
+  /** Ends a list of partitions that was cut short. The text is the file that `save` downloads. */
   restInText: '… The saved text names all.',
   more: (count: number) => `and ${count} more`,
   copy: 'Copy',
   copied: 'Copied',
+  /** Shown in place of `copied` if the text could only be selected, not copied. */
   selected: 'Selected',
   save: 'Save as text',
   fileName: 'highwater-plan.txt',
+  /** The form in which brokers and topics are edited by hand. */
   builder: {
     brokers: 'Brokers',
     topics: 'Topics',
@@ -105,6 +117,7 @@ export const clusterWords = {
     idTaken: 'Another broker has this id.',
     quorumSize: (count: number, combined: boolean) =>
       `${plural(count, 'controller')}${combined ? ' inside the brokers' : ''}`,
+    /** The choice beside `quorumSize` that sets no number of controllers. */
     asPasted: 'as pasted, or one that never fails',
     done: 'Done',
   },

@@ -3,7 +3,7 @@
 import type { ActMark } from '../engine/view';
 import { listed, nodeName } from './quantity';
 
-/** Only actions on processes are described. */
+/** For example "crash broker 1" or "stop controllers 1 and 2". Null for a command that is not in `coming`. */
 export function comingAct({ command, processes }: Pick<ActMark, 'command' | 'processes'>): string | null {
   const verb = coming[command];
   const names = listed(processes.map(nodeName)).replace(/^controller (.*) controller /, 'controllers $1 ' as const);

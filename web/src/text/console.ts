@@ -1,4 +1,4 @@
-// The console's labels. What a field of an output means comes from the engine.
+// Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output fields.
 
 /**
  * The console's views, by the story line that prints them. `typed` is the terminal's transcript; `ran` lists all

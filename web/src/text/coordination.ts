@@ -3,7 +3,7 @@
 import type { MessageView } from '../engine/view';
 import { apiWords } from './api';
 
-/** By API: the request and its answer. */
+/** By API name: [label of the request, label of its response]. */
 const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
   FindCoordinator: ['who coordinates?', 'this broker'],
   JoinGroup: ['join', 'joined'],
@@ -22,7 +22,7 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
 
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
-/** A message's label, and whether it is an error or a rejected vote. */
+/** A message's label (empty for idle, routine traffic), and in `refuses` whether it is an error or a rejected vote. */
 export function gistOf({ api, kind, fields, idle }: MessageView): { words: string; refuses: boolean } {
   const field = (name: string) => fields.find((one) => one.name === name)?.value;
   const says = (words: string, refuses = false) => ({ words: idle ? '' : words, refuses });

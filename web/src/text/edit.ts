@@ -36,6 +36,7 @@ export const settingWords = {
   toDefault: 'Reset to default',
   done: (name: string, value: string) => (value === '' ? `Reset ${name} to its default.` : `Set ${name} to ${value}.`),
   underWay: 'The change is on its way to the controller, and applies when the run continues.',
+  /** `isChecked`: the `expect` lines of the story still hold, and were kept. */
   rerun: (name: string, isChecked: boolean) =>
     `The story was rerun with the new ${name}${isChecked ? '' : ', without its expect lines, which no longer hold'}. The previous run is kept as a branch.`,
   withoutActs: 'Rerun without my actions',
@@ -84,7 +85,7 @@ export function boundsOf({ least, most, kind }: ConfigListing): string {
   return most === '' ? `at least ${least}` : `${least} to ${most}`;
 }
 
-/** The label of a settings owner in the drop-down. */
+/** The drop-down label of the topic or process `of` whose settings are shown. An empty `of` means the whole cluster. */
 export function whoseName(scope: ConfigScope, of: string): string {
   if (of !== '') return nodeName(of);
   return scope === 'topic' ? 'cluster default' : 'all brokers';

@@ -1,4 +1,4 @@
-// The text of a file in the encodings that editors and shells save in.
+// Decodes a text file that is in UTF-8, UTF-16 or Windows-1252.
 
 /** Without a byte order mark, and with LF line ends as a text area has them. */
 export function fileText(bytes: Uint8Array): string {

@@ -1,4 +1,5 @@
-// Words of "Can my settings lose a record?" and of the course's level that uses it.
+// Texts of the dialog "Can my settings lose a record?", which searches for faults that lose one, and of the course level
+// in which the user's settings must withstand that search.
 
 import type { FaultKind, InjectedFault, LossCase } from '../engine/plan';
 import { listed, plural } from './quantity';

@@ -26,6 +26,7 @@ export const frameWords = {
   slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   tryThis: (what: string) => `Try: ${what}`,
+  /** The button that resumes free play after it has paused by itself. */
   letItPass: 'Let it copy',
   changes: (count: number) => `What changed (${count})`,
   changesTitle: 'What changed since your action, the most important first',

@@ -315,7 +315,7 @@ export function markTerms(text: string, seen = new Set<Entry>()): Span[] {
   return spans;
 }
 
-/** An epoch is a leader's, unless the text is about a producer's batches or a transaction's coordinator. */
+/** The entry that `form` means in `text`, or undefined if it has another sense there. "Epoch" is by default the leader epoch. */
 function entryOf(form: string, text: string): Entry | undefined {
   if (language) {
     const otherSense = language.otherSenses[byForm.get(form)?.term ?? ''];

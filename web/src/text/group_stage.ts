@@ -19,7 +19,7 @@ export const groupText = {
   inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
   addMember: 'Add a member',
   more: (count: number) => `+${count} more`,
-  /** Each of these has a long and a short form. */
+  /** `position`, `saved` and `pending` label offsets in a log. Each returns [long form, short form]. */
   position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
   saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
   pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
@@ -54,7 +54,7 @@ export const transactionText = {
   } satisfies Record<NonNullable<TransactionView['state']>, string>,
   verbs: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
   verbOn: (verb: string, node: string) => `${verb}: transaction of ${node}`,
-  /** Below a record's offset, from the longest to the shortest. */
+  /** The label below a record's offset, in wordings from the longest to the shortest. */
   cell: {
     open: ['open'],
     committed: [],
@@ -62,6 +62,7 @@ export const transactionText = {
     'commit-marker': ['commit', '✓'],
     'abort-marker': ['abort', '✕'],
   } satisfies Record<RecordNature, string[]>,
+  /** Names the producer whose open transaction holds back the last stable offset; longest wording first. */
   holder({ node, producerId, hanging }: HolderView): string[] {
     const who = node ?? `producer ${producerId}`;
     const holds = hanging ? `hanging, from ${who}` : `held by ${who}`;

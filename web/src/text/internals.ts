@@ -1,4 +1,4 @@
-// Words of the stage's layer of internals, in Kafka's own terms.
+// Texts of Internals, an optional layer on the stage that shows offsets, metadata lag and all messages in Kafka's own terms.
 
 import { duration, plural } from './quantity';
 

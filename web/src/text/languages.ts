@@ -1,6 +1,6 @@
 // The translations that the page can switch to. tools/translations/build.mjs fills the list; the one-file script has none.
 
-/** In its own language. */
+/** A language on offer. Its name, the offer to switch to it and both answers are written in that language. */
 export interface Translation {
   code: string;
   name: string;

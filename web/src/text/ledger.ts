@@ -48,10 +48,11 @@ export const ledgerWords = {
   size: 'bytes',
 } as const;
 
-/** Each state has its own shape, so that colour is not needed. */
+/** Selects the symbol for a record's state; `twice` is a duplicate. The symbols differ in shape, so colour is not needed. */
 export type FateSign = Fate | 'twice';
 
 export function fateSign(row: LedgerRow): FateSign {
+  // `onceWith` (the settings that would have prevented a duplicate) is null unless the record is duplicated.
   return row.onceWith === null ? row.fate : ('twice' as const);
 }
 
@@ -70,7 +71,7 @@ export function fateWord(row: LedgerRow): string {
   return row.onceWith === null ? fates[row.fate] : `${fates[row.fate]}, twice`;
 }
 
-/** Its whole key, or else the letter that it has on the stage. */
+/** A record's whole key, or else the letter that it has on the stage. */
 export function recordName({ key, name }: LedgerRow): string {
   return key || name;
 }

@@ -43,7 +43,7 @@ export const menuWords = {
   } as Readonly<Record<string, string>>,
 } as const;
 
-/** Labels of form fields, by command and argument or by argument alone. Others show their name. */
+/** Labels of form fields. A key is "command argument" or just "argument". Fields that are not listed show their name. */
 const fieldLabels: Readonly<Record<string, string>> = {
   by: 'Extra latency',
   'bandwidth rate': 'Bytes per second',
@@ -88,7 +88,7 @@ export function fieldLabel(command: string, name: string): string {
   );
 }
 
-/** Broker 1, broker 2 and broker 3: the first with a capital. */
+/** Names the `i`th process of a list, capitalising only the first: "Broker 1, broker 2 and broker 3". */
 function titleOrName(node: string, i: number): string {
   return i === 0 ? titleName(node) : nodeName(node);
 }
@@ -113,7 +113,7 @@ export function offerLabel(label: string, choice: string): string {
   return choice === '' ? label : `${label}: ${choice}`;
 }
 
-/** Engine texts such as the reason of an error begin in lower case. A setting's name at the start stays so. */
+/** Capitalises an engine text and ends it with a full stop. A setting's name at the start keeps its lower case. */
 export function asSentence(text: string): string {
   const start = /^\S*[._=]\S/.test(text) ? text : sentenceCase(text);
   return /[.!?]$/.test(text) ? start : `${start}.`;

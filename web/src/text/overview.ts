@@ -1,4 +1,4 @@
-// Words of the overview of partitions.
+// Texts of the overview: a grid of brokers by partitions, with one tile for each replica.
 
 import type { TopicView } from '../engine/view';
 import { boardText } from './board';
@@ -27,6 +27,7 @@ export const overviewText = {
   counts: (all: number, found: number | null, topics: readonly TopicView[]) =>
     `${found === null ? '' : `${found} of `}${plural(all, 'partition')}${troubles(topics)}`,
   topic: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${troubles([topic])}`,
+  /** By the letter that the engine gives each partition in `TopicView.health`. */
   health: { w: 'all replicas in sync', u: boardText.underReplicated, m: boardText.underMinIsr, n: boardText.noLeader },
   page: (first: number, last: number, total: number) => `${first}–${last} of ${total}`,
   previous: 'Previous partitions',

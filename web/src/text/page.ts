@@ -76,6 +76,7 @@ export const produceWords = {
   value: 'Value',
   partition: 'Partition',
   auto: 'by key',
+  /** Says where a record with this key goes. `aim` is the partition that the key hashes to, if known. */
   aim: (key: string, aim: number | null) =>
     key === ''
       ? "Without a key the producer stays with one partition for a batch's worth of bytes."
@@ -101,6 +102,7 @@ export const produceWords = {
   noTopic: 'This cluster has no topic to produce to.',
 } as const;
 
+/** The table of each replica's offsets. */
 export const positionWords = {
   who: 'Replica',
   roles: { leader: 'leader', follower: 'follower', offline: 'offline' } as Readonly<Record<string, string>>,

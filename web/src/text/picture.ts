@@ -10,6 +10,7 @@ export const pictureWords = {
   many: (partitions: number, brokers: number) => `${partitions} partitions on ${plural(brokers, 'broker')}.`,
 } as const;
 
+/** Errors for an export that exceeds a limit. */
 export const pictureLimits = {
   stills: (most: number) =>
     `An SVG or PNG shows at most ${most} captions, and this interval has more. Choose a shorter one.`,

@@ -14,6 +14,7 @@ export function durationParts(
 ): { unit: keyof typeof symbols; value: string } | { unit: 'minutes'; minutes: number; seconds: number } {
   const of = Math.abs(micros);
   if (of < 1000) return { unit: 'microseconds', value: String(Math.round(of)) };
+  // The limits lie just below 1 s and 2 min, where rounding to one decimal reaches them.
   if (of < 999_950) return { unit: 'milliseconds', value: threeDigits(of / 1000) };
   if (of < 119_950_000) return { unit: 'seconds', value: threeDigits(of / 1_000_000) };
   const seconds = Math.round(of / 1_000_000);
@@ -41,7 +42,7 @@ export function offsets(base: number, count: number): string {
   return count === 1 ? `offset ${base}` : `offsets ${base}–${base + count - 1}`;
 }
 
-/** `none` stands for an empty set of brokers. */
+/** Lists broker ids as "1, 2, 3", or "none" if there are none. */
 export function brokers(ids: readonly number[]): string {
   return ids.length === 0 ? 'none' : ids.join(', ');
 }

@@ -25,6 +25,7 @@ const changes: Record<MetadataChange, [string, string, string]> = {
   'producer-ids': ['producer', 'ids', '% gets a block of producer ids'],
 };
 
+/** The entry of `changes` with its subject filled in: [first line, second line, description]. */
 function wordsFor({ change, subject }: MetadataBatchView): string[] {
   const isTopic = ['topic', 'deleted', 'replicas'].includes(change);
   return changes[change].map((words) => words.replace('%', () => (isTopic ? subject : nodeName(subject))));

@@ -47,7 +47,7 @@ export const linkTrouble = {
   }),
 } as const satisfies Record<string, TroubleText | ((...of: never[]) => TroubleText)>;
 
-/** The notice for a link whose engine version (`made`, against `here`), story or result differs from this page's. */
+/** The notice for a link whose engine version, story or result differs. `made` is the link's version, `here` this page's. */
 export function linkNews(of: {
   made: string;
   here: string;

@@ -11,7 +11,7 @@ export const stageText = {
   noTopic: 'no topic',
   morePartitions: (count: number) => `+${count}`,
   showPartition: (name: string) => `Show ${name}`,
-  /** From the longest to the shortest. */
+  /** Here and below, an array holds wordings of one text, from the longest to the shortest. */
   isr: (ids: readonly number[]) => [
     `in sync (ISR): ${brokers(ids)}`,
     `ISR: ${brokers(ids)}`,
@@ -24,6 +24,7 @@ export const stageText = {
   others: (node: string) => `Stop, pause, power loss and more: ${nodeName(node)}`,
   linkVerbOn: (verb: string, from: number, to: number) => `${verb}: broker ${from} to broker ${to}`,
   topic: (name: string) => `Topic ${name}`,
+  /** The pairs of buttons that lower and raise a topic's numbers. */
   steppers: {
     partitions: {
       unit: (count: number) => (count === 1 ? 'partition' : 'partitions'),
@@ -47,7 +48,7 @@ export const stageText = {
   stillInIsr: 'still in the ISR',
   eligible: 'may lead (ELR)',
 
-  /** From the longest to the shortest; the first that fits is shown. */
+  /** Labels of the flag that marks the high watermark; the first that fits is shown. */
   flag: ['safe up to here: high watermark', 'safe: high watermark', 'high watermark'],
   flagAt: (offset: number) => `high watermark ${offset}`,
 
@@ -95,6 +96,7 @@ export const stageText = {
     unknown: 'no answer',
   },
   onTry: (attempts: number) => ` on try ${attempts}`,
+  /** What became of a record: `toldMark` follows the result that its producer got, `readMark` a record that was read. */
   toldMark: { lost: 'but lost', duplicate: 'twice', reordered: 'out of order', stored: 'but stored', missed: '' },
   readMark: { lost: 'since lost', duplicate: 'again', reordered: 'out of order', missed: 'never seen', stored: '' },
 

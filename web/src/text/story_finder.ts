@@ -22,7 +22,7 @@ export const fillerWords: ReadonlySet<string> = new Set(
   need use work works`.split(/\s+/),
 );
 
-/** Phrases that mean something other than their words do. */
+/** Phrases that the search replaces with one keyword. */
 export const phrases: readonly (readonly [RegExp, string])[] = [
   [/data[ -]cent(er|re)s?|availability zones?/g, 'zone'],
   [/under[ -]?replicat\w+/g, 'urp'],

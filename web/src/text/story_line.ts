@@ -1,5 +1,6 @@
 // Builds story lines from the user's actions.
 
+/** The records to send, as typed into the Produce form. */
 export interface Produced {
   topic: string;
   key: string;

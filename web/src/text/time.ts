@@ -3,6 +3,7 @@
 import { momentLabels } from '../engine/view';
 import { duration } from './quantity';
 
+/** The note shown while playback skips a wait of `micros` of model time. */
 export function folded(micros: number, backwards: boolean): string {
   return `wait shortened: ${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
 }

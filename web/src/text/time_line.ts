@@ -1,4 +1,5 @@
-// Texts of the time line: lane names, descriptions of bands and marks for screen readers, and the legend.
+// Texts of the time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark one event
+// on a lane. Functions that end in `Said` describe these for screen readers. Times are in µs.
 
 import type { Timeline } from '../engine/timeline';
 import type { Band, LaneOffsets } from '../engine/view';

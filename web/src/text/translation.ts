@@ -15,7 +15,7 @@ const ASKED_TEXT = ['question', 'text', 'explanation'];
 const CHALLENGE_TEXT = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
 
 /**
- * A hash (FNV-1a) in place of the English, which need not be downloaded then. `scope` ties a text to what it is
+ * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the text is
  * part of: a caption's id, a question, or a challenge's task.
  */
 export function keyOf(scope: string, english: string): string {
@@ -44,7 +44,7 @@ export function inEnglish(caption: Words | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
-/** `started` is a reel that the element has requested already. A file without its dictionary counts as missing. */
+/** Translates fetched files into language `code`; one without a dictionary counts as missing. `started` is a reel already requested. */
 export function withTranslatedFiles(
   stored: ReelFiles,
   code: string,
@@ -75,7 +75,7 @@ export function translatedJson(text: string, dictionary: Dictionary): string {
 const translatedClasses = new WeakSet<object>();
 
 export function translatedEngine(engine: Engine): Engine {
-  // Sessions come from `open`, `fork` and `finish`, so their class is the one place that covers all.
+  // Sessions come from `open`, `fork` and `finish`, so patching their prototype translates them all.
   const { prototype } = (engine as Engine & { Session: { prototype: Session } }).Session;
   if (!translatedClasses.has(prototype)) {
     translatedClasses.add(prototype);

@@ -10,7 +10,7 @@ export type Trouble =
   | { kind: 'opening-stopped' }
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
-  /** Its text loads with the link reader. */
+  /** A bad link or a missing script. It carries its own text, because the texts about links are loaded on demand. */
   | { kind: 'link'; words: TroubleText };
 
 export interface TroubleText {
@@ -47,7 +47,7 @@ export type Part = keyof typeof partNames;
 
 export const partLoading = (part: Part): string => `Loading ${partNames[part]} …`;
 
-/** A script failed to load. The kind is `link`, because the element's released event reports it under that name. */
+/** A script failed to load. The kind stays `link`, because embedding pages already get that name in the element's event. */
 export const partMissing = (part: Part): Trouble => ({
   kind: 'link',
   words: {

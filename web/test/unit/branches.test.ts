@@ -1,4 +1,4 @@
-// Abandoned branches: when they arise, their names, switching between them, and that none is lost.
+// Branches (the alternative runs left by acting in the past): when they arise, their names, switching between them, and that none is lost.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Branch } from '../../src/model/branch';
@@ -56,6 +56,7 @@ describe('acting in the past', () => {
     pause(store);
     act(store, 'start b1');
     expect([currentBranch(store), otherBranches(store)]).toEqual(['crash b1', []]);
+    // `more` counts the acts after the one that the branch is named after.
     expect(store.state.branches[0]?.more).toBe(1);
   });
 

@@ -18,13 +18,14 @@ function serve(pauses: number[]): AbortSignal[] {
       const pause = pauses.shift();
       if (pause === undefined) return stream.close();
       await new Promise((resolve) => setTimeout(resolve, pause));
-      stream.enqueue(Uint8Array.of(120));
+      stream.enqueue(Uint8Array.of('x'.charCodeAt(0)));
     };
     return new Response(new ReadableStream({ pull }));
   });
   return signals;
 }
 
+/** Downloads a file, and returns its text or the error as a string. */
 async function outcome(): Promise<string> {
   const text = download('/module')
     .then((body) => new Response(body).text())

@@ -1,3 +1,5 @@
+// Dragging a connection on the stage sideways adds latency to it.
+
 import { expect, it } from 'vitest';
 import { latencyAt } from '../../src/render/drag';
 
@@ -9,6 +11,6 @@ it.each([
   [100, 100],
   [123, 150],
   [320, 1000],
-])('a line dragged %d px sideways takes %d ms longer', (way, ms) => {
-  expect(latencyAt(way)).toBe(ms);
+])('a line dragged %d px sideways takes %d ms longer', (pixels, ms) => {
+  expect(latencyAt(pixels)).toBe(ms);
 });

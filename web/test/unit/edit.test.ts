@@ -24,6 +24,7 @@ const setting = (
   ...change,
 });
 
+/** The settings that are set for the topic or process `of`. An empty `of` means the whole cluster. */
 const view = (scope: ConfigScope, of: string, values: Record<string, string> = {}): ConfigView => ({
   scope,
   of,

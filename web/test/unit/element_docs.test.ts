@@ -24,11 +24,12 @@ const sources = Object.values(import.meta.glob('../../src/**/*.ts', { query: '?r
 const source = sources.join('\n');
 const inSource = (pattern: RegExp) => [...new Set([...source.matchAll(pattern)].map((match) => match[1]))].sort();
 
-/** First column of the table below a heading, where several names may share a row. */
+/** The names in the first column of the table in docs/embedding.md (the README) whose first header cell is `head`. */
 function table(head: string): string[] {
   const rows = readme.split(`\n| ${head} |`)[1]?.split('\n\n')[0]?.split('\n').slice(2) ?? [];
   return rows.flatMap((row) => {
     const [, first = ''] = row.split('|');
+    // Expands a range such as `--hw-epoch-0` … `--hw-epoch-5` to all its names.
     const spread = first.replace(/`(--hw-\w+-)(\d)` … `\1(\d)`/, (_, name, from, to) =>
       Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => `\`${name}${Number(from) + i}\``).join(),
     );

@@ -1,4 +1,4 @@
-// Free play on the real engine under random acts: time never jumps back, and stops only for the reader.
+// Free play on the real engine under random acts: time never jumps back, and playback pauses only to let the user act.
 
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
@@ -38,15 +38,16 @@ function frame(): void {
 
 it('narrates and plays on, whatever is pressed and when', { timeout: 120_000 }, () => {
   for (let seed = 1; seed <= 2; seed++) {
-    const below: (limit: number) => number = seeded(seed);
+    const randomBelow: (limit: number) => number = seeded(seed);
     const { store, shown } = openFreePlay();
     for (let acts = 0; acts < 20; acts++) {
       let time = Math.floor(shown().time);
-      const broker = shown().board.brokers[below(6)];
-      store.send({ want: 'draft', change: { acks: (['0', '1'] as const)[below(4)] ?? 'all' } });
+      // Half of the indices are beyond the three brokers; a record is sent then.
+      const broker = shown().board.brokers[randomBelow(6)];
+      store.send({ want: 'draft', change: { acks: (['0', '1'] as const)[randomBelow(4)] ?? 'all' } });
       if (broker === undefined) store.send({ want: 'send-record', partition: 'orders-0' });
       else store.send({ want: 'act', line: `${broker.state === 'down' ? 'start' : 'crash'} ${broker.node}` });
-      for (let left = below(100); left >= 0; left--) {
+      for (let left = randomBelow(100); left >= 0; left--) {
         const { caption } = shown();
         const where = `seed ${seed}, act ${acts}: ${caption?.headline}`;
         expect(shown().time, where).toBeGreaterThanOrEqual(time);
@@ -60,7 +61,7 @@ it('narrates and plays on, whatever is pressed and when', { timeout: 120_000 }, 
   }
 });
 
-/** Plays until the headline matches, and returns how many seconds that took on the screen. */
+/** Plays until the headline matches, and returns how many seconds that took on the screen. Gives up at 120. */
 function secondsUntil(shown: () => Shown, headline: RegExp): number {
   const start = now;
   while (!headline.test(shown().caption?.headline ?? '') && now - start < 120_000) frame();

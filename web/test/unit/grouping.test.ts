@@ -1,11 +1,12 @@
-// Which moments are shown separately and which together; one test per rule of event pace.
+// Which moments are shown separately and which as one group at event pace, the playback mode that lingers on each event.
+// The fixture is `moment(position, time in µs, kind, weight, partition)`; weight is importance.
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
 import { focusAt, groupsOf } from '../../src/model/grouping';
 import { byHand, caption, moment, p0, p1, timeline } from '../fixtures/moments';
 
-/** Position and count of each group. */
+/** [position, number of moments] of each group. A caption alone is a group of 0. `open` is the partition that the user picked. */
 const groups = (line: Timeline, open: string | null = null) =>
   groupsOf(line, line.end, open).map(({ place, count }) => [place.position, count]);
 

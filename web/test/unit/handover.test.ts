@@ -1,4 +1,4 @@
-// The switch from a reel to the engine, on the fake engine: what waits for it, and what the reel serves itself.
+// The switch from a reel to the (fake) engine: which intents wait for the engine, and which the reel serves by itself.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
@@ -73,6 +73,7 @@ function reelWithout(missing: number | null): Reel {
   };
 }
 
+/** A store on a reel. `wanted` counts its requests for the engine, and `chosen` lists the stories that it asked for. */
 function openStore(missing: number | null = null) {
   let wanted = 0;
   const chosen: string[] = [];

@@ -1,4 +1,4 @@
-// An interval of a run as text and as a sequence diagram: of the engine's own runs, and with hostile words.
+// An interval of a run as text and as a sequence diagram: for the shipped stories, and for text that tries to inject markup.
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
@@ -80,8 +80,8 @@ describe('an interval of the first story', () => {
   });
 });
 
-/** Notes over one process other than the one that they begin with, deliveries to a crashed one, and routine requests. */
-function faultsOf(rows: Diagram['rows']): Diagram['rows'] {
+/** The rows that must not occur: a note placed over the wrong process, a delivery to a crashed one, and routine requests. */
+function wrongRows(rows: Diagram['rows']): Diagram['rows'] {
   const down = new Set<string>();
   return rows.filter((row) => {
     if ('line' in row)
@@ -101,7 +101,7 @@ describe('every story', () => {
       const run = open(name);
       for (const routine of [false, true]) {
         const { arrows, rows } = await readMermaid(diagramOf(run, routine));
-        if (!routine) expect(faultsOf(rows), name).toEqual([]);
+        if (!routine) expect(wrongRows(rows), name).toEqual([]);
         expect(arrows.length, name).toBeGreaterThan(0);
         expect(arrows.length, name).toBeLessThanOrEqual(300);
       }

@@ -1,3 +1,5 @@
+// The texts in the ledger's table, for rows written by hand.
+
 import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
 import { recordOf } from '../../src/model/ledger';

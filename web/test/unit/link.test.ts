@@ -83,6 +83,7 @@ function randomContent(random: (below: number) => number): LinkContent {
 const linkWith = async (value: unknown) =>
   `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
+/** The JSON inside a valid link. Tests spoil one field at a time. */
 const fields = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
@@ -172,7 +173,7 @@ describe('an invalid link', () => {
         link.slice(0, at) + other + link.slice(at + 1),
       ][i % 4] as string;
       const read = await readLink(changed);
-      // The last character has unused bits.
+      // A changed link may still be readable, since its last character has unused bits. Its content must then be the same.
       if ('linked' in read) expect(read.linked).toEqual(minimalContent);
       else expect(['damaged', 'too-long']).toContain(read.wrong.kind);
     }

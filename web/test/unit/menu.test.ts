@@ -8,22 +8,24 @@ import { type Target, targetOf } from '../../src/model/target';
 import { asSentence } from '../../src/text/menu';
 import { produced, start } from '../fixtures/boards';
 
+/** An argument of a command. The first boolean says that it is required, the last that it takes several values. */
 const arg = (
   name: string,
   kind: ArgListing['kind'],
-  must: boolean,
+  isRequired: boolean,
   choices: string[] = [],
   many = false,
 ): ArgListing => ({
   name,
   kind,
-  must,
+  must: isRequired,
   many,
   choices,
   describe: '',
   help: '',
 });
 
+/** A command: `menus` are the kinds of entity that offer it, `words` its positional and `keys` its key=value arguments. */
 const command = (
   name: string,
   menus: string[],

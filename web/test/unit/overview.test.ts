@@ -1,4 +1,4 @@
-// The overview of many partitions as values: which columns and rows it has, and what its tiles say.
+// The overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and what its tiles say.
 
 import { describe, expect, it } from 'vitest';
 import { mapPaths, overviewScene, type Page, tileWords } from '../../src/scene/overview';
@@ -32,6 +32,7 @@ describe('of 1,024 partitions', () => {
   it('a map has a cell for each partition, line by line', () => {
     const [topic] = many(32, 1024).topics;
     const paths = topic && mapPaths(topic, 100, 10);
+    // `w` is the SVG path of the healthy partitions, `u` of the under-replicated ones. Each cell begins with an M.
     expect(paths?.w.match(/M/g)).toHaveLength(251);
     expect(paths?.u.match(/M\d+ \d+/g)).toEqual(['M71 1', 'M571 1', 'M71 11', 'M571 11', 'M71 21']);
   });

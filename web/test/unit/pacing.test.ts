@@ -1,4 +1,5 @@
-// How long each part of a run is shown: a rule of event pace and of steady pace each.
+// How long each part of a run is shown. Event pace lingers on events; steady pace is a fixed multiple of model time.
+// A segment of playback travels (time advances), holds (stands still) or folds (skips a wait). Model time is in µs, wall time in ms.
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
@@ -9,6 +10,7 @@ import { caption, moment, timeline } from '../fixtures/moments';
 
 const schedule = (line: Timeline) => eventSchedule(line, line.end, groupsOf(line, line.end));
 const modes = (line: Timeline) => schedule(line).segments.map(({ mode }) => mode);
+/** [position, wall time in ms] of each hold. */
 const holds = (line: Timeline) =>
   schedule(line)
     .segments.filter(({ mode }) => mode === 'hold')

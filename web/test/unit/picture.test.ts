@@ -153,11 +153,12 @@ describe('a picture of a moment', () => {
     const cells = everything(root)
       .filter(({ attributes }) => attributes.get('fill-opacity') === '0.3')
       .map(({ attributes }) => attributes.get('d')?.split('z').length);
+    // Each topic has 251 healthy cells, and splitting at the end of each gives one piece more.
     expect(cells).toEqual([252, 252, 252, 252]);
   });
 });
 
-/** Each partition in a row of its own. */
+/** Gives each partition its index as its `row`. */
 function numbered(board: Board): Board {
   return { ...board, partitions: board.partitions.map((partition, row) => ({ ...partition, row })) };
 }
@@ -203,7 +204,7 @@ describe('hostile words', () => {
   });
 });
 
-/** Every name and text that somebody else may have chosen. */
+/** Replaces with `words` every name and text on the board that a user may have chosen. */
 function renamed(board: Board, words: string): Board {
   const chosen = new Set(['node', 'rack', 'key', 'value', 'name', 'topic', 'partition', 'from', 'api', 'error']);
   const walk = (value: unknown, key: string): unknown => {

@@ -96,9 +96,11 @@ describe('an animation', () => {
     for (const [index, expected] of drawn.entries()) {
       reader.decodeAndBlitFrameRGBA(index, screen);
       expect(screen.every((value, at) => value === expected[at])).toBe(true);
+      // A GIF counts delays in hundredths of a second.
       milliseconds += 10 * reader.frameInfo(index).delay;
     }
     expect(milliseconds).toBe(frames.count * FRAME_MS + LAST_FRAME_MS);
+    // 0 means that it loops for ever.
     expect(reader.loopCount()).toBe(0);
   });
 
@@ -107,6 +109,7 @@ describe('an animation', () => {
     const shots = storyboard(camera, whole(camera));
     const heights = (sized: boolean) =>
       new Set(shots.map((shot) => picture([shot], 'light', sized ? sizesOf(shots) : undefined).height)).size;
+    // The number of different heights, without and with a common size.
     expect([heights(false), heights(true)]).toEqual([2, 1]);
   });
 });

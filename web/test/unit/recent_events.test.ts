@@ -1,3 +1,5 @@
+// How many recent events the stage needs: more than one only while it still shows truncated records (250 ms of model time).
+
 import { expect, test } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
 import { eventsNeeded, LOG_LINES } from '../../src/model/recent_events';

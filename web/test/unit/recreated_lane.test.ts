@@ -1,3 +1,5 @@
+// A lane is a partition's row on the time line; its bands say who led. Partitions are given by index: 0 and 2 are both t-0.
+
 import { expect, test } from 'vitest';
 import { joinRecreatedTopic, rowsOf } from '../../src/model/lanes';
 

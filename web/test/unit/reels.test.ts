@@ -1,4 +1,4 @@
-// Every reel shows what the engine shows: the test of a story's reel asks both at every position that the reel has.
+// Every reel shows what the engine shows: both are asked at every position that the reel has, and compared.
 
 import { beforeAll, expect, it } from 'vitest';
 import type { Engine, Session } from '../../src/engine/engine';
@@ -90,6 +90,7 @@ it('a reel shows what the engine shows, at every position that it has and at eve
 it('a position in a wait is shown for as long as nothing else happens', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
   const [recorded, played] = [new RecordedSession(reel), engine.open(reel.text)];
+  // `lasts` is the time of the next position if the reel omits that one, and otherwise infinity.
   const gaps = reel.frames.filter(({ lasts }) => Number.isFinite(lasts));
   expect(gaps.length).toBeGreaterThan(3);
   for (const { position, lasts } of gaps) {
@@ -111,7 +112,7 @@ function allLanes(session: Pick<Session, 'lanes'>, { partitions }: TimelinePart)
   return session.lanes(new Float64Array(), 1, Uint32Array.from(partitions.keys()), new Uint32Array());
 }
 
-/** Plain data, compared tens of thousands of times: quickly while it is equal. */
+/** Like `toEqual`, but compares the JSON first, which is faster over tens of thousands of calls. */
 function expectEqual(found: unknown, expected: unknown, where: string): void {
   if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, where).toEqual(expected);
 }

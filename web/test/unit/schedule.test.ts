@@ -1,4 +1,5 @@
-// A playback schedule maps wall time to places in the run and back.
+// A playback schedule maps wall time (ms) to places in the run (position, model time in µs) and back.
+// In a travel segment model time advances, in a hold it stands still, and a fold skips a long wait.
 
 import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../src/engine/view';

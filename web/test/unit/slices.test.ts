@@ -1,4 +1,5 @@
 // Long actions on the real engine: they run in slices, give the same run as at once, and change nothing if they are stopped.
+// A slice is a short piece of computing between which the page can respond. `state.opening` is null unless slices are running.
 
 import { expect, test, vi } from 'vitest';
 import type { Store } from '../../src/model/store';

@@ -1,4 +1,5 @@
-// The stage as values: logs, messages and timers, what is folded away, and the layer of internals.
+// The scene (the data from which the stage is drawn): logs, messages, timers, what is left out for lack of room, and the
+// optional layer of internals.
 
 import { describe, expect, it } from 'vitest';
 import type { Board, ReplicaView } from '../../src/engine/view';
@@ -18,11 +19,13 @@ import { amount } from '../../src/text/resources';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 
+/** The room for the stage, in pixels. `text` is the font size. */
 const desktop = { width: 1232, height: 600, text: 14 };
 const phone = { width: 366, height: 560, text: 14 };
 
 const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
   stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));
+/** The drawn log of a broker's first replica. */
 const panel = (board: Board, broker: number, more: Partial<Frame> = {}) =>
   scene(board, more).rows.find((row) => row.broker.id === broker)?.replicas[0];
 

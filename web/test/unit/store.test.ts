@@ -7,7 +7,7 @@ import type { State } from '../../src/model/state';
 import { Store } from '../../src/model/store';
 import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 
-/** Wall time that passes only when a test says so. */
+/** Requested animation frames. They run, and wall time (`now`) passes, only in `runFrames`. */
 let frames: ((now: number) => void)[] = [];
 let now = 0;
 
@@ -38,6 +38,7 @@ function openStore(faults: Faults = {}): { store: Store; states: State[] } {
   return { store, states };
 }
 
+/** The number of steps from the beginning of the story to the position on screen. */
 const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('opening', () => {

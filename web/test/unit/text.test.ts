@@ -1,3 +1,5 @@
+// The helpers in src/text: durations, titles, glossary terms, story lines, errors, and the list of what the model leaves out.
+
 import { describe, expect, it } from 'vitest';
 import replicaFields from '../../../crates/explain/src/inspector/partition.rs?raw';
 import { define, definitionOf, glossary, markTerms } from '../../src/text/glossary';
@@ -94,7 +96,7 @@ describe('terms', () => {
 
   it('each stand somewhere in what the page says, so that every definition is reached', () => {
     const said = Object.entries(sources).filter(([file]) => !file.endsWith('/glossary.ts'));
-    // Names in the code are not said: only what stands between quotes.
+    // Only string literals count, since users do not see identifiers.
     const texts = said.flatMap(([, source]) => source.match(/'[^'\n]*'|`[^`]*`/g) ?? []);
     texts.push(...Object.values(messages).flatMap((source) => source.replace(/^#.*|^[\w-]+ =/gm, '').split('\n')));
     texts.push(...(replicaFields.match(/(?<=field\(&")[^"]+/g) ?? []));

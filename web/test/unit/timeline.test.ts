@@ -11,6 +11,7 @@ const kinds = [
   { name: 'acted', weight: 10 },
 ];
 
+/** `moments` has four numbers per moment: position, time, index into `kinds`, and index of the partition or -1. */
 function part(moments: number[], more: Partial<TimelinePart> = {}): TimelinePart {
   const mark = { position: 0, time: 0 };
   return { begin: mark, end: mark, partitions: ['t-0', 't-1'], moments, captions: [], acts: [], findings: [], ...more };

@@ -1,4 +1,4 @@
-// Every pair of colours that text uses reaches WCAG AA (4.5 to 1) in both themes. axe cannot see the text of drawings.
+// Every pair of colours that text uses reaches WCAG AA (4.5 to 1) in both themes. The axe checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
 import { epochTones, tokens } from '../../src/tokens/tokens';
@@ -12,6 +12,7 @@ function colour(name: string, theme: (typeof themes)[number]): number[] {
   return [0, 2, 4].map((at) => Number.parseInt(hex.slice(at, at + 2), 16) / 255);
 }
 
+/** Relative luminance of sRGB channels from 0 to 1, by the formula of WCAG. */
 function luminance(channels: number[]): number {
   const [r = 0, g = 0, b = 0] = channels.map((c) => (c <= 0.04045 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4));
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;

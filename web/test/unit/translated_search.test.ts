@@ -13,7 +13,7 @@ async function searchIn(code: string) {
   const translations: Translations = (await import(`../../../messages/${code}/stories.json`)).default;
   vi.doMock('../../src/text/language', () => ({ language }));
   const { storySearch } = await import('../../src/lesson/search');
-  // By their place and not by their English, so that a change of that cannot fail this test.
+  // Translations are taken by their order, not by their English key, so that rewording the English cannot fail this test.
   const cards = catalogue.flatMap(({ stories }) =>
     stories.map(({ name, keywords }) => {
       const [question, title, summary] = Object.values(translations[name] ?? {}).map((text) => text ?? '');

@@ -1,4 +1,5 @@
-// The clients of the stage, and the button that sends a record.
+// The clients of the stage, and the button that sends a record. `frame.live` means free play; a producer's `told` lists its
+// records with their results.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -40,22 +41,22 @@ function sender({ send: place, headings }: StageScene, context: RenderContext): 
   return guard(inputs, () => sendForm(place, partition, names.length > 1, context));
 }
 
-function sendForm(place: SendScene, partition: string, hasSeveral: boolean, { frame, send }: RenderContext) {
+function sendForm(place: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
   // There is no response to lose with acks=0 or without a leader.
-  const isAnswered =
+  const expectsResponse =
     frame.acks !== '0' && frame.board.partitions.some(({ name, leader }) => name === partition && leader !== null);
-  const lose = () => isAnswered && send({ want: 'send-record', partition, losesAnswer: true });
+  const lose = () => expectsResponse && send({ want: 'send-record', partition, losesAnswer: true });
   return html`<div class="st-sender" ?data-live=${frame.live} ${styled(box(place.rect))}>
-    <span class="st-sender-name">${hasSeveral ? text.producerTo(partition) : text.producer}</span>
+    <span class="st-sender-name">${hasSeveralPartitions ? text.producerTo(partition) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ want: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
-    ${frame.live ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!isAnswered} @click=${lose}>${text.loseAnswer}</button>` : nothing}
+    ${frame.live ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!expectsResponse} @click=${lose}>${text.loseAnswer}</button>` : nothing}
   </div>`;
 }
 

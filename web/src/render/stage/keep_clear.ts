@@ -1,4 +1,4 @@
-// When a story step stops, a message may happen to cover a text. This moves it along its route to the nearest free place. It
+// When a story step stops, a message may happen to cover a text. This file moves it along its route to the nearest free place. It
 // measures the DOM, which is slow, so it runs only at such stops.
 
 import { stopOf } from '../../engine/timeline';
@@ -12,7 +12,7 @@ import type { StageScene } from '../../scene/stage/scene';
 /** Besides text, messages must not cover these elements. */
 const OBSTACLES = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
 
-/** Next and Back lead to a caption's stop; a link or `at` leads to its beginning. */
+/** Whether playback rests at a caption: at its stop (after Next or Back) or its beginning (after a link or `at`). */
 function isAtStop({ timeline, board, time, animates }: Frame): boolean {
   const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
   return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(stopOf(caption)));
@@ -54,7 +54,7 @@ export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, 
   }
 }
 
-/** Hides the element if it has no place. Each move forces a browser layout. */
+/** Moves an element, or hides it if `to` is undefined. Each move forces a browser layout. */
 function move(element: HTMLElement, from: Rect, to: Rect | undefined): void {
   if (to === from) return;
   element.dataset.moved = to ? (element.dataset.moved ?? '') : 'away';

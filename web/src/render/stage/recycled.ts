@@ -15,12 +15,12 @@ export const recycled = directive(
     #nextId = 0;
 
     render(items: readonly Keyed[], template: (item: Keyed) => unknown) {
-      const before = this.#nodes;
+      const previousNodes = this.#nodes;
       const keys = new Set(items.map(({ key }) => key));
-      const spare = [...before.keys()].filter((key) => !keys.has(key));
+      const goneKeys = [...previousNodes.keys()].filter((key) => !keys.has(key));
       this.#nodes = new Map();
       for (const key of keys)
-        this.#nodes.set(key, before.get(key) ?? before.get(spare.shift() ?? key) ?? this.#nextId++);
+        this.#nodes.set(key, previousNodes.get(key) ?? previousNodes.get(goneKeys.shift() ?? key) ?? this.#nextId++);
       return repeat(items, ({ key }) => this.#nodes.get(key), template);
     }
   },

@@ -1,4 +1,6 @@
-// Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description.
+// Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description. A panel
+// is the box of one replica's log; `tone` is an epoch's colour, `flag` the x of the high watermark, and `stable` that of the last
+// stable offset.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -43,7 +45,7 @@ function heading({ partition, rect, facts, warns }: HeadingScene, more: StageSce
 function row(scene: RowScene, context: RenderContext): TemplateResult {
   const [{ broker, card, name, panels, replicas, tiles, state, verb, highlighted }, { frame }] = [scene, context];
   const entity: Entity = { kind: 'broker', id: broker.id };
-  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
+  const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
   const empty = (column: number, words: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}><span>${words}</span></div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${highlighted} ${styled(box(card))}>
@@ -52,7 +54,7 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${state}>${state}</span>
       </span>
-      <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? others : nothing}</span>
+      <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? menuButton : nothing}</span>
     </div>
     ${repeat(
       replicas,
@@ -80,13 +82,13 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
   // The width is set on each cell. It changes with the number of digits, and as a property of the panel it would restyle all
   // children.
-  const cellAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
+  const cellStyleAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = (one: PanelScene['records'][number]) => {
     const { view, offset, tone, state, doomed, word } = one;
     const facts = boardText.recordSaid(view);
     const entity: Entity = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${word ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${one.highlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellAt(grid.x(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(one)}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${word ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${one.highlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellStyleAt(grid.x(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(one)}</span>`;
   };
   const span = ({ kind, words, x, width, labelX }: SpanScene) =>
     html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${at(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
@@ -98,10 +100,10 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>
-      ${scene.cut.map((one, index) => html`<span class="st-record" data-state="truncated" data-name=${one.fullName ?? nothing} ${styled(cellAt(grid.x(scene.cut[0]?.offset ?? 0) + index * grid.cellWidth))}>${cellText(one)}</span>`)}
+      ${scene.cut.map((one, index) => html`<span class="st-record" data-state="truncated" data-name=${one.fullName ?? nothing} ${styled(cellStyleAt(grid.x(scene.cut[0]?.offset ?? 0) + index * grid.cellWidth))}>${cellText(one)}</span>`)}
       ${scene.hasEarlier ? html`<span class="st-earlier" ${styled(at(grid.x(grid.first)))}>…</span>` : nothing}
       ${scene.spans.map(span)}
-      ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellAt(grid.x(replica.logEndOffset)))}></span>` : nothing}
+      ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellStyleAt(grid.x(replica.logEndOffset)))}></span>` : nothing}
       ${scene.stable === null ? nothing : html`<span class="st-stable" ${styled(at(scene.stable))}></span>`}
       ${scene.flag === null ? nothing : html`<span class="st-flag" ${styled(at(scene.flag))}></span>`}
       ${scene.notes.map(({ words, x, ends, warns }) => html`<span class="st-note" ?data-ends=${ends} ?data-warns=${warns} ${styled(at(x))}>${words}</span>`)}

@@ -1,5 +1,5 @@
 // Keeps the stage's DOM in step with the frames that it is given. The scene is rebuilt when the board or the size changes;
-// otherwise only messages and rings are redrawn.
+// otherwise only messages and countdown rings are redrawn.
 
 import { html, render } from 'lit/html.js';
 import { needsExtension } from '../../model/picture';
@@ -23,7 +23,7 @@ import { arrows, motion } from './traffic';
  */
 const RECORDS_STEP = 8;
 
-/** The scripts that load when a frame first needs them. Each extends the variant made by those before it. */
+/** Separately bundled parts, loaded when a frame first needs them. Each extends the stage that the earlier ones make. */
 const LAYERS = [
   {
     name: 'extension',
@@ -39,9 +39,9 @@ type LayerScript = { style: string; extend(inner: StageVariant): StageVariant };
 export class StageView {
   readonly #fixed = createElement('div', '');
   readonly #moving = createElement('div', 'st-motion');
-  /** An element whose width is the reader's font size, so that a change of it can be observed. */
-  readonly #ruler = createElement('span', 'st-ruler');
-  readonly #root = createElement('div', 'st-stage', this.#ruler, this.#fixed, this.#moving);
+  /** An element whose width is the user's font size, so that a change of it can be observed. */
+  readonly #fontSizeProbe = createElement('span', 'st-ruler');
+  readonly #root = createElement('div', 'st-stage', this.#fontSizeProbe, this.#fixed, this.#moving);
   readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
@@ -49,9 +49,9 @@ export class StageView {
   #available: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
-  /** The last requested viewport, as JSON. */
+  /** The last requested viewport (the part of the board that the engine sends), as JSON. */
   #viewport = '';
-  #records = 1;
+  #recordsPerLog = 1;
   /** By name; null while one is loading. */
   readonly #layers = new Map<string, LayerScript | null>();
 
@@ -59,7 +59,7 @@ export class StageView {
     this.#intents = intents;
     host.append(this.#root);
     this.#redraw = handleInput(this.#root, intents);
-    for (const element of [this.#root, this.#ruler]) this.#resized.observe(element);
+    for (const element of [this.#root, this.#fontSizeProbe]) this.#resized.observe(element);
   }
 
   update(frame: Frame): void {
@@ -112,7 +112,7 @@ export class StageView {
 
   /** In the stage's own px, which a transform or zoom of the host page does not change. */
   #measure(): StageSize {
-    return { width: this.#root.clientWidth, height: this.#root.clientHeight, text: this.#ruler.clientWidth };
+    return { width: this.#root.clientWidth, height: this.#root.clientHeight, text: this.#fontSizeProbe.clientWidth };
   }
 
   /** Tells the host which heights the stage wants, and lays it out in the size that it then has. */
@@ -139,9 +139,9 @@ export class StageView {
     const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
     const cells = panels.map(({ panel, grid }) => Math.floor((panel.width - grid.labelWidth) / grid.cellWidth));
     // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
-    this.#records = Math.ceil(Math.max(this.#records, ...cells) / RECORDS_STEP) * RECORDS_STEP;
+    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cells) / RECORDS_STEP) * RECORDS_STEP;
     const drawn = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
-    const viewport = viewportOf(frame, drawn, this.#records);
+    const viewport = viewportOf(frame, drawn, this.#recordsPerLog);
     if (JSON.stringify(viewport) === this.#viewport) return;
     this.#viewport = JSON.stringify(viewport);
     this.#intents.setViewport(viewport);

@@ -33,11 +33,11 @@ export function arrows({ arrows, messages, layout }: StageScene): TemplateResult
 }
 
 export function arrow({ route, phase, link, entity }: ArrowLine, scale: number) {
-  const [tip, sign, line] = [pointAlong(route, 1), pointAlong(route, 0.2), svgPath(route)];
+  const [tip, faultSign, line] = [pointAlong(route, 1), pointAlong(route, 0.2), svgPath(route)];
   return svg`<g class="st-arrow" data-phase=${phase} data-link=${link ?? nothing} .interaction=${{ entity }}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />
     <path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.angle)}) scale(${scale})" />
-    ${link === null ? nothing : svg`<g class="st-link" transform="translate(${round(sign.x)} ${round(sign.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[link]} /></g>`}
+    ${link === null ? nothing : svg`<g class="st-link" transform="translate(${round(faultSign.x)} ${round(faultSign.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[link]} /></g>`}
   </g>`;
 }
 
@@ -56,11 +56,11 @@ function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): Templat
   const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
   const records = () =>
     html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${recordLabels.map((words, index) => html`<span class="st-record" data-name=${part?.names?.[index] ?? nothing} data-state=${view.kind === 'consumer-fetch-answer' ? 'below' : 'above'}>${words}</span>`)}</span>`;
-  const sign = () =>
+  const symbol = () =>
     html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(angle)}deg` : '')}>${Object.entries(glyphs[glyph]).map(([style, d]) => svg`<path class="hw-${style}" d=${d} />`)}</svg>`;
   return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" aria-label=${[description, ...recordLabels, label].join(' ')} data-glyph=${glyph} ?data-held=${view.held} ?data-transfer=${view.transfer} ?data-selected=${isSelected(frame, entity)}
     ${styled(`translate:${round(left)}px ${y}px`)} .scene=${scene} .interaction=${{ entity, tooltip: [description, ...fields].join('\n') }}>
-    ${recordLabels.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
+    ${recordLabels.length > 0 ? records() : symbol()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
   </span>`;
 }
 

@@ -26,6 +26,7 @@ export interface ArrowScene {
   labelRect: Rect;
   /** In free play, the place for the buttons slow, cut and heal; null if they do not fit. */
   controlsRect: Rect | null;
+  /** The fetch is on its way, parked at the leader, or being answered; `resting` is none of these. */
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   link: LinkState | null;
   entity: Entity;
@@ -46,7 +47,7 @@ export function arrowsOf({ frame, layout, panels }: BaseScene): ArrowScene[] {
     const label = text.fetch(fetch.offset);
     const route = arrowRoute(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em);
     const ends = [from.broker.node, to.broker.node];
-    const isSlowed = board.links.some(
+    const exceedsUsualDelay = board.links.some(
       (one) => ends.includes(one.from) && ends.includes(one.to) && (one.delay ?? 0) > USUAL_DELAY,
     );
     return {
@@ -59,7 +60,7 @@ export function arrowsOf({ frame, layout, panels }: BaseScene): ArrowScene[] {
       label,
       phase: fetch.phase,
       // Free play adds a small delay to every connection, which is not drawn as a fault.
-      link: frame.live && link === 'slow' && !isSlowed ? null : link,
+      link: frame.live && link === 'slow' && !exceedsUsualDelay ? null : link,
       entity: { kind: 'connection', from: from.broker.node, to: to.broker.node },
       description: `${label}: ${boardText.between(boardText.broker(from.broker.id), boardText.broker(to.broker.id))}`,
     };
@@ -79,17 +80,17 @@ function controlsAt(
     Math.max(24, Math.min(1.9 * size, grid.cellHeight / 2)),
   ];
   const x = Math.min(label.x, right(panel) - width - 0.7 * em);
-  const cells = panel.y + grid.top;
+  const cellsTop = panel.y + grid.top;
   const y = isAbove
-    ? Math.max(panel.y, cells - height - 2)
-    : Math.min(cells + grid.cellHeight + 0.5 * em, bottom(panel) - height);
+    ? Math.max(panel.y, cellsTop - height - 2)
+    : Math.min(cellsTop + grid.cellHeight + 0.5 * em, bottom(panel) - height);
   const isClear = isAbove
     ? y + height <= label.y && (y > panel.y + 1.8 * size || x > panel.x + em + indent + textWidth(role + marks, size))
     : y >= bottom(label) && notes.every(({ ends }) => ends);
   return isClear ? { x, y, width, height } : null;
 }
 
-/** Whom a follower fetches from, at which offset, and how far that fetch has come. */
+/** A follower's fetch: from whom, at which offset, and its phase. `named` marks the leader according to the controller. */
 function fetchOf(
   board: Board,
   { broker, partition, replica }: PanelScene,
@@ -124,13 +125,13 @@ function fetchOf(
 
 /**
  * Between neighbouring rows the arrow is straight. Otherwise it goes around the rows in between, so that no follower seems to
- * pass records on. `cut` is the largest number of just-truncated cells in any log; the detour keeps clear of them.
+ * pass records on. `cutCells` is the largest number of just-truncated cells in any log; the detour keeps clear of them.
  */
 function arrowRoute(
   from: PanelScene,
   to: PanelScene,
   offset: number,
-  cut: number,
+  cutCells: number,
   em: number,
 ): Pick<ArrowScene, 'route' | 'recordRoute' | 'labelRect'> {
   const { grid } = from;
@@ -155,10 +156,13 @@ function arrowRoute(
     return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
   const x = leaderCell.x + Math.max(leaderCell.width * 0.8, 2 * em);
-  const lane = Math.max(Math.min(grid.lane + cut * followerCell.width, right(from.panel)), right(labelRect) + 0.4 * em);
+  const detourX = Math.max(
+    Math.min(grid.lane + cutCells * followerCell.width, right(from.panel)),
+    right(labelRect) + 0.4 * em,
+  );
   const detour = [
-    { x: lane, y: middle(followerCell).y },
-    { x: lane, y: turnY },
+    { x: detourX, y: middle(followerCell).y },
+    { x: detourX, y: turnY },
     { x, y: turnY },
   ];
   return {

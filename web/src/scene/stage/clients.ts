@@ -41,10 +41,10 @@ export interface ClientsScene {
   anchor(node: string): Point;
 }
 
-/** Heights in em on a wide stage. */
+/** Heights in em on a wide stage: of a client, and of the parts of the send form. */
 export const CLIENT = 5.8;
-const BUTTON = 3.4;
-const SEND = 14.6;
+const SEND_BUTTON_HEIGHT = 3.4;
+const SEND_FORM = 14.6;
 const LOSE_ANSWER = 2.7;
 /** The most lines used for a client's records. */
 const MAX_LINES = 8;
@@ -77,7 +77,7 @@ export function clientsScene(
     .filter((one) => !freePlayProducers.includes(one))
     .map((one) => reword(producerOf(one)));
   for (const raw of board.rawClients ?? []) {
-    // Raw requests in a story's set-up only prepare the log, so they are not shown.
+    // Raw requests in a story's set-up only prepare the log, so only those from time 0 on, or marked ones, are shown.
     const records = sentRecords([raw], 0);
     if (records.length > 0) producers.push({ kind: 'producer', node: raw.node, name: raw.node, lines: [], records });
   }
@@ -138,6 +138,7 @@ export function clientsScene(
   };
 }
 
+/** The width in px of small text, with a safety margin of 7%. */
 const widthOf = (words: string, em: number) => textWidth(words, smallText(em)) * 1.07;
 
 /**
@@ -208,18 +209,18 @@ function placeBeside(
     nextY = y + step;
     return { ...client, rect: { ...client.rect, y } };
   });
-  const anchor = { x: body.x - 1.1 * em, y: body.y + (BUTTON / 2) * em };
+  const anchor = { x: body.x - 1.1 * em, y: body.y + (SEND_BUTTON_HEIGHT / 2) * em };
   // In free play the send button is at the top of the left column. In a story it is at the bottom.
   if (live && canAct) {
-    const rect = column(body.y, Math.max(13 * em, Math.min((SEND + LOSE_ANSWER) * em, body.height - 5.5 * em)));
+    const rect = column(body.y, Math.max(13 * em, Math.min((SEND_FORM + LOSE_ANSWER) * em, body.height - 5.5 * em)));
     const free = bottom(body) - bottom(rect) - 0.8 * em;
     const resultsRect = column(bottom(rect) + 0.8 * em, producers.length === 0 ? free : Math.min(5 * em, free));
     const others = stack(producers, column(bottom(resultsRect), bottom(body) - bottom(resultsRect) - buttons));
     return { placed: [...others, ...placedConsumers], send: { rect, hasAcks: true }, resultsRect, anchor };
   }
   const needed = producers.reduce((sum, one) => sum + textHeight(one) + 3 * RECORD_LINE * size, buttons);
-  const hasAcks = body.height >= needed + SEND * em;
-  const height = canAct ? (hasAcks ? SEND : BUTTON) * em : 0;
+  const hasAcks = body.height >= needed + SEND_FORM * em;
+  const height = canAct ? (hasAcks ? SEND_FORM : SEND_BUTTON_HEIGHT) * em : 0;
   const send = canAct ? { rect: column(bottom(body) - height, height), hasAcks } : null;
   const available = body.height - height - (needed + height > body.height ? 0 : buttons);
   return {
@@ -230,16 +231,14 @@ function placeBeside(
   };
 }
 
-/**
- * The narrow arrangement: one line of clients below the brokers. In free play the send button follows, within reach of a thumb.
- */
+/** On a medium or narrow stage: one line of clients below the brokers. In free play the send button is below them. */
 function placeBelow(hasButton: boolean, { body, em, width, height }: StageLayout, clients: Client[]): Arrangement {
   const y = bottom(body) + 0.2 * em;
   const line = hasButton ? (CLIENTS_HEIGHT - 0.1) * em : height - y;
   const available = hasButton ? 9.5 * em : width;
   const shown = clients.slice(-Math.max(1, Math.floor(available / (5.8 * em))));
   // Each client gets a share of the width in proportion to its longest text.
-  const needs = shown.map(
+  const neededWidths = shown.map(
     ({ name, lines, records = [] }) =>
       Math.max(
         4 * em,
@@ -247,7 +246,7 @@ function placeBelow(hasButton: boolean, { body, em, width, height }: StageLayout
         ...(records.length > 0 ? records.map(({ words }) => words) : lines).map((words) => widthOf(words, em)),
       ) + em,
   );
-  const before = (index: number) => needs.slice(0, index).reduce((sum, need) => sum + need, 0);
+  const before = (index: number) => neededWidths.slice(0, index).reduce((sum, need) => sum + need, 0);
   const edge = (index: number) => width - available + (available * before(index)) / before(shown.length);
   const buttons = bottom(body) + CLIENTS_HEIGHT * em;
   return {

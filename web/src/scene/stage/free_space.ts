@@ -6,15 +6,15 @@ import type { StageLayout } from './layout';
 import type { MessageScene } from './messages';
 
 /** The number of candidate places along a route. */
-const PLACES = 60;
+const CANDIDATE_COUNT = 60;
 /** px between a message and its label. */
-const GAP = 4;
+const LABEL_GAP = 4;
 
 /** Each method that finds a place adds it to `occupied`, and returns undefined if there is none. */
 export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) {
   const isOnStage = (rect: Rect) => rect.x >= 0 && rect.y >= 0 && right(rect) <= width && bottom(rect) <= height;
   const isFree = (rect: Rect) => isOnStage(rect) && !occupied.some((other) => overlap(rect, other));
-  const claim = (box: Rect, centres: () => Point[]): Rect | undefined => {
+  const claimFirstFree = (box: Rect, centres: () => Point[]): Rect | undefined => {
     const boxAt = (centre: Point) => around(centre, box.width, box.height);
     const free = isFree(box) ? box : centres().map(boxAt).find(isFree);
     if (free) occupied.push(free);
@@ -25,7 +25,7 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
     placeMessage({ route, recordLabels }: MessageScene, box: Rect, shrink: () => Rect) {
       const origin = middle(box);
       const nearestFirst = () =>
-        Array.from({ length: PLACES + 1 }, (_, i) => pointAlong(route, i / PLACES)).sort(
+        Array.from({ length: CANDIDATE_COUNT + 1 }, (_, i) => pointAlong(route, i / CANDIDATE_COUNT)).sort(
           (a, b) => distance(a, origin) - distance(b, origin),
         );
       // Full-size records far from their true position would look like a second log, so they are shrunk instead.
@@ -36,16 +36,16 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
           { x, y: y + ems * em },
         ]);
       return (
-        claim(box, () => nearestFirst().filter(isNear)) ??
-        claim(shrink(), () => [0, 0.5, -0.5, 1, -1, 2, -2].flatMap(beside))
+        claimFirstFree(box, () => nearestFirst().filter(isNear)) ??
+        claimFirstFree(shrink(), () => [0, 0.5, -0.5, 1, -1, 2, -2].flatMap(beside))
       );
     },
     /** A free place for a label next to its message. */
     placeLabel(label: Rect, message: Rect) {
       const { x, y } = middle(message);
-      const [across, down] = [(message.width + label.width) / 2 + GAP, (message.height + label.height) / 2];
+      const [across, down] = [(message.width + label.width) / 2 + LABEL_GAP, (message.height + label.height) / 2];
       const row = (dy: number) => [across, -across, 0].map((dx) => ({ x: x + dx, y: y + dy }));
-      return claim(label, () => [0, -down, down].flatMap(row));
+      return claimFirstFree(label, () => [0, -down, down].flatMap(row));
     },
   };
 }

@@ -18,7 +18,7 @@ import { dedupeLabels } from './messages';
 import type { PanelScene } from './replica';
 import type { StageScene } from './scene';
 
-/** The two lines below a replica's log. */
+/** A band: the two lines of details below a replica's log. */
 export interface BandScene {
   panel: PanelScene;
   rect: Rect;
@@ -39,8 +39,8 @@ export interface ListEntry {
   words: string;
 }
 
-/** Lateness under a second (µs) is not mentioned: every follower is briefly late. */
-const MIN_LATENESS = 1e6;
+/** Lateness under a second is not mentioned: every follower is briefly late. */
+const MIN_LATENESS_MICROS = 1e6;
 const MAX_LISTED = 40;
 
 const joined = (...words: (string | false | null | undefined)[]): string => words.filter(Boolean).join(' · ');
@@ -69,15 +69,15 @@ function bandOf(panel: PanelScene): BandScene {
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
   const late = behindSince === null ? 0 : frame.board.time - behindSince;
   const awaitedBrokers = partition.replicas.filter(({ counts }) => counts).map(({ broker }) => broker);
-  const isHeard = leaderKnows !== null && leaderKnows >= 0;
+  const hasLeaderHeard = leaderKnows !== null && leaderKnows >= 0;
   const leaderText = replica.standing === 'leads' ? text.waitsFor(awaitedBrokers.sort((a, b) => a - b)) : '';
-  const followerText = isHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
+  const followerText = hasLeaderHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
   return {
     panel,
     rect: { ...panel.panel, y: bottom(panel.panel), height: BAND * em },
-    known: leaderKnows === null ? leaderText : joined(followerText, late >= MIN_LATENESS && text.late(late)),
+    known: leaderKnows === null ? leaderText : joined(followerText, late >= MIN_LATENESS_MICROS && text.late(late)),
     description: leaderKnows === null ? leaderText : text.known(replica.broker, leaderKnows),
-    reach: isHeard ? grid.x(leaderKnows) - panel.panel.x : null,
+    reach: hasLeaderHeard ? grid.x(leaderKnows) - panel.panel.x : null,
     offsets: joined(
       text.logEnd(replica.logEndOffset),
       highWatermark !== null && boardText.highWatermark(highWatermark),
@@ -171,7 +171,7 @@ function groupFact(group: GroupView): ListEntry {
   return fact({ kind: 'group', name: group.name }, groupText.name(group.name), words);
 }
 
-/** The messages in flight, then the parked requests. Those that concern only partitions off the stage are left out. */
+/** The messages in flight, then the requests that brokers hold. Those that concern only partitions off the stage are left out. */
 export function trafficOf({ headings }: StageScene, { board, idleMessages, selected }: Frame): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));

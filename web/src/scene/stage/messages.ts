@@ -1,4 +1,5 @@
-// Lays out the messages in flight: their routes, symbols and labels.
+// Lays out the messages in flight: their routes, symbols and labels. An idle message is routine traffic without news. A `sprite`
+// is a message as drawn, and `tone` the index of its epoch's colour.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiWords, errorOf } from '../../text/api';
@@ -55,7 +56,7 @@ function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly 
     ({ from, to, phase }) => from.broker.node === requester && to.broker.node === responder && phase !== 'resting',
   );
   // A follower may have turned to another leader while the old one's answer is still on its way.
-  const strays = message.parts
+  const withoutArrow = message.parts
     .filter(({ partition }) => !matchingArrows.some(({ from }) => from.partition.name === partition))
     .flatMap((part) => {
       const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
@@ -72,7 +73,7 @@ function fetchMessages(scene: BaseScene, message: MessageView, arrows: readonly 
     if (sprite.recordLabels.length > 0) return { ...sprite, route: arrow.recordRoute };
     return isResponse(message) && (message.idle || part === null) ? { ...sprite, glyph: 'question' } : sprite;
   });
-  return [...onArrows, ...strays];
+  return [...onArrows, ...withoutArrow];
 }
 
 /** A produce or consumer fetch message, between its client and a cell of the partition's log. */
@@ -102,11 +103,11 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
 function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] {
   const { frame, layout, clients, cards } = scene;
   const { requester, responder } = endpointsOf(message);
-  const isHidden = (node: string) =>
+  const isOffStage = (node: string) =>
     /^[bc]\d+$/.test(node) && !cards.has(node) && !clients.clients.some((client) => client.node === node);
   const isRoutine =
     message.idle || message.kind.startsWith('metadata') || (frame.live && message.kind.startsWith('other'));
-  if ((isRoutine && !frame.idleMessages) || isHidden(requester) || isHidden(responder)) return [];
+  if ((isRoutine && !frame.idleMessages) || isOffStage(requester) || isOffStage(responder)) return [];
   const anchorOf = (node: string) => {
     const card = cards.get(node);
     return card === undefined ? clients.anchor(node) : { x: card.x + layout.em, y: card.y + layout.em };
@@ -132,11 +133,11 @@ export function messageScene(
   const glyph = glyphOf(message, part);
   const count = glyph === 'records' ? (part?.records ?? 0) : 0;
   // A record has no offset before a leader has appended it.
-  const base = message.kind === 'produce' ? null : (part?.baseOffset ?? null);
+  const baseOffset = message.kind === 'produce' ? null : (part?.baseOffset ?? null);
   const recordLabels = Array.from({ length: Math.min(count, MAX_RECORD_LABELS) }, (_, index) => {
     if (index === MAX_RECORD_LABELS - 1 && count > MAX_RECORD_LABELS) return `+${count - index}`;
     const { name } = target === null ? { name: '' } : cellName(part?.names?.[index] ?? '', target.grid, layout.em);
-    return name || (base === null ? '•' : String(base + index));
+    return name || (baseOffset === null ? '•' : String(baseOffset + index));
   });
   const longest = recordLabels.reduce((one, other) => (other.length > one.length ? other : one), '');
   const size = target === null ? 0 : cellName(longest, target.grid, layout.em).size;
@@ -152,7 +153,7 @@ export function messageScene(
       height: (target?.grid.cellHeight ?? 0) * scale,
       text: Math.max(MIN_TEXT, size * scale),
     },
-    tone: target?.records.find(({ offset }) => offset === base)?.tone ?? target?.tone ?? 0,
+    tone: target?.records.find(({ offset }) => offset === baseOffset)?.tone ?? target?.tone ?? 0,
     edge: target !== null && message.kind === 'fetch-answer' ? right(target.panel) : layout.width,
     label: part?.error ?? (message.held ? boardText.held : ''),
     hasTrail: true,

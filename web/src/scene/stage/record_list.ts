@@ -29,12 +29,12 @@ export interface RecordLine extends Pick<ListedRecord, 'words' | 'error' | 'warn
 
 /** In em of the small text: the height of a line, as in clients.css. */
 export const RECORD_LINE = 1.75;
-const ELLIPSIS = 1.1;
-const LONGEST_NAME = 10;
+const ELLIPSIS_WIDTH = 1.1;
+const MAX_NAME_LETTERS = 10;
 
 /**
  * The records that producers have sent, with their results. Those sent before the time `since` are left out unless they are
- * marked.
+ * marked (as lost, for example). `told` holds what a producer was told about each record.
  */
 export function sentRecords(
   producers: readonly Pick<ProducerView, 'told'>[],
@@ -78,16 +78,18 @@ const chipWidth = (name: string, size: number): number =>
   Math.max(1.5 * size, textWidth(name, size, { mono: true }) + 0.6 * size) + 0.2 * size;
 
 /**
- * Arranges records in at most `count` lines. If not all fit, the priority is: records in `named`, warnings and pending records,
- * the newest. A line without records continues the text of the one before.
+ * Arranges records in at most `count` lines. If not all fit, the priority is: records named in `inCaption`, warnings and
+ * pending records, the newest. A line without records continues the text of the one before. `width` and the font `size` are in px.
  */
-export function recordLines(all: ListedRecord[], width: number, count: number, size: number, named: string[] = []) {
-  const lines = fittingLines(all, width, count, size, named);
-  return lines.some(({ gap }) => gap) ? fittingLines(all, width - ELLIPSIS * size, count, size, named) : lines;
+export function recordLines(all: ListedRecord[], width: number, count: number, size: number, inCaption: string[] = []) {
+  const lines = fittingLines(all, width, count, size, inCaption);
+  return lines.some(({ gap }) => gap)
+    ? fittingLines(all, width - ELLIPSIS_WIDTH * size, count, size, inCaption)
+    : lines;
 }
 
 /** Groups consecutive records with the same text into lines, and keeps the most important groups that fit into `count` lines. */
-function fittingLines(all: ListedRecord[], width: number, count: number, size: number, named: string[]) {
+function fittingLines(all: ListedRecord[], width: number, count: number, size: number, inCaption: string[]) {
   const lineWidth = (records: ListedRecord[], words: string) =>
     records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), textWidth(words, size));
   // A single line is filled from the newest record, several from the oldest.
@@ -95,7 +97,7 @@ function fittingLines(all: ListedRecord[], width: number, count: number, size: n
   const add = <Item>(list: Item[], item: Item) => (count > 1 ? list.push(item) : list.unshift(item));
   for (const one of count > 1 ? all : all.toReversed()) {
     const [{ words, error = null, warns }, last] = [one, groups.at(count > 1 ? -1 : 0)];
-    const record = { ...one, shown: shortName(one.name, LONGEST_NAME) };
+    const record = { ...one, shown: shortName(one.name, MAX_NAME_LETTERS) };
     if (last?.words === words && last.error === error && lineWidth([record, ...last.records], words) <= width)
       add(last.records, record);
     else add(groups, { records: [record], words, error, warns });
@@ -108,8 +110,8 @@ function fittingLines(all: ListedRecord[], width: number, count: number, size: n
   };
   let freeLines = count;
   const isUrgent = (group: RecordLine) => group.warns || (group === groups.at(-1) && !group.records[0]?.isDone);
-  const isNamed = ({ records }: RecordLine) => records.some(({ name }) => named.includes(name));
-  const weight = (group: RecordLine) => 2 * Number(isNamed(group)) + Number(isUrgent(group));
+  const isInCaption = ({ records }: RecordLine) => records.some(({ name }) => inCaption.includes(name));
+  const weight = (group: RecordLine) => 2 * Number(isInCaption(group)) + Number(isUrgent(group));
   const byImportance = groups.toReversed().sort((a, b) => weight(b) - weight(a));
   const kept = byImportance.filter((group) => {
     freeLines -= linesOf(group).length;

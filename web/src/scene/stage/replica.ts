@@ -1,4 +1,6 @@
-// Lays out one replica's panel on the stage: its role, the cells of its records, its high watermark and short notes.
+// Lays out one replica's panel on the stage: its role, the cells of its records, its high watermark and short notes. A `tone` is
+// the index of a leader epoch's colour. `replica.named` means that the controller names this replica as the leader. `hasSign` asks
+// whether the caption is about a subject.
 
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
 import { CUT_SHOWN } from '../../model/recent_events';
@@ -36,6 +38,7 @@ export interface RecordScene extends CellName {
   highlighted: boolean;
   tone: number;
   state: RecordState;
+  /** It is lost or will be truncated. */
   doomed: boolean;
   /** A word shown below the offset, such as "commit" on a transaction marker. */
   word?: string | undefined;
@@ -92,11 +95,11 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   // Fetch arrows pass just after the end of the log, so they would cross a role that is longer than the log.
   const logWidth = grid.x(replica.logEndOffset) - grid.x(grid.first);
   const isCrossed = logWidth < textWidth(`${role} · ${text.membership.in}`, smallText(em));
-  const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
+  const lacksWatermarkLabel = replica.role === 'leader' && highWatermark !== null && note === null;
   const marks = [
     ...spans.flatMap(({ words, labelX }) => (labelX === null ? words : [])),
-    ...marksOf(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
-    ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
+    ...factsAfterRole(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
+    ...(lacksWatermarkLabel && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
     ...(grid.hasNotes ? [] : notes.map(({ words }) => words)),
   ];
   const indent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
@@ -158,7 +161,7 @@ function roleWords(replica: ReplicaView, broker: BrokerView): string {
 }
 
 /** The facts shown after a replica's role. Some appear only while the caption is about them. */
-function marksOf(frame: Frame, replica: ReplicaView): string[] {
+function factsAfterRole(frame: Frame, replica: ReplicaView): string[] {
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
@@ -215,14 +218,14 @@ function tailNote({ frame, partition, replica, grid }: PlacedReplica, records: R
     const name = records.find((one) => one.offset === offset)?.name ?? offsets(offset, 1);
     return { words: grid.hasNotes ? words : `${name} ${words}`, x: grid.x(offset), ends: false, warns: true };
   };
-  const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
+  const isCopyOf = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
   const doomed = records.find((record) => isDoomed(partition, record));
-  const fate = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
-  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : fate, doomed.offset);
+  const divergenceText = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
+  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : divergenceText, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
-  const onlyHere = records.find((record) => !elsewhere.some(isRecord(record)));
+  const onlyHere = records.find((record) => !elsewhere.some(isCopyOf(record)));
   return onlyHere === undefined ? null : note(text.onlyHere, onlyHere.offset);
 }
 

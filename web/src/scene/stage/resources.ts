@@ -1,5 +1,5 @@
 // Lays out what limits a cluster physically. Racks and network splits get a heading above a broker's row. Bandwidth, disk space,
-// throttles, log recovery and a follower's backlog are gauges at the bottom of its row.
+// throttles, log recovery and a follower's backlog are gauges (labelled bars) at the bottom of its row.
 
 import type { Question } from '../../engine/question';
 import type { BrokerView, RackView, SplitView } from '../../engine/view';
@@ -66,14 +66,14 @@ function dividersOf(frame: Frame, brokers: BrokerView[]): Divider[][] {
   const isRack = (side: string[]) =>
     racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
   // The rows that get a split's heading: those where the side (0 or 1) changes, or else the first row.
-  const boundaries = (split: SplitView) => {
+  const headingRowsOf = (split: SplitView) => {
     const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
     const previous = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);
     const rows = sides.flatMap((side, row) => (side >= 0 && previous(row) === 1 - side ? row : []));
     return split.sides.some(isRack) ? [] : rows.length > 0 ? rows : [0];
   };
   return brokers.map(({ rack }, row) => [
-    ...splits.filter((split) => boundaries(split).includes(row)).map(splitDivider),
+    ...splits.filter((split) => headingRowsOf(split).includes(row)).map(splitDivider),
     ...racks.filter(({ name }) => name === rack && rack !== brokers[row - 1]?.rack).map(rackDivider),
   ]);
 }
@@ -102,7 +102,12 @@ function gaugesOf(
     const behind = (partitions.length > 1 ? `${partition}: ` : '') + text.behind(bytes);
     const wordings = [...details.map((detail) => `${behind}, ${detail}`), behind];
     const question = { kind: 'backlog', partition, broker } as const;
-    gauges.push({ wordings, shares: [logBytes / (logBytes + bytes)], tone: isLosing ? 'error' : 'warning', question });
+    gauges.push({
+      wordings,
+      shares: [logBytes / (logBytes + bytes)],
+      tone: isLosing ? 'error' : 'warning',
+      question,
+    });
   }
   if (disk) {
     const [share, usage] = [Math.min(1, disk.used / disk.capacity), text.usage(disk.used, disk.capacity)];
@@ -124,16 +129,16 @@ function gaugesOf(
 function bandwidthGauge(bandwidth: NonNullable<BrokerView['bandwidth']>): Gauge {
   const limited = (['networkOut', 'networkIn', 'disk'] as const).flatMap((kind) => {
     const { limit = 0, produce = 0, consume = 0, replication = 0 } = bandwidth[kind] ?? {};
-    return limit > 0 ? { kind, limit, clients: (produce + consume) / limit, copies: replication / limit } : [];
+    return limit > 0 ? { kind, limit, clients: (produce + consume) / limit, copying: replication / limit } : [];
   });
-  const { kind, limit, clients, copies } = limited.reduce((a, b) =>
-    b.clients + b.copies > a.clients + a.copies ? b : a,
+  const { kind, limit, clients, copying } = limited.reduce((a, b) =>
+    b.clients + b.copying > a.clients + a.copying ? b : a,
   );
   const wordings =
-    clients + copies > 0
-      ? text.inUse(text.resources[kind], limit, Math.round(100 * copies), Math.round(100 * clients))
+    clients + copying > 0
+      ? text.inUse(text.resources[kind], limit, Math.round(100 * copying), Math.round(100 * clients))
       : text.idle(text.resources[kind === 'disk' ? kind : 'both'], limit);
-  return { wordings, shares: [clients, copies], tone: 'accent' };
+  return { wordings, shares: [clients, copying], tone: 'accent' };
 }
 
 /** Adds the space for headings and gauges. */
@@ -183,9 +188,9 @@ export function withResources(scene: StageScene, frame: Frame): ResourceScene {
     });
   });
   // A large message shows its size. If it is drawn in several columns, the one with records gets the label.
-  const sized = scene.messages.map((one) => {
+  const messagesWithSizes = scene.messages.map((one) => {
     const main = scene.messages.find(({ view, recordLabels }) => view === one.view && recordLabels.length > 0) ?? one;
     return one.view.bytes && one === main ? { ...one, label: one.label || amount(one.view.bytes) } : one;
   });
-  return { ...scene, dividers, gauges, messages: dedupeLabels(sized) };
+  return { ...scene, dividers, gauges, messages: dedupeLabels(messagesWithSizes) };
 }

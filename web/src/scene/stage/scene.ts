@@ -1,5 +1,6 @@
 // Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
-// offsets run to the right.
+// offsets run to the right. A panel is the box of one replica's log. A partition without room for panels is folded into a slim
+// column of tiles.
 
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
 import { boardText } from '../../text/board';
@@ -19,6 +20,8 @@ import { type PanelScene, panelScene } from './replica';
 import { allPartitions, brokersOnStage, foldedPartitions, partitionsOnStage, viewsOf } from './selection';
 import { hasSign, isHighlighted } from './subjects';
 import { type WaitScene, waitsOf } from './waits';
+
+const MIN_BUTTON_PX = 44;
 
 export interface HeadingScene {
   partition: PartitionView;
@@ -123,7 +126,7 @@ function headingOf(frame: Frame, partition: PartitionView, layout: StageLayout, 
   });
   const available = rect.width - (hasMore ? 5.5 : 2) * em - textWidth(partition.name, smallText(em), { mono: true });
   const warns = leader === null || underMinIsr;
-  // If no wording fits beside the partition's name, only a warning is shown anyway, and the name is shortened.
+  // If no wording fits beside the partition's name, the facts are dropped, unless they warn: then the name is shortened.
   const facts =
     wordings.find((words) => textWidth(words, smallText(em)) < available) ?? (warns ? wordings.at(-1) : '') ?? '';
   // The first screen of free play stays calm: the ISR is listed once the user has acted.
@@ -151,10 +154,11 @@ function brokerWords(frame: Frame, broker: BrokerView, place: Rect, layout: Stag
     links.map(({ state }) => text.linksBriefly[state]),
     [],
   ].map((words) => [brokerState(broker), ...words].filter(Boolean).join(', '));
+  const [, withBriefFaults, stateOnly] = wordings;
   const state = wordings.find((words) => words !== '' && fitsBelowName(words, place, canAct, layout));
   return {
-    state: broker.state === 'down' ? text.down : (state ?? (wordings[2] || wordings[1] || '')),
-    hidesState: layout.shape === 'narrow' && canAct && place.height < 44 + 2.5 * layout.em,
+    state: broker.state === 'down' ? text.down : (state ?? (stateOnly || withBriefFaults || '')),
+    hidesState: layout.shape === 'narrow' && canAct && place.height < MIN_BUTTON_PX + 2.5 * layout.em,
     verb: canAct ? verbFor(broker.state) : null,
     highlighted: isHighlighted(frame, broker.node),
   };
@@ -166,7 +170,7 @@ function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolea
   if (flat || (shape === 'narrow' && !hasButton))
     return textWidth(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
   const [paddingX, paddingY] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
-  const free = height - paddingY - (hasButton ? Math.max(44, 2.9 * size) : 0);
+  const free = height - paddingY - (hasButton ? Math.max(MIN_BUTTON_PX, 2.9 * size) : 0);
   return (
     fillLines(words.split(/(?<=[ \u2e80-\uffef])/), width - paddingX, size).length <=
     Math.min(3, Math.floor(free / (1.3 * size)))

@@ -41,14 +41,15 @@ export function partitionsOnStage(frame: Frame, count = MAX_PARTITIONS): string[
   const columns = count - internal.length;
   if (columns === 0) return internal;
   const indexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
-  const [index = 0] = indexes;
-  const first = Math.max(0, Math.min(index - (index % columns), ordinary.length - columns));
+  const [firstWanted = 0] = indexes;
+  const pageStart = firstWanted - (firstWanted % columns);
+  const first = Math.max(0, Math.min(pageStart, ordinary.length - columns));
   const neighbours = Array.from({ length: columns }, (_, column) => first + column);
   const chosen = [...new Set([...indexes, ...neighbours])].slice(0, columns).sort((a, b) => a - b);
   return [...chosen.flatMap((one) => ordinary[one] ?? []), ...internal];
 }
 
-/** The partitions that would be on the stage if it had room for more columns than `shown`. */
+/** Up to `count` partitions besides `shown` that a wider stage would show. They are drawn folded, as slim columns. */
 export function foldedPartitions(frame: Frame, shown: readonly string[], count: number): string[] {
   if (count === 0) return [];
   return partitionsOnStage(frame)

@@ -72,10 +72,11 @@ export function spansOf(placed: PlacedReplica, isBelowFree: boolean): SpanScene[
     ({ broker, role }) => role === 'follower' && isRowAbove(frame.board, broker, replica.broker),
   );
   const edge = Math.min(right(panel) - 4, ...above.map(({ logEndOffset }) => grid.x(logEndOffset) + 0.5 * em));
-  const flag = grid.x(replica.highWatermark ?? 0);
-  const occupied: [number, number][] = [[flag, flag + 0.27 * grid.cellHeight]];
+  const watermarkX = grid.x(replica.highWatermark ?? 0);
+  // The x ranges above the cells that are taken, at first only by the high watermark's flag.
+  const occupied: [number, number][] = [[watermarkX, watermarkX + 0.27 * grid.cellHeight]];
   // The space below a follower's log may hold an arrow to a leader further down, or the controls of free play.
-  const isOpenBelow = !frame.live && isRowAbove(frame.board, partition.leader, replica.broker);
+  const isFreeRightOfLogEnd = !frame.live && isRowAbove(frame.board, partition.leader, replica.broker);
   return rangesOf(placed).map(({ kind, words, from, to }) => {
     const x = grid.x(from);
     const width = Math.max(grid.x(to) - x, kind === 'lost' && to > grid.first ? grid.cellWidth : 0);
@@ -90,7 +91,7 @@ export function spansOf(placed: PlacedReplica, isBelowFree: boolean): SpanScene[
     // Candidates for the label's left edge, best first.
     const places =
       kind === 'behind'
-        ? [x - labelWidth - 0.3 * em, ...(isOpenBelow && x + labelWidth < right(panel) ? [x + 2] : [])]
+        ? [x - labelWidth - 0.3 * em, ...(isFreeRightOfLogEnd && x + labelWidth < right(panel) ? [x + 2] : [])]
         : [
             x + (width - labelWidth) / 2,
             Math.min(x + width, edge) - labelWidth - 1,

@@ -1,5 +1,5 @@
-// Lays out the countdown rings: parked requests, a silent broker's session timeout, and a lagging follower's time left in the
-// ISR.
+// Lays out the countdown rings: parked requests, a silent broker's session timeout, and a lagging follower's time left in the ISR.
+// A request is parked while a broker holds it for a later answer. `owner` is the replica's panel in which a ring is drawn.
 
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
@@ -46,7 +46,7 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
   });
   const fetches = requests.filter(({ parked }) => parked.kind === 'fetch');
   // The label is omitted if a timer, an arrow to a newer leader or a client's message may need the space right of the rings.
-  const isLineFree =
+  const hasRoomForLabel =
     owner.replica.standing === 'leads' &&
     !showsSessionTimer(board, owner.broker) &&
     (shape === 'wide' ||
@@ -84,7 +84,7 @@ function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner:
       kind: 'fetch',
       ...middle(cell),
       radius,
-      label: index === 0 && isLineFree && fitsInPanel(words, right(cell), owner, em) ? words : '',
+      label: index === 0 && hasRoomForLabel && fitsInPanel(words, right(cell), owner, em) ? words : '',
     };
   });
 }
@@ -101,23 +101,23 @@ function timerAt({ frame: { board }, layout: { em }, panels }: BaseScene, owner:
   const x = (replica.role === 'offline' ? cell.x + owner.cut.length * cell.width : grid.lane) + 1.7 * em;
   const isLabelled = fitsInPanel(`${words} 00 s`, x + em, owner, em);
   // The timer's first choice is after the log. The second is after the role, left of the follower's arrow.
-  const afterRole =
+  const afterRoleX =
     owner.panel.x + owner.indent + textWidth(owner.role + owner.marks, smallText(em), { bold: true }) + 2 * em;
-  const isAfterRole = !isLabelled && afterRole + textWidth(`${words} 00 s`, smallText(em)) + em < cell.x;
-  const hasRoom = !isAfterRole && fitsInPanel('00 s', x + em, owner, em);
-  // The last choice is a corner left of the arrows' lane: the upper one, or the lower one if the role is in the way.
+  const isAfterRole = !isLabelled && afterRoleX + textWidth(`${words} 00 s`, smallText(em)) + em < cell.x;
+  const fitsAfterLog = !isAfterRole && fitsInPanel('00 s', x + em, owner, em);
+  // The last choice is a corner left of where arrows pass (`grid.lane`): the upper one, or the lower one if the role is in the way.
   const top = owner.panel.y + em;
   const cornerX =
-    (replica.role === 'follower' && grid.lane > afterRole + 3.4 * em ? grid.lane : right(owner.panel)) - 3.8 * em;
-  const corner = { x: cornerX, y: cornerX > afterRole + 0.4 * em ? top : bottom(owner.panel) - em };
+    (replica.role === 'follower' && grid.lane > afterRoleX + 3.4 * em ? grid.lane : right(owner.panel)) - 3.8 * em;
+  const corner = { x: cornerX, y: cornerX > afterRoleX + 0.4 * em ? top : bottom(owner.panel) - em };
   return [
     {
       key: `timer|${broker.node}|${partition.name}`,
       kind: 'timer',
       entity: { kind: 'replica', partition: partition.name, broker: broker.id },
-      ...(hasRoom
+      ...(fitsAfterLog
         ? { x, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) }
-        : { ...(isAfterRole ? { x: afterRole, y: top } : corner), radius: 0.5 * em }),
+        : { ...(isAfterRole ? { x: afterRoleX, y: top } : corner), radius: 0.5 * em }),
       since,
       until,
       label: isLabelled || isAfterRole ? words : '',

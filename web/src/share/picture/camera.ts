@@ -1,5 +1,5 @@
-// Captures a run at any moment for export. It uses a presenter of its own, so a shot has the caption and highlights that the page
-// would show.
+// Captures a run at any moment for export. It uses its own `Presenter` (which turns a run into what is shown), so a shot has the
+// caption and highlights that the page would show.
 
 import type { Engine } from '../../engine/engine';
 import { stopOf } from '../../engine/timeline';
@@ -38,14 +38,14 @@ export interface Camera {
 export type ViewOptions = Partial<Pick<State, 'openPartition' | 'overview' | 'idleMessages' | 'diskLayer'>>;
 
 /** Records to request per log: as many as the widest stage has cells. */
-const RECORDS = 32;
+const RECORDS_PER_LOG = 32;
 /** After a user's act, captions are sampled at no more than this many moments. */
 const MAX_SAMPLES = 100;
 
 /** The viewport that includes the records of the logs on the stage. It takes a first board to know which logs those are. */
 export function viewportFor(frame: Frame): Viewport {
   const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
-  return viewportOf(frame, [...partitionsOnStage(frame), ...named.map(({ name }) => name)], RECORDS);
+  return viewportOf(frame, [...partitionsOnStage(frame), ...named.map(({ name }) => name)], RECORDS_PER_LOG);
 }
 
 /** Capturing seeks the run's session, so pass a fork if the run is on screen. */
@@ -68,7 +68,7 @@ export class RunCamera implements Camera {
     this.endOfPlay = (this.#presenter.plan as PlaybackPlan).end;
   }
 
-  /** The interval starts before the events at the time `from`, or at the caption that they lead to. */
+  /** The interval starts before the events at the time `from`, or at the caption with that time if there is one. */
   interval(from: number, to: number): Interval {
     const { begin, captions } = this.run.timeline;
     const before = from <= begin.time ? begin.position : this.run.positionOf(from - 1);
@@ -94,8 +94,8 @@ export class RunCamera implements Camera {
     const { timeline } = this.run;
     const isWithin = ({ position }: Mark) => position >= from.position && position <= to.position;
     const moments = this.#planUpTo(to).groups.map(({ place }) => place);
-    const narrated = moments.filter((place) => isWithin(place) && actSince(timeline, place.position) !== null);
-    const samples = narrated.filter((_, index) => index % Math.ceil(narrated.length / MAX_SAMPLES) === 0);
+    const afterUserActs = moments.filter((place) => isWithin(place) && actSince(timeline, place.position) !== null);
+    const samples = afterUserActs.filter((_, index) => index % Math.ceil(afterUserActs.length / MAX_SAMPLES) === 0);
     const places = [...timeline.captions.map(stopOf).filter(isWithin), ...samples];
     const stills: Mark[] = [];
     let previousText = '';

@@ -1,4 +1,5 @@
-// Collects the SVG shapes of an exported picture. Sizes follow the style sheets in render/stage.
+// Collects the SVG shapes of an exported picture. Sizes follow the style sheets in render/stage. Colours are palette names, or
+// mixes such as `accent 16% paper`. `em` and `small` are the two font sizes in px.
 
 import { middle, type Point, type Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
@@ -92,9 +93,9 @@ export class Pen {
   text(words: string, { x, y }: Point, style: TextStyle = {}): Rect {
     const { size = this.small, fill = 'quiet', maxWidth = Infinity, anchor = null, background } = style;
     const text = truncate(words, maxWidth, size, style);
-    const first = widthOf(text, size, style);
-    const rest = style.rest && text === words ? truncate(style.rest.text, maxWidth - first, size) : '';
-    const width = first + widthOf(rest, size);
+    const textWidth = widthOf(text, size, style);
+    const rest = style.rest && text === words ? truncate(style.rest.text, maxWidth - textWidth, size) : '';
+    const width = textWidth + widthOf(rest, size);
     const left = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
     const box = { x: left, y: y - 0.6 * size, width, height: 1.2 * size };
     if (width === 0) return box;

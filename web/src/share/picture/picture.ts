@@ -39,25 +39,25 @@ export interface Picture {
   height: number;
 }
 
-const [MARGIN, GAP, FOOT, PANE_BESIDE_ANOTHER] = [24, 32, 44, 700];
-const CAPTION = { headline: 26, text: 17 };
-const LABEL = { headline: 18, text: 15 };
+const [MARGIN, PANE_GAP, FOOTER_HEIGHT, COMPARED_PANE_WIDTH] = [24, 32, 44, 700];
+const CAPTION_PX = { headline: 26, text: 17 };
+const LABEL_PX = { headline: 18, text: 15 };
 
-const totalWidth = (width: number, panes: number) => panes * width + (panes - 1) * GAP;
+const totalWidth = (width: number, panes: number) => panes * width + (panes - 1) * PANE_GAP;
 
 /** Sizes that fit all the shots, so that nothing jumps in an animation. */
 export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
   const panes = shots.flatMap((shot) => shot.panes);
   const largest = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
   const count = shots[0]?.panes.length ?? 1;
-  const width = wantedWidth ?? (count > 1 ? PANE_BESIDE_ANOTHER : largest(panes, ({ frame }) => stageWidth(frame)));
+  const width = wantedWidth ?? (count > 1 ? COMPARED_PANE_WIDTH : largest(panes, ({ frame }) => stageWidth(frame)));
   // The parts are drawn with a spare pen, to learn their heights.
   const pen = new Pen(palette('light'));
   const overviews = [...new Set(panes.flatMap(({ frame, hasOverview }) => (hasOverview ? frame.board : [])))];
   return {
     width,
-    caption: largest(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION)),
-    label: largest(panes, ({ label }) => drawHeading(pen, label, width, LABEL)),
+    caption: largest(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION_PX)),
+    label: largest(panes, ({ label }) => drawHeading(pen, label, width, LABEL_PX)),
     overview: largest(overviews, (board) => drawOverview(pen, board, width) + 16),
     stage: largest(panes, ({ frame }) => stageHeight(frame, width)),
   };
@@ -67,7 +67,7 @@ export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
 export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
   const pen = new Pen(palette(theme));
   const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
-  const shotHeight = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT;
+  const shotHeight = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOTER_HEIGHT;
   const height = shots.length * shotHeight;
   const description: string[] = [];
   pen.box({ x: 0, y: 0, width, height }, 0, { fill: 'paper' });
@@ -92,11 +92,11 @@ export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(sh
 /** Also appends the shot's sentences for screen readers to `description`. */
 function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: Sizes, description: string[]): void {
   const width = totalWidth(sizes.width, panes.length);
-  drawHeading(pen, caption, width, CAPTION);
+  drawHeading(pen, caption, width, CAPTION_PX);
   if (caption) description.push(caption.headline, caption.text);
   for (const [column, { frame, hasOverview, label }] of panes.entries()) {
-    const at = (y: number) => translation({ x: column * (sizes.width + GAP), y: sizes.caption + y });
-    pen.group(at(0), () => drawHeading(pen, label, sizes.width, LABEL));
+    const at = (y: number) => translation({ x: column * (sizes.width + PANE_GAP), y: sizes.caption + y });
+    pen.group(at(0), () => drawHeading(pen, label, sizes.width, LABEL_PX));
     if (label) description.push(label.headline, label.text);
     if (hasOverview) {
       pen.group(at(sizes.label), () => drawOverview(pen, frame.board, sizes.width));
@@ -106,14 +106,14 @@ function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: S
       description.push(...drawStage(pen, frame, sizes.width, sizes.stage)),
     );
   }
-  const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT / 2;
+  const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOTER_HEIGHT / 2;
   const foot = pictureWords.foot(truncate(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
   pen.text(foot, { x: width, y }, { anchor: 'end', size: 13 });
   pen.text(note, { x: 0, y }, { fill: 'accent', size: 14 });
 }
 
 /** Draws a headline and its text, and returns their height in px. */
-function drawHeading(pen: Pen, heading: Heading | null | undefined, width: number, sizes: typeof CAPTION): number {
+function drawHeading(pen: Pen, heading: Heading | null | undefined, width: number, sizes: typeof CAPTION_PX): number {
   if (!heading) return 0;
   let y = 0;
   for (const part of ['headline', 'text'] as const) {

@@ -12,6 +12,9 @@ import { type Picture, picture, type Shot, sizesOf } from './picture';
 /** Safari cannot draw a canvas above the PNG limit. */
 const [MAX_PNG_PIXELS, MAX_GIF_PIXELS] = [16e6, 4e6];
 
+/** The shares of a GIF's progress bar. */
+const [CAPTURE_SHARE, ENCODE_SHARE] = [0.1, 0.9];
+
 function checkSize({ width, height }: Picture, most: number): void {
   if (width * height > most) throw new RangeError(pictureLimits.pixels(width, height, most / 1e6));
 }
@@ -36,7 +39,7 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
   const shots: Shot[] = [];
   while (shots.length < count) {
     shots.push(frame(shots.length));
-    await options.progress((0.1 * shots.length) / count);
+    await options.progress((CAPTURE_SHARE * shots.length) / count);
   }
   const [sizes, colours, encoder] = [sizesOf(shots, options.width), colourTable(options.theme), GIFEncoder()];
   const draw = (index: number) => picture(shots.slice(index, index + 1), options.theme, sizes);
@@ -53,7 +56,7 @@ export async function gif({ count, frame }: Film, options: GifOptions): Promise<
       dispose: 1,
       ...(first === 0 ? { palette: [...colours, [0, 0, 0]] } : { transparent: true, transparentIndex: colours.length }),
     });
-    await options.progress(0.1 + (0.9 * index) / count);
+    await options.progress(CAPTURE_SHARE + (ENCODE_SHARE * index) / count);
   }
   encoder.finish();
   return encoder.bytes();

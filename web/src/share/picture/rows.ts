@@ -1,4 +1,5 @@
-// Draws the brokers and their logs for an exported picture. The styles mirror render/stage/rows.css.
+// Draws the brokers and their logs for an exported picture. The styles mirror render/stage/rows.css. `tone` is an epoch's colour,
+// `flag` the x of the high watermark, and `stable` that of the last stable offset.
 
 import { middle, type Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
@@ -55,9 +56,9 @@ function drawLog(pen: Pen, scene: PanelScene): void {
   const { panel, grid, replica, flag, stable } = scene;
   const { em } = pen;
   const [tone, top, height] = [`epoch-${scene.tone}`, panel.y + grid.top, grid.cellHeight];
-  const isDoubtful = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
-  const stroke = isDoubtful ? 'warning' : replica.standing === 'leads' ? tone : undefined;
-  pen.box(panel, 0.7 * em, { fill: backgroundOf(scene), stroke, width: 2, dashed: isDoubtful });
+  const isStaleLeaderOrMoving = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
+  const stroke = isStaleLeaderOrMoving ? 'warning' : replica.standing === 'leads' ? tone : undefined;
+  pen.box(panel, 0.7 * em, { fill: backgroundOf(scene), stroke, width: 2, dashed: isStaleLeaderOrMoving });
   if (replica.standing === 'offline') pen.hatch(panel);
   const next = inset(cellRect(scene, replica.logEndOffset), 2);
   if (replica.role === 'leader') pen.box(next, 0.45 * grid.text, { stroke: `${tone} 40% card`, dashed: true });
@@ -86,11 +87,11 @@ function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: R
   const tone = `epoch-${isMarker ? 4 : (record.tone ?? 0)}`;
   const style = recordStyle(tone, record.state ?? '', record.doomed);
   const [rect, radius] = [inset(cell, 2), (isMarker ? 1 : 0.45) * grid.text];
-  const edge = nature === 'open' ? 'warning' : mark === 'duplicate' || mark === 'reordered' ? 'error' : null;
+  const alertColour = nature === 'open' ? 'warning' : mark === 'duplicate' || mark === 'reordered' ? 'error' : null;
   if (nature === 'aborted') Object.assign(style, { fill: `${tone} 8% card`, ink: 'quiet' });
   if (record.highlighted) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
-  pen.box(rect, radius, { ...style, stroke: edge ?? style.stroke });
-  if (edge !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
+  pen.box(rect, radius, { ...style, stroke: alertColour ?? style.stroke });
+  if (alertColour !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
   const slash = `M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`;
   if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', width: 2 });
   pen.occupied.push(rect);

@@ -18,7 +18,7 @@ import { drawHeading, drawLogText, drawRow } from './rows';
 import { drawArrow, drawArrowLabel, drawMessage, drawWait } from './traffic';
 
 /** The font size in px. */
-const TEXT = 16;
+const FONT_SIZE = 16;
 
 /**
  * Removes the buttons. As on the page, free play's three producers (one for each acks value) are shown as one, with the acks used
@@ -48,20 +48,20 @@ export const stageWidth = (frame: Frame): number =>
   needsExtension(frame.board) || contentsForExport(frame).partitions > 1 ? 1232 : 1000;
 
 export const stageHeight = (frame: Frame, width: number): number =>
-  heightsFor({ width, height: 0, text: TEXT }, contentsForExport(frame)).preferred;
+  heightsFor({ width, height: 0, text: FONT_SIZE }, contentsForExport(frame)).preferred;
 
 /** Draws the stage from back to front. Returns sentences for screen readers: unhealthy brokers, partitions, replicas, racks, gauges. */
 export function drawStage({ colour, shapes }: Pen, shown: Frame, width: number, height: number): string[] {
   const [frame, layout] = [
     withoutControls(shown),
-    stageLayout({ width, height, text: TEXT }, contentsForExport(shown)),
+    stageLayout({ width, height, text: FONT_SIZE }, contentsForExport(shown)),
   ];
   const extended = needsExtension(frame.board) ? extendedScene(frame, layout) : null;
   const scene = withResources(extended ?? stageScene(frame, layout), frame);
   const { headings, rows, arrows } = scene;
   const pen = new Pen(colour, layout.em);
   const [isWide, highlightFetches] = [layout.shape === 'wide', scene.highlighted.includes('fetches')];
-  // While a wait is shortened, routine traffic would only flicker.
+  // While playback fast-forwards through a wait, routine traffic would only flicker.
   const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
   const waits = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
 

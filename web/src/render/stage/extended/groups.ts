@@ -1,5 +1,5 @@
-// Renders the cards of consumer groups, the offset marks on logs, and the buttons of transactions. Group members are rendered
-// with the other clients.
+// Renders the cards of consumer groups, the marks on logs (labels joined to an offset by a line, the stem), and the buttons of
+// transactions. Group members are rendered with the other clients.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';

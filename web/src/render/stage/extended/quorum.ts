@@ -1,4 +1,4 @@
-// The controllers of a quorum. A screen reader gets each card as one sentence.
+// Renders the controllers (voters) of a quorum and their fetch arrows (wires). A screen reader gets each card as one sentence.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

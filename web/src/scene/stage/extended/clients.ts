@@ -17,13 +17,13 @@ export interface ExtendedClients extends ClientsScene {
   buttons: { node: string; verbs: readonly Verb[]; rect: Rect }[];
 }
 
-const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Verb[]>> = {
+const buttonsByState: Partial<Record<NonNullable<TransactionView['state']>, readonly Verb[]>> = {
   ready: ['begin'],
   'in-transaction': ['commit', 'abort'],
   'abortable-error': ['abort'],
 };
 /** The height of a producer's buttons in em. */
-const BUTTONS = 3.4;
+const BUTTONS_HEIGHT = 3.4;
 
 /** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
 export function extendedClients(
@@ -48,7 +48,7 @@ export function extendedClients(
       reword: (client) => withState(board, client),
       buttons:
         shape === 'wide' && frame.canAct
-          ? BUTTONS * em * board.producers.filter(({ transaction }) => transaction).length
+          ? BUTTONS_HEIGHT * em * board.producers.filter(({ transaction }) => transaction).length
           : 0,
     },
   );
@@ -91,15 +91,15 @@ function withButtons(
   send: ClientsScene['send'],
 ) {
   const last = clients.findLast(({ kind }) => kind === 'producer');
-  const free = (live || send === null ? bottom(body) : send.rect.y) - bottom(last?.rect ?? body);
+  const freeHeight = (live || send === null ? bottom(body) : send.rect.y) - bottom(last?.rect ?? body);
   const buttons: ExtendedClients['buttons'] = [];
   const placed = clients.map((client) => {
     if (client.kind !== 'producer') return client;
-    const rect = { ...client.rect, y: client.rect.y + buttons.length * BUTTONS * em };
+    const rect = { ...client.rect, y: client.rect.y + buttons.length * BUTTONS_HEIGHT * em };
     const transaction = board.producers.find(({ node }) => node === client.node)?.transaction;
-    if (transaction !== undefined && (buttons.length + 1) * BUTTONS * em <= free) {
-      const verbs = transaction.state === null ? [] : (verbsIn[transaction.state] ?? []);
-      buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height: BUTTONS * em } });
+    if (transaction !== undefined && (buttons.length + 1) * BUTTONS_HEIGHT * em <= freeHeight) {
+      const verbs = transaction.state === null ? [] : (buttonsByState[transaction.state] ?? []);
+      buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height: BUTTONS_HEIGHT * em } });
     }
     return { ...client, rect };
   });

@@ -24,6 +24,7 @@ export interface GroupScene {
   status: string[];
   warns: boolean;
   members: ClientScene[];
+  /** The button that adds a member, and the story lines that it runs. */
   add: { rect: Rect; lines: string } | null;
 }
 
@@ -31,9 +32,10 @@ export interface GroupScene {
 const MAX_GROUPS = 2;
 /** Sizes in em of the small text. */
 export const GROUP_WIDTH = 13.4;
-const [HEAD, MEMBER, BUTTON] = [6.2, 4.9, 3.7];
+const [HEAD_HEIGHT, MEMBER_HEIGHT, BUTTON_HEIGHT] = [6.2, 4.9, 3.7];
 /** The most lines used for the records that a member has read. */
 const READ_LINES = 2;
+/** Heights in em of a group's heading and card when it is below the brokers. */
 const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
 
 export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
@@ -81,7 +83,7 @@ type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'add'>;
 
 /** A tall card with its members one below the other, and a button to add one if there is space. */
 function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number): Places {
-  const head = { ...available, height: HEAD * em };
+  const head = { ...available, height: HEAD_HEIGHT * em };
   const inner = (y: number, height: number) => ({
     x: available.x + 0.4 * em,
     y,
@@ -89,11 +91,11 @@ function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number
     height: height - 0.4 * em,
   });
   const free = available.height - head.height;
-  const share = (free - BUTTON * em) / group.members.length;
-  const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((share / em - MEMBER) / RECORD_LINE)));
+  const perMember = (free - BUTTON_HEIGHT * em) / group.members.length;
+  const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((perMember / em - MEMBER_HEIGHT) / RECORD_LINE)));
   const memberHeight = Math.max(
     3.6 * em,
-    Math.min((MEMBER + readLines * RECORD_LINE) * em, free / group.members.length),
+    Math.min((MEMBER_HEIGHT + readLines * RECORD_LINE) * em, free / group.members.length),
   );
   const partitions = frame.board.partitions.map(({ name }) => name);
   const members = membersOf(frame, group, Math.floor(free / memberHeight + 0.01), (index) =>
@@ -104,12 +106,12 @@ function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number
     return { ...member, list: recordLines(read, member.rect.width - 0.6 * em, readLines, em) };
   });
   const end = bottom(head) + members.length * memberHeight;
-  const lines = frame.canAct && end + BUTTON * em <= bottom(available) ? addMember(frame, group) : null;
+  const lines = frame.canAct && end + BUTTON_HEIGHT * em <= bottom(available) ? addMember(frame, group) : null;
   return {
-    card: { ...available, height: end - available.y + (lines === null ? 0 : BUTTON * em) },
+    card: { ...available, height: end - available.y + (lines === null ? 0 : BUTTON_HEIGHT * em) },
     head,
     members,
-    add: lines === null ? null : { rect: inner(end, BUTTON * em), lines },
+    add: lines === null ? null : { rect: inner(end, BUTTON_HEIGHT * em), lines },
   };
 }
 

@@ -1,5 +1,5 @@
-// Places labelled offsets on a leader's log. Below the log are the consumers' positions and the groups' committed ("saved")
-// offsets; above it is the producer that holds back the last stable offset.
+// Places marks (labels that point at an offset) on a leader's log. Below the log are the consumers' positions and the groups'
+// committed ("saved") offsets; above it is the producer that holds back the last stable offset.
 
 import type { Question } from '../../../engine/question';
 import { groupText, transactionText } from '../../../text/group_stage';
@@ -10,7 +10,7 @@ import { textWidth } from '../../text_width';
 import { smallText } from '../layout';
 import { fittingMarks, type PanelScene } from '../replica';
 
-/** A mark that has not been placed yet. `at` is its offset. */
+/** A mark that has not been placed yet. `at` is its offset. Kind `pending` is an offset commit in an open transaction. */
 interface MarkRequest {
   key: string;
   kind: 'position' | 'saved' | 'pending' | 'stable';
@@ -67,11 +67,14 @@ function placesFor(request: MarkRequest, { grid, panel, partition, em }: PanelSc
     y < top
       ? { y, height: top + grid.cellHeight - y }
       : { y: top + grid.cellHeight - 2, height: y + height + 2 - top - grid.cellHeight };
-  // `share` is the part of the label that lies left of the offset: 1 ends it there, and 0 starts it there.
-  const place = (wording: string, share: number): MarkScene => {
+  // `leftShare` is the part of the label that lies left of the offset: 1 ends it there, and 0 starts it there.
+  const place = (wording: string, leftShare: number): MarkScene => {
     const words = isInSight ? wording : `← ${wording}`;
     const width = textWidth(words, size) * 1.04 + size;
-    const left = Math.max(panel.x + 4, Math.min(x + 1 - share * width - (1 - share) * 2, right(panel) - width - 4));
+    const left = Math.max(
+      panel.x + 4,
+      Math.min(x + 1 - leftShare * width - (1 - leftShare) * 2, right(panel) - width - 4),
+    );
     return {
       key: `${kind}|${key}|${partition.name}`,
       kind,
@@ -95,10 +98,10 @@ export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkS
   const { em, panel, grid, replica, partition } = scene;
   const size = smallText(em);
   const line = MARK_LINE * size;
-  const first = panel.y + grid.top + grid.cellHeight + 0.3 * size;
+  const firstY = panel.y + grid.top + grid.cellHeight + 0.3 * size;
   const lines = Array.from(
-    { length: Math.floor((bottom(panel) - first + 2) / line) },
-    (_, index) => first + index * line,
+    { length: Math.floor((bottom(panel) - firstY + 2) / line) },
+    (_, index) => firstY + index * line,
   );
   const marks: MarkScene[] = [];
   const unplaced: string[] = [];
@@ -118,8 +121,8 @@ export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkS
     else placeMark({ ...request, wordings: request.wordings.slice(-1) }, lines);
   });
   const { holder, lastStableOffset: at, highWatermark } = replica;
-  const isHeld = holder !== undefined && at !== null;
-  if (isHeld) {
+  const isStableOffsetHeld = holder !== undefined && at !== null;
+  if (isStableOffsetHeld) {
     const question: Question = { kind: 'last-stable-offset', partition: partition.name };
     const above = grid.top > 2 * line + 0.6 * size ? [panel.y + grid.top - line - 0.6 * size] : [];
     placeMark({ key: '', kind: 'stable', at, wordings: transactionText.holder(holder), question }, [
@@ -128,12 +131,12 @@ export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkS
     ]);
   }
   // Marks use the line that notes would use, so the notes move after the role.
-  const displaced = marks.length > 0 ? scene.notes : [];
+  const displacedNotes = marks.length > 0 ? scene.notes : [];
   const showsWatermarkText =
-    highWatermark !== null && replica.role === 'leader' && displaced.some(({ warns }) => !warns);
+    highWatermark !== null && replica.role === 'leader' && displacedNotes.some(({ warns }) => !warns);
   const moved = [
     ...unplaced,
-    ...displaced.flatMap(({ warns, words }) => (warns ? words : [])),
+    ...displacedNotes.flatMap(({ warns, words }) => (warns ? words : [])),
     ...(showsWatermarkText ? [stageText.flagAt(highWatermark)] : []),
   ];
   const kept = scene.marks.split(' · ').filter((words) => words !== '' && words !== stageText.lastStable);

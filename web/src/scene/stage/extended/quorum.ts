@@ -39,7 +39,7 @@ export interface VoterScene {
   highlighted: boolean;
   verb: RowScene['verb'];
   batches: BatchScene[];
-  /** The last batch below its high watermark. */
+  /** The last batch below its high watermark; the watermark's flag is drawn after it. */
   flagAfter: Rect | null;
   note: { words: string; warns: boolean; rect: Rect } | null;
   description: string;
@@ -54,11 +54,11 @@ export interface QuorumScene {
   lane: number;
 }
 
-/** Sizes in em. */
+/** Sizes in em. Messages travel in the lane right of the cards; `CARD_ABOVE` is a card's height above the brokers. */
 const [MIN_WIDTH, MAX_WIDTH] = [22, 34];
-const LANE = 1.9;
-const ROW_ABOVE = 3.2;
-const MIN_CARD = 6.2;
+const LANE_WIDTH = 1.9;
+const CARD_ABOVE = 3.2;
+const MIN_CARD_HEIGHT = 6.2;
 const CELL_WIDTH = 5.2;
 const MAX_CELLS = 5;
 
@@ -79,10 +79,10 @@ export function isAboutQuorum(frame: Frame): boolean {
 }
 
 /** The space to reserve for the controllers. `spare` is the width in em that the brokers do not need. */
-export function reserveForQuorum(count: number, isOpen: boolean, shape: Shape, spare: number) {
-  if (!isOpen) return { head: HEADING + 0.3 };
-  if (shape !== 'wide' || spare < MIN_WIDTH) return { head: HEADING + count * ROW_ABOVE };
-  return { aside: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, spare - 4.5)), body: count * MIN_CARD };
+export function reserveForQuorum(count: number, showsLogs: boolean, shape: Shape, spare: number) {
+  if (!showsLogs) return { head: HEADING + 0.3 };
+  if (shape !== 'wide' || spare < MIN_WIDTH) return { head: HEADING + count * CARD_ABOVE };
+  return { aside: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, spare - 4.5)), body: count * MIN_CARD_HEIGHT };
 }
 
 /** Chooses where the controllers go, and lays out their heading and cards. `rows` are the brokers' rows. */
@@ -93,18 +93,18 @@ export function quorumScene(
   rows: readonly RowScene[],
 ): QuorumScene {
   const { body, em, aside, shape } = layout;
-  const hosts = quorum.members.map(({ broker }) => rows.find((row) => row.broker.id === broker)?.card);
-  const sharesRows = hosts.every((card) => card !== undefined && card.height >= MIN_CARD * em);
+  const brokerCards = quorum.members.map(({ broker }) => rows.find((row) => row.broker.id === broker)?.card);
+  const sharesRows = brokerCards.every((card) => card !== undefined && card.height >= MIN_CARD_HEIGHT * em);
   const place = !isAboutQuorum(frame) ? 'quiet' : aside === 0 ? 'above' : sharesRows ? 'within' : 'beside';
   const x = aside === 0 ? body.x : right(body) + (place === 'within' ? 0 : 1.4 * em);
   const end = right(body) + aside;
-  const area = { x, y: 0, width: end - x - (shape === 'narrow' ? 0.7 : 1) * LANE * em, height: HEADING * em };
+  const area = { x, y: 0, width: end - x - (shape === 'narrow' ? 0.7 : 1) * LANE_WIDTH * em, height: HEADING * em };
   const count = quorum.members.length;
   const cardOf = (row: number): Rect => {
-    const host = hosts[row];
+    const host = brokerCards[row];
     if (place === 'within' && host !== undefined)
       return { x, y: host.y + 0.4 * em, width: area.width - 0.4 * em, height: host.height - 0.8 * em };
-    if (place === 'above') return { ...area, y: (HEADING + row * ROW_ABOVE) * em, height: (ROW_ABOVE - 0.25) * em };
+    if (place === 'above') return { ...area, y: (HEADING + row * CARD_ABOVE) * em, height: (CARD_ABOVE - 0.25) * em };
     if (place === 'quiet') {
       const each = Math.min(6.5 * em, (body.width - 7 * em) / count);
       return { ...area, x: x + 7 * em + row * each, width: each - 0.3 * em };
@@ -140,10 +140,10 @@ function voterScene(
 ): VoterScene {
   const { node } = member;
   const controller = frame.board.controllers.find((one) => one.node === node) as ControllerView;
-  const hasVerb = frame.canAct && shape !== 'narrow' && (place === 'above' || place === 'beside');
+  const hasButton = frame.canAct && shape !== 'narrow' && (place === 'above' || place === 'beside');
   const isWorking = controller.active && quorum.state === 'active';
   const hasNote = card.height > 8.4 * em;
-  const headWidth = (shape === 'narrow' ? 9.4 : hasVerb ? 22 : 16) * em;
+  const headWidth = (shape === 'narrow' ? 9.4 : hasButton ? 22 : 16) * em;
   const head =
     place === 'above'
       ? { ...card, width: headWidth }
@@ -177,7 +177,7 @@ function voterScene(
     warns: !isWorking && member.follows === null,
     tone: toneOf(member.epoch),
     highlighted: isHighlighted(frame, node),
-    verb: hasVerb ? verbFor(controller.state) : null,
+    verb: hasButton ? verbFor(controller.state) : null,
     batches,
     flagAfter: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
     note: hasNote
@@ -190,11 +190,11 @@ function voterScene(
   };
 }
 
-/** A quorum's first epoch is 1. */
+/** The index of an epoch's colour. A quorum's first epoch is 1, and gets colour 0. */
 const toneOf = (epoch: number) => (epoch + epochTones - 1) % epochTones;
 
 /** The controllers to which this one's connection is cut. */
-function unreached(board: Board, requester: string): string[] {
+function unreachablePeers(board: Board, requester: string): string[] {
   return board.controllers
     .map(({ node }) => node)
     .filter((responder) => responder !== requester && linkState(board, responder, requester) === 'cut');
@@ -203,13 +203,13 @@ function unreached(board: Board, requester: string): string[] {
 /** The controllers that reach no other. */
 export function isolated(board: Board): string[] {
   const nodes = board.controllers.map(({ node }) => node);
-  return nodes.filter((node) => nodes.length > 1 && unreached(board, node).length === nodes.length - 1);
+  return nodes.filter((node) => nodes.length > 1 && unreachablePeers(board, node).length === nodes.length - 1);
 }
 
 /** Says from which controllers this one is cut off; empty if from none. */
 function cutOff(board: Board, node: string): string {
   const isolatedNodes = isolated(board);
-  const lost = unreached(board, node).filter((other) => !isolatedNodes.includes(other));
+  const lost = unreachablePeers(board, node).filter((other) => !isolatedNodes.includes(other));
   return isolatedNodes.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
 }
 

@@ -17,13 +17,15 @@ import { coordinationMessages, isCoordination, wiresOf } from './traffic';
 
 export interface ExtendedScene extends StageScene, ExtendedClients {
   quorum: QuorumScene | null;
+  /** The fetch arrows between controllers. */
   wires: ArrowLine[];
+  /** Labels that point at offsets, such as a consumer's position. */
   marks: MarkScene[];
 }
 
 /** Widths in em: of the producers, broker names and one log together; and of a consumer that shows its isolation level. */
 const PLAIN_WIDTH = 40.5;
-const READER_WIDTH = 10;
+const CONSUMER_WIDTH = 10;
 
 /** Adds the partitions of an internal topic to the focus if the caption names that topic. */
 function withNamedTopics(frame: Frame): Frame {
@@ -37,8 +39,8 @@ export function extendedContents(frame: Frame): StageContents {
   const { board } = frame;
   const contents = contentsOf(withNamedTopics(frame));
   const groups = groupsOnStage(board).length;
-  const readers = groups > 0 ? GROUP_WIDTH : contents.hasConsumers ? READER_WIDTH : 0;
-  const isOpen = board.quorum !== undefined && isAboutQuorum(frame);
+  const readers = groups > 0 ? GROUP_WIDTH : contents.hasConsumers ? CONSUMER_WIDTH : 0;
+  const showsLogs = board.quorum !== undefined && isAboutQuorum(frame);
   return {
     ...contents,
     markLines: Math.max(
@@ -49,18 +51,18 @@ export function extendedContents(frame: Frame): StageContents {
     reserve: (shape, width) => ({
       readers,
       ...reserveForGroups(groups, shape),
-      ...(board.quorum && reserveForQuorum(board.controllers.length, isOpen, shape, width - PLAIN_WIDTH - readers)),
+      ...(board.quorum && reserveForQuorum(board.controllers.length, showsLogs, shape, width - PLAIN_WIDTH - readers)),
     }),
   };
 }
 
-/** Removes the messages and connection faults that this file draws itself. */
+/** Removes the messages and connection faults that the plain stage must not draw: those of controllers and coordinators. */
 function withoutCoordination(frame: Frame): Frame {
   const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
   // An isolated controller's card says so, which saves a note on every broker.
-  const alone = isolated(board);
-  const links = board.links.filter(({ from, to }) => !alone.includes(from) && !alone.includes(to));
+  const cutOff = isolated(board);
+  const links = board.links.filter(({ from, to }) => !cutOff.includes(from) && !cutOff.includes(to));
   return { ...frame, board: { ...board, messages, links } };
 }
 

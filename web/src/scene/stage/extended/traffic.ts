@@ -1,5 +1,5 @@
 // Lays out the messages of the quorum and of coordinators, and each standby controller's arrow to the controller that it fetches
-// from.
+// from. A voter is a controller's card; a wire is such an arrow.
 
 import type { Board, MessageView } from '../../../engine/view';
 import { gistOf, isForCoordinator } from '../../../text/coordination';
@@ -51,9 +51,9 @@ export function coordinationMessages(frame: Frame, scene: StageScene, quorum: Qu
     const answer = refuses ? 'error' : message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
     const glyph = message.idle ? 'pulse' : isResponse(message) ? answer : 'request';
     // Every broker fetches each metadata change, so labels on those messages would only cover the logs.
-    const isObserver =
+    const isBrokerMetadataFetch =
       message.kind.startsWith('metadata') && voterOf(quorum, endpointsOf(message).requester) === undefined;
-    return [{ ...sprite, glyph, label: sprite.label || (isObserver ? '' : words), hasTrail: !message.idle }];
+    return [{ ...sprite, glyph, label: sprite.label || (isBrokerMetadataFetch ? '' : words), hasTrail: !message.idle }];
   });
   return dedupeLabels(messages);
 }
