@@ -1,18 +1,19 @@
-//! Exports the search behind "Can my settings lose a record?" as a separate WebAssembly module. It needs the code that plays
-//! stories, which the planner's module leaves out so that only those who search download it.
+//! Exports the search behind "Can my settings lose a record?" as a separate WebAssembly module. The search needs the
+//! code that plays stories, which the planner's module leaves out so that only those who search download it.
 //!
 //! Values cross as JSON text, as in `planner_bindings`.
 
 use wasm_bindgen::prelude::*;
 
-/// A search that is computed in slices.
+/// A search that runs a little at a time, in calls of `advance`.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct LossSearch(planner::loss::LossSearch);
 
 #[wasm_bindgen]
 impl LossSearch {
-    /// Like `advance`, it throws a string that is meant for the user.
+    /// `text` is the pasted text, and `request` the search's options as JSON. An error, here or in `advance`, is thrown in
+    /// JavaScript as a string for the user.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, request: &str) -> Result<LossSearch, String> {
         console_error_panic_hook::set_once();

@@ -1,7 +1,7 @@
 //! The planner as a WebAssembly module of its own. The page loads it when somebody opens *Your cluster*, and the npm package
 //! for its `plan` command.
 //!
-//! Values cross as JSON text: the reader has a JSON parser anyway, and the module runs in a worker.
+//! Values cross as JSON text: the parser of pastes needs JSON anyway, and the module runs in a worker.
 
 use planner::answer::{Answer, Question};
 use planner::report::Request;
@@ -12,13 +12,13 @@ use wasm_bindgen::prelude::*;
 #[derive(Debug)]
 pub struct Planner {
     planner: planner::Planner,
-    /// The page asks for the columns of one answer many times, as somebody types a filter.
+    /// The latest answer, cached because the page asks for its columns again whenever the user edits the filter.
     last: Option<(Question, Answer)>,
 }
 
 #[wasm_bindgen]
 impl Planner {
-    /// Like the methods, it throws a string that is meant for the user.
+    /// Reads a pasted `text`. On failure this and all methods throw a string that is meant for the user.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, choices: &str) -> Result<Planner, String> {
         console_error_panic_hook::set_once();
