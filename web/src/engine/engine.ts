@@ -1,4 +1,5 @@
 // The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
+// A reel is a recording of a story's run, which implements part of this interface while the engine is still loading.
 
 import type {
   Answer,
@@ -51,28 +52,31 @@ export interface Engine {
   commands(): CommandListing[];
   /** Every setting of the model, by Kafka's name. */
   configs(): ConfigListing[];
-  /** All errors that can be found without running the story. */
+  /** Parses a story's text and returns all errors that can be found without running it. Empty if there are none. */
   mistakes(text: string): StoryError[];
   /**
-   * Changes a setting in the story's setup: for the process `whose`, or for all brokers and the controller if that is empty.
+   * Changes a setting in the story's setup: for the process `processName`, or for all brokers and the controller if that is empty.
    * An empty value restores the default. Throws a `StoryError`.
    */
-  withSetting(text: string, whose: string, name: string, value: string): string;
+  withSetting(text: string, processName: string, name: string, value: string): string;
   /** Comments out the story's `expect` lines. */
   withoutExpectations(text: string): string;
   /** Changes the `cluster` line; `combined` runs the controllers in the brokers' processes. */
   withControllers(text: string, count: number, combined: boolean): string;
-  /** What can be changed in a run, given as `Session.text`, and the comparison for a change such as `acks=all`, if one is given. */
+  /**
+   * Lists the settings that can be changed in the run `text` (from `Session.text`). Unless `change` (such as `acks=all`) is
+   * empty, also compares the runs with and without it.
+   */
   whatIf(text: string, change: string): WhatIf;
-  /** Whether the story describes somebody's own cluster under its real names. */
+  /** Whether the story may reveal real topic or rack names: it has a `given` line, and `withReplacedNames` did not write it. */
   hasPastedNames(text: string): boolean;
   /** The story and the user's actions with those real names replaced. */
-  withReplacedNames(text: string, byHand: string): [text: string, byHand: string];
+  withReplacedNames(text: string, userActions: string): [text: string, userActions: string];
   /** Completions at the end of a story that is cut off at the caret. */
   complete(text: string): StoryCompletion;
   /** The styled pieces of each line. `errors` has a line and a column for each word to mark. */
   highlight(text: string, errors: Uint32Array): [style: string, text: string][][];
-  /** Whether the story describes an existing cluster, as those of Your cluster do. */
+  /** Whether the story was imported from an existing cluster. Unlike `hasPastedNames`, still true once its names are replaced. */
   isImported(text: string): boolean;
   storySummary(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
@@ -87,10 +91,10 @@ export interface Engine {
   storyText(name: string): string;
   /**
    * Runs the story, then the user's actions as `Session.byHand` wrote them, then on to `until` (µs since `begin`). Throws a
-   * `StoryError` for a wrong story, or when the run needs more than `mostWork`. A unit of work is one step of a small
-   * cluster. The work of a story that `isShipped` does not count.
+   * `StoryError` for a wrong story, or when the run needs more than `maxWorkUnits`. A unit of work is one step of a
+   * small cluster. The work of a story that `isShipped` does not count.
    */
-  open(text: string, byHand?: string, until?: number, mostWork?: number, isShipped?: boolean): Session;
+  open(text: string, userActions?: string, until?: number, maxWorkUnits?: number, isShipped?: boolean): Session;
   /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
   startOpening?(...request: Parameters<Engine['open']>): PendingRun;
   /** A new shell for the console. A reel lacks it. */
@@ -112,21 +116,23 @@ export interface PendingRun {
 
 /** One run. A position is the number of steps applied; several positions may share a microsecond. */
 export interface Session {
-  /** Reels only: whether this position was recorded. */
+  /** Reels only: whether the reel contains this position, so that `board` can show it without the engine. */
   holds?(position: number): boolean;
-  /** Reels only: the time (µs) of the next position, if that was not recorded. */
+  /** Reels only: the time (µs) at which this position ends, if the reel lacks the next position; otherwise infinity. */
   lasts?(position: number): number;
-  /** Reels only: the one place at which this line can be done, if it was recorded. */
+  /** Reels only: the position and time at which the reel has recorded the user action `line`; null if it has not. */
   placeOfRecorded?(line: string): Mark | null;
   /** The time line from a position on. `mergeTimeline` appends it to the earlier part. */
   timeline(from: number): TimelinePart;
   /**
    * A lane is one partition's history along the time line; a client mark is a client's event on it.
-   * Returns the lanes of the partitions with these indexes: everything for `full`, only leader and ISR for `others`. `edges` are the
-   * bounds of the drawn columns as pairs of time and position; changes within a column are merged, and without edges none
-   * are. Client marks within `perMark` columns are merged.
+   * @param edges The drawn columns' boundaries: time, position, time, position, … Changes within a column are merged.
+   *   If empty, no changes are merged.
+   * @param columnsPerMark Client marks within this many columns are merged into one.
+   * @param full Indexes of the partitions whose lanes have leader, ISR, offsets and client marks.
+   * @param others Indexes of the partitions whose lanes have only leader and ISR.
    */
-  lanes(edges: Float64Array, perMark: number, full: Uint32Array, others: Uint32Array): Lanes;
+  lanes(edges: Float64Array, columnsPerMark: number, full: Uint32Array, others: Uint32Array): Lanes;
   /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
   scheduled(): ScheduledEvent[];
   /** The most notable of those timers, in words. `now` is the time on screen (µs). */
@@ -137,7 +143,7 @@ export interface Session {
   board(position: number, viewport: Viewport): Board;
   /** The last position whose time is not after `time` (µs), within what has been played. */
   positionAt(time: number): Mark;
-  /** The last `count` events up to and including the position, oldest first. */
+  /** The run's `count` most recent events as of `position`, including those of that step. Oldest first. */
   happened(position: number, count: number): TimedEvent[];
   /** The same events as lines of the log. */
   log(position: number, count: number): LogLine[];
@@ -149,7 +155,7 @@ export interface Session {
   narration(position: number): Narration | null;
   /** What to try next. The engine has run it on a clone. */
   suggestion(position: number): Suggestion | null;
-  /** The story's prediction questions whose outcome (`reveal`) the run has reached. A reel has none. */
+  /** The questions in which the story asks the user to predict an outcome, if the run has reached that outcome. A reel has none. */
   asks(): Ask[];
   /** Null if the story is no challenge. */
   challenge(): Challenge | null;
@@ -182,9 +188,9 @@ export interface Session {
   finishAct(position: number, act: PendingRun): Mark;
   /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
-  /** Extends the run by at most `micros` of model time, and by a bounded number of steps. */
+  /** Computes up to `micros` more model time at the run's end. One call takes a limited number of steps, so it may stop short. */
   runOn(micros: number): RunExtension;
-  /** Extends the run up to a position, with the same bound on steps. */
+  /** Computes the run up to `position`. May stop short like `runOn`; the result says where the run now ends. */
   reach(position: number): RunExtension;
   /** The run as story text, including the user's actions. */
   text(): string;
@@ -197,8 +203,11 @@ export interface Session {
   free(): void;
 }
 
-/** Where a command runs. `wait` is the time on screen (µs) if an action there first has to wait for it. */
-export type ShellPlace = [session: Session, position: number, wait: number | undefined];
+/**
+ * Where a command runs. If the clock on screen is ahead of the step at `position`, `waitUntil` is that clock's time (µs since
+ * `begin`), and the run advances to it before the command acts. Otherwise it is undefined.
+ */
+export type ShellPlace = [session: Session, position: number, waitUntil: number | undefined];
 
 /**
  * The console's shell: Kafka's tools, files, variables and running clients. It only reads the session. A reply lists the
@@ -213,7 +222,7 @@ export interface Shell {
   stop(...args: [...ShellPlace, job: number | undefined]): ConsoleReply;
   /** The clients that run at a position, oldest first. */
   jobs(session: Session, position: number): ConsoleJob[];
-  /** Without a text, whole commands to begin with. */
+  /** Tab completions for the text before the cursor. If that is undefined, suggests whole commands to start with. */
   complete(session: Session, position: number, beforeCursor: string | undefined): Completion;
   /** Whether Enter should add a line instead of running the text. */
   needsMore(text: string): boolean;

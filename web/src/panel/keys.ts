@@ -14,13 +14,19 @@ const CLICKER: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/** Handles the keys of a presentation remote (Page Up, Page Down, arrows), unless the focused element uses them. */
+/** Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview, a broker's internals, popovers. */
+const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
+
+/** Moves the story to its next or previous step if `event` is a `CLICKER` key that the focused element does not use. */
 export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const want = CLICKER[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-  if (want === undefined || clusterOpen || whatIf?.change === null || event.defaultPrevented || hasModifier) return;
-  const keyOwners = `select, .side, .console, .ledger, .ov, .st-internals, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
-  if ((event.target as Element).closest(keyOwners) !== null) return;
+  // "Your cluster", or the "What if" form in which no change is chosen yet, is shown in place of the stage.
+  const isStageReplaced = clusterOpen || whatIf?.change === null;
+  if (want === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
+  // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
+  const keyUsersSelector = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
+  if ((event.target as Element).closest(keyUsersSelector) !== null) return;
   event.preventDefault();
   send({ want });
 }
@@ -32,9 +38,10 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
   if (event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null) {
     toolsButtonOf(target)?.focus();
   } else if (isTyping(target)) return;
-  // In an embed these keys belong to the host page, which scrolls or moves its slides with them.
-  if (((event.target as Node).getRootNode() as ShadowRoot).host.hasAttribute('fragment'))
-    clickerKey(event, state, send);
+  // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
+  const isFullPage = (target.getRootNode() as ShadowRoot).host.hasAttribute('fragment');
+  // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
+  if (isFullPage) clickerKey(event, state, send);
   const intent = intentOf(event, state);
   if (intent === null) return;
   // This also keeps the key from the page around the element.

@@ -11,27 +11,29 @@ const STORY =
 const READ = 'kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null';
 const open = () => openTerminal(STORY);
 
-it('makes the run that the shell saw, and the same again from its story text', () => {
+it('applies pasted commands to the run, and replaying the recorded actions gives the same state', () => {
   const { enter, store } = open();
   const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ}`;
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
-  const again = engine.open(STORY, store.read((run) => run.byHand()) ?? '');
-  again.board(store.state.shown?.position ?? 0, emptyViewport);
-  expect(again.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
-  expect(again.digest()).toBe(store.digest);
+  const replayed = engine.open(STORY, store.read((run) => run.byHand()) ?? '');
+  replayed.board(store.state.shown?.position ?? 0, emptyViewport);
+  // The format is topic:partition:end offset, and `seq 3` produced three records.
+  expect(replayed.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
+  expect(replayed.digest()).toBe(store.digest);
 });
 
-it('marks a command that was undone', () => {
+it('reports an undone command as no longer in effect', () => {
   const { enter, store, terminal } = open();
   enter('kafka-topics --delete --topic orders');
   expect(enter('kafka-topics --list').output).toBe('payments\n');
   store.send({ want: 'undo' });
   expect(enter('kafka-topics --list').output).toBe('orders\npayments\n');
+  // The deletion was undone (false). The two listings never changed the run, so they have no `act` (undefined).
   expect(terminal.entries.map(({ act }) => act && terminal.isInEffect(act))).toEqual([false, undefined, undefined]);
 });
 
-it('shows the mistake of a story line, and goes on with the paste', () => {
+it('reports an invalid story line, and still runs the rest of the pasted lines', () => {
   expect(open().enter('crash b9\necho next')).toEqual({
     output: 'next\n',
     notes: 'unknown broker b9; this cluster has b1, b2, b3, b4',
@@ -39,50 +41,55 @@ it('shows the mistake of a story line, and goes on with the paste', () => {
   });
 });
 
-it('polls a running consumer at the moment shown, and keeps it when the transcript is cleared', () => {
+it('shows what a running consumer had read by the moment on screen, even after `clear`', () => {
   const { terminal, enter, store } = open();
   enter('kafka-console-consumer --topic orders');
-  const position = store.state.shown?.position ?? 0;
+  const beforeProducing = store.state.shown?.position ?? 0;
   enter('kafka-console-producer --topic orders');
   expect(terminal.isProducing).toBe(true);
-  enter('one');
-  terminal.stop();
+  enter('one'); // A record for the producer, not a command, so it stays out of the history.
+  terminal.stop(); // Ctrl+C stops the producer; the consumer keeps running.
   enter('sleep 1\nclear');
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['one\n']);
   expect(terminal.history).not.toContain('one');
-  store.send({ want: 'go', position });
+  store.send({ want: 'go', position: beforeProducing });
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['']);
-  terminal.stop();
+  terminal.stop(); // Ctrl+C now stops the consumer, which at this earlier moment has read nothing.
   expect(terminal.entries.map(({ output }) => output[0]?.text)).toEqual(['Processed a total of 0 messages\n']);
   expect(store.state.shown?.board).toMatchObject({ producers: [], consumers: [] });
 });
 
-it('runs a command again when its file is saved', () => {
+it('opens an editor for a missing file, and reruns the command when the file is saved', () => {
   const { terminal, enter } = open();
   enter('kafka-reassign-partitions --execute --reassignment-json-file move.json');
+  // The editor proposes the current replicas; change them as a user would.
   Object.assign(terminal.editor ?? {}, { text: terminal.editor?.text.replace('[1,2,3]', '[2,3,4]') });
   terminal.saveFile();
   expect(enter('sleep 5; kafka-topics --describe --topic orders').output).toContain('Replicas: 2,3,4\t');
 });
 
-it('keeps its files when the shell is lost', () => {
+it('restores its files in a new shell after the old one has died', () => {
   const startShell = vi.spyOn(engine, 'startShell');
   const { enter } = open();
   enter('echo kept > f');
+  // Freeing the first shell makes calls to it throw, as they do after an engine panic.
   startShell.mock.results[0]?.value.free();
   expect(enter('cat f').output).toBe('kept\n');
   expect(startShell).toHaveBeenCalledTimes(2);
 });
 
-it('explains the fields of an output', async () => {
+it('explains each field that `kafka-topics --describe` prints', async () => {
   await loadMessages();
   const { terminal, enter } = open();
   const { output } = enter('crash b1 b2 b3; sleep 15; kafka-topics --describe --topic orders');
   const meanings = terminal.annotate(output).flatMap(({ meaning }) => (meaning === null ? [] : say(meaning)));
+  // Five fields on the topic's line, then seven on the partition's: Topic, Partition, Leader, Replicas, Isr, Elr, LastKnownElr.
   expect(meanings).toHaveLength(12);
-  expect(meanings[7]).toMatch(/offline/);
+  const leaderFieldIndex = 7;
+  expect(meanings[leaderFieldIndex]).toMatch(/offline/);
 });
 
+// Each row: what is typed, and the common prefix of all candidates for its last word or setting.
 it.each([
   ['kafka-to', 'kafka-topics '],
   ['docker exec k bin/kafka-conso', 'kafka-console-'],

@@ -1,4 +1,6 @@
 // Renders racks, network splits and gauges. This is the entry point of a script that loads when a board first has one of them.
+// A gauge is a labelled bar in a broker's row, such as its disk space or bandwidth in use. A divider is the heading of a rack or
+// of a split: `rect` is the heading's own box, and `area` (racks only) spans the heading and the rack's rows.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { sum } from '../../scene/geometry';
@@ -11,18 +13,21 @@ import gaugeStyle from './resources.css?inline';
 
 export const style = dividerStyle + gaugeStyle;
 
+/** Wraps a variant of the stage so that it also reserves space for, lays out and draws dividers and gauges. */
 export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
   contents: (frame) => withResourceSpace(contents(frame), frame),
   scene: (frame, layout) => withResources(scene(frame, layout), frame),
   extras: (shown: ResourceScene, context) => html`${extras?.(shown, context)}
     ${shown.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(box(area))}></div>` : nothing))}
-    ${shown.dividers.map((one) => divider(one, box(one.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
+    ${shown.dividers.map((heading) => divider(heading, box(heading.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
 });
 
 function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderContext): TemplateResult {
   const { broker, rect, label, description, shares, tone, question } = scene;
   const onActivate = question && frame.canAct ? () => send({ want: 'ask', question }) : undefined;
-  const bar = `background-size:${100 * (shares[1] ?? 0)}% 100%,${100 * sum(shares)}% 100%`;
+  // `shares` are the filled fractions of the bar. Only a bandwidth gauge has two: clients' traffic, then replication.
+  const replicationShare = shares[1] ?? 0;
+  const bar = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
   return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${tone} data-of-broker=${broker}
     ${styled(box(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
     <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(bar)}></i>

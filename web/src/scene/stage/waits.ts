@@ -1,5 +1,5 @@
 // Lays out the countdown rings: parked requests, a silent broker's session timeout, and a lagging follower's time left in the ISR.
-// A request is parked while a broker holds it for a later answer. `owner` is the replica's panel in which a ring is drawn.
+// A request is parked while a broker holds it for a later answer. A panel is the box that shows one replica and its log.
 
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
@@ -25,91 +25,115 @@ export interface WaitScene extends Point {
   description: string;
 }
 
+/** In em: the space above a panel's cells beyond which a produce ring gets a label, or on a narrow stage moves up. */
+const ROOMY_TOP_EM = 2.6;
+/** As fractions of a cell's height: the outermost fetch ring's radius, and the range over which the inner rings shrink. */
+const [OUTER_FETCH_RADIUS, FETCH_RADIUS_RANGE] = [0.34, 0.26];
+/** In em: how far a timer in a corner is from the edge to its right, and the least gap between it and `afterRoleX`. */
+const [CORNER_INSET_EM, ROLE_GAP_EM] = [3.8, 0.4];
+/** In em: how far right of `afterRoleX` the arrows must pass for a corner timer to be put left of them. */
+const MIN_ROOM_BEFORE_ARROWS_EM = 3.4;
+
 export function waitsOf(scene: BaseScene): WaitScene[] {
-  return scene.panels.flatMap((panel) => [...parkedAt(scene, panel), ...timerAt(scene, panel)]);
+  return scene.panels.flatMap((panel) => [...parkedRingsIn(scene, panel), ...timerRingIn(scene, panel)]);
 }
 
-function fitsInPanel(words: string, x: number, { panel }: PanelScene, em: number): boolean {
-  return x + textWidth(words, smallText(em)) + em < right(panel);
+function fitsInPanel(label: string, x: number, { panel }: PanelScene, em: number): boolean {
+  return x + textWidth(label, smallText(em)) + em < right(panel);
 }
 
 /**
  * Parked fetches are concentric rings in the cell of the next record. A parked produce request is a ring at the corner of its
  * last record.
  */
-function parkedAt({ frame: { board }, layout: { em, shape } }: BaseScene, owner: PanelScene): WaitScene[] {
+function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, panelScene: PanelScene): WaitScene[] {
+  // Only the waits of replication get a ring: a follower's fetch and a produce request, but not a consumer's fetch.
   const requests = board.parked.flatMap((parked) => {
-    const part = parked.parts.find(({ partition }) => partition === owner.partition.name);
-    return part !== undefined && parked.broker === owner.broker.id && parked.kind !== 'consumer-fetch'
+    const part = parked.parts.find(({ partition }) => partition === panelScene.partition.name);
+    return part !== undefined && parked.broker === panelScene.broker.id && parked.kind !== 'consumer-fetch'
       ? { parked, part }
       : [];
   });
   const fetches = requests.filter(({ parked }) => parked.kind === 'fetch');
-  // The label is omitted if a timer, an arrow to a newer leader or a client's message may need the space right of the rings.
+  const isCurrentLeader = panelScene.replica.standing === 'leads';
+  const hasRoomyTop = panelScene.grid.top > ROOMY_TOP_EM * em;
+  // The fetches' label is omitted if a timer, an arrow to a newer leader or a client's message may need the space right of the rings.
   const hasRoomForLabel =
-    owner.replica.standing === 'leads' &&
-    !showsSessionTimer(board, owner.broker) &&
+    isCurrentLeader &&
+    !showsSessionTimer(board, panelScene.broker) &&
     (shape === 'wide' ||
       !board.messages.some(({ kind, idle }) => !idle && /^(produce|consumer-fetch-answer)/.test(kind)));
-  return requests.map((one): WaitScene => {
-    const { key, since, until, from, kind } = one.parked;
-    const { offset } = one.part;
-    const cell = cellRect(owner, offset);
-    const what = boardText.waitsFor(kind, offset);
+  return requests.map((request): WaitScene => {
+    const { key, since, until, from, kind } = request.parked;
+    const { offset } = request.part;
+    const cell = cellRect(panelScene, offset);
+    const awaitedText = boardText.waitsFor(kind, offset);
+    const parkedText = boardText.parkedSaid(nodeName(from), panelScene.broker.id, awaitedText);
     const wait = {
-      key: `${key}|${owner.partition.name}`,
+      key: `${key}|${panelScene.partition.name}`,
       entity: { kind: 'parked', key } as const,
       since,
       until,
-      description: `${boardText.parkedSaid(nodeName(from), owner.broker.id, what)}, ${boardText.endsIn(until - board.time)}`,
+      description: `${parkedText}, ${boardText.endsIn(until - board.time)}`,
     };
-    // Anywhere but at the end of the log, the label would cover records.
-    const isAtLogEnd = fetches.length === 0 && owner.grid.x(owner.replica.logEndOffset) === cell.x;
+    // A produce ring's label would cover records anywhere but at the end of the log, and fetch rings if there are any.
+    const isAloneAtLogEnd = fetches.length === 0 && panelScene.grid.x(panelScene.replica.logEndOffset) === cell.x;
     if (kind === 'produce')
       return {
         ...wait,
         kind,
         x: cell.x - 0.3 * em,
         // In a small cell the ring would cover the record's name.
-        y: cell.y + (shape === 'narrow' && owner.grid.top > 2.6 * em ? 0 : 0.2 * em),
+        y: cell.y + (shape === 'narrow' && hasRoomyTop ? 0 : 0.2 * em),
         radius: 0.4 * em,
         label:
-          isAtLogEnd && owner.grid.top > 2.6 * em && fitsInPanel(text.ackWaits, cell.x, owner, em) ? text.ackWaits : '',
+          isAloneAtLogEnd && hasRoomyTop && fitsInPanel(text.ackWaits, cell.x, panelScene, em) ? text.ackWaits : '',
       };
-    const index = fetches.indexOf(one);
-    const words = text.fetchesWait(fetches.length);
-    const radius = cell.height * (0.34 - (0.26 * index) / Math.max(2, fetches.length));
+    const index = fetches.indexOf(request);
+    const fetchLabel = text.fetchesWait(fetches.length);
+    const radius = cell.height * (OUTER_FETCH_RADIUS - (FETCH_RADIUS_RANGE * index) / Math.max(2, fetches.length));
     return {
       ...wait,
       kind: 'fetch',
       ...middle(cell),
       radius,
-      label: index === 0 && hasRoomForLabel && fitsInPanel(words, right(cell), owner, em) ? words : '',
+      label: index === 0 && hasRoomForLabel && fitsInPanel(fetchLabel, right(cell), panelScene, em) ? fetchLabel : '',
     };
   });
 }
 
-/** The session of a silent broker, or else the time that a late follower has left in the ISR. */
-function timerAt({ frame: { board }, layout: { em }, panels }: BaseScene, owner: PanelScene): WaitScene[] {
-  const { broker, replica, grid, partition } = owner;
+/** At most one ring: a silent broker's session timeout (in its first panel only), or else a late follower's time left in the ISR. */
+function timerRingIn({ frame: { board }, layout: { em }, panels }: BaseScene, panelScene: PanelScene): WaitScene[] {
+  const { broker, replica, grid, partition } = panelScene;
   const isSession = showsSessionTimer(board, broker);
   const [since, until] = isSession ? [broker.lastHeartbeat, broker.sessionEnds] : [replica.caughtUpAt, replica.lagEnds];
-  const isShown = isSession ? panels.find((panel) => panel.broker === broker) === owner : showsLagTimer(board, replica);
+  const isShown = isSession
+    ? panels.find((panel) => panel.broker === broker) === panelScene
+    : showsLagTimer(board, replica);
   if (!isShown || since === null || until === null) return [];
-  const words = isSession ? text.session : text.lagTime;
-  const cell = cellRect(owner, replica.logEndOffset);
-  const x = (replica.role === 'offline' ? cell.x + owner.cut.length * cell.width : grid.lane) + 1.7 * em;
-  const isLabelled = fitsInPanel(`${words} 00 s`, x + em, owner, em);
+  const timerLabel = isSession ? text.session : text.lagTime;
+  const cell = cellRect(panelScene, replica.logEndOffset);
+  const { cut: truncatedRecords, marks: textAfterRole } = panelScene;
+  // Right of every log and label, where arrows pass this row.
+  const arrowsX = grid.lane;
+  const x = (replica.role === 'offline' ? cell.x + truncatedRecords.length * cell.width : arrowsX) + 1.7 * em;
+  const labelFitsAfterLog = fitsInPanel(`${timerLabel} 00 s`, x + em, panelScene, em);
   // The timer's first choice is after the log. The second is after the role, left of the follower's arrow.
   const afterRoleX =
-    owner.panel.x + owner.indent + textWidth(owner.role + owner.marks, smallText(em), { bold: true }) + 2 * em;
-  const isAfterRole = !isLabelled && afterRoleX + textWidth(`${words} 00 s`, smallText(em)) + em < cell.x;
-  const fitsAfterLog = !isAfterRole && fitsInPanel('00 s', x + em, owner, em);
-  // The last choice is a corner left of where arrows pass (`grid.lane`): the upper one, or the lower one if the role is in the way.
-  const top = owner.panel.y + em;
+    panelScene.panel.x +
+    panelScene.indent +
+    textWidth(panelScene.role + textAfterRole, smallText(em), { bold: true }) +
+    2 * em;
+  const isAfterRole = !labelFitsAfterLog && afterRoleX + textWidth(`${timerLabel} 00 s`, smallText(em)) + em < cell.x;
+  const fitsAfterLog = !isAfterRole && fitsInPanel('00 s', x + em, panelScene, em);
+  // The last choice is a corner left of where arrows pass: the upper one, or the lower one if the role is in the way.
+  const top = panelScene.panel.y + em;
   const cornerX =
-    (replica.role === 'follower' && grid.lane > afterRoleX + 3.4 * em ? grid.lane : right(owner.panel)) - 3.8 * em;
-  const corner = { x: cornerX, y: cornerX > afterRoleX + 0.4 * em ? top : bottom(owner.panel) - em };
+    (replica.role === 'follower' && arrowsX > afterRoleX + MIN_ROOM_BEFORE_ARROWS_EM * em
+      ? arrowsX
+      : right(panelScene.panel)) -
+    CORNER_INSET_EM * em;
+  const corner = { x: cornerX, y: cornerX > afterRoleX + ROLE_GAP_EM * em ? top : bottom(panelScene.panel) - em };
   return [
     {
       key: `timer|${broker.node}|${partition.name}`,
@@ -120,8 +144,8 @@ function timerAt({ frame: { board }, layout: { em }, panels }: BaseScene, owner:
         : { ...(isAfterRole ? { x: afterRoleX, y: top } : corner), radius: 0.5 * em }),
       since,
       until,
-      label: isLabelled || isAfterRole ? words : '',
-      description: `${boardText.broker(broker.id)}: ${words} ${text.seconds(until - board.time)}`,
+      label: labelFitsAfterLog || isAfterRole ? timerLabel : '',
+      description: `${boardText.broker(broker.id)}: ${timerLabel} ${text.seconds(until - board.time)}`,
     },
   ];
 }
