@@ -153,8 +153,13 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
     let first_story = code_blocks(include_str!("../../../docs/stories.md"), "highwater")[0];
     std::fs::write(folder.join("failover.story"), first_story).unwrap();
     let mut script = String::from(
-        "echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
-        echo min.insync.replicas=2 > server.properties\n",
+        r#"echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
+        echo 'Topic: orders Partition: 1 Leader: 2 Replicas: 2,3,4 Isr: 2,3,4' >> topics.txt
+        for id in 1 2 3 4; do echo "k:9092 (id: $id rack: r$id isFenced: false)"; done >> topics.txt
+        echo min.insync.replicas=2 > server.properties
+        echo '{"brokers":[{"broker":1,"logDirs":[{"partitions":[{"partition":"orders-0","size":50000000000}]}]}]}' > sizes.txt
+        echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}' > plan.json
+        "#,
     );
     for page in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap().flatten() {
         let text = std::fs::read_to_string(page.path()).unwrap();

@@ -54,8 +54,8 @@ inFreePlay('ten quick sends are there after an immediate reload, at the same mom
   }
   await control(page, 'Send a record').click();
   assert.equal((await actsOf(page)).length, 11);
-  // Six records of the set-up and ten sent before: the letters go on.
-  await page.locator('.st-told [data-name="Q"]').waitFor();
+  // Three records of the set-up and ten sent before: the letters go on.
+  await page.locator('.st-told [data-name="N"]').waitFor();
 });
 
 inFreePlay('other branches keep their acts and names, and an undone act can be redone', async (page) => {

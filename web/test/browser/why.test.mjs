@@ -33,7 +33,7 @@ test('a sentence of what happened opens its rule by key, with what goes wrong wi
     const line = page.locator('.log li', { hasText: 'High watermark 42 → 45' });
     await line.getByRole('button', { name: 'The rule behind this' }).press('Enter');
     const rule = page.getByRole('dialog', { name: 'The rule' });
-    await rule.getByText(/the smallest log end offset, as the leader knows it/).waitFor();
+    await rule.getByText(/the lowest log end offset, as the leader knows it/).waitFor();
     await rule.getByText(/Partition\.maybeIncrementLeaderHW/).waitFor();
     await rule.getByText('min-isr-holds-high-watermark').waitFor();
     await rule.getByText(/Without it a record is committed on fewer replicas than asked for\./).waitFor();

@@ -206,8 +206,9 @@ fn a_busy_receiver_does_not_push_the_throttle_below_what_the_leader_needs() {
 Topic: logs Partition: 0 Leader: 4 Replicas: 4 Isr: 4
 {"version":1,"brokers":[{"broker":1,"logDirs":[{"logDir":"/d","error":null,"partitions":[{"partition":"orders-0","size":50000000000,"offsetLag":0,"isFuture":false}]}]}]}
 {"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}"#;
-    let answer = ask(text, &rates("100MB/s", "orders=20MB/s,logs=60MB/s", ""), &Question::Reassignment);
-    assert_ne!(answer.verdict, "Not at this rate of writes.", "{answer:#}");
+    let racks = String::from_iter((1..=4).map(|id| format!("k:9092 (id: {id} rack: r{id} isFenced: false)\n")));
+    let answer = ask(&(racks + text), &rates("100MB/s", "orders=20MB/s,logs=60MB/s", ""), &Question::Reassignment);
+    assert_eq!(answer.verdict, "Yes.", "{answer:#}");
     assert_mentions(&answer, "--throttle 80000000");
 }
 
