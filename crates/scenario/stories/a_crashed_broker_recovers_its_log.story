@@ -14,20 +14,20 @@ expect b3 disk-used=8MB..8.001MB
 run 20ms
 stop b2
 run until b2 state=down
-say stopped "Broker 2 has shut down cleanly." "It flushed its log to disk, and left a file that says so."
+say stopped "Broker 2 has shut down, with its whole log flushed." "That is a clean shutdown. Its next start can trust the log."
 focus orders-0 b2 disks
 expect b2.orders-0 flushed=8
 run 10s
 label clean
 start b2
 run until orders-0 isr=1,2,3
-say quick "Broker 2 is back in sync within seconds." "It found that file, so it trusts its log without reading it."
+say quick "Broker 2 is back in sync." "After a clean shutdown it need not read its log, so this took only seconds."
 focus orders-0 b2
 show until b1.orders-0 isr=1,2,3
 expect time since=clean at=0s..3s
 run 1s
 crash b3
-say crashed "Broker 3 crashes, and leaves no such file." "Its last write may have been cut off halfway. It cannot know which records are whole."
+say crashed "Broker 3 crashes, with none of its log flushed." "Its last write may have been cut off halfway. It cannot know which records are whole."
 focus orders-0 b3 disks
 show until orders-0 isr=1,2
 expect b3.orders-0 leo=8 flushed=0
@@ -44,7 +44,7 @@ focus orders-0 b3 isr
 expect b3 disk=recovering state=fenced
 expect orders-0 isr=1,2
 run until orders-0 isr=1,2,3
-say end "Broker 3 is back after 20 seconds: 8 MB at 400 KB/s." "A real broker may have to read up to 1 GB for each of its partitions. Give a shutdown enough time to finish cleanly."
+say end "Broker 3 has read its log, and is back in sync." "That took 20 seconds: 8 MB at 400 KB/s. A real broker may read up to 1 GB for each partition, so give a shutdown time to finish."
 focus orders-0 b3
 show until b1.orders-0 isr=1,2,3
 expect time since=unclean at=20s..24s
@@ -55,7 +55,7 @@ run 20ms
    0.020475  c1 orders-0: isr 1,2,3 → 1,3
    0.020475  c1 fences b2
    0.020855  b2 stops
-   0.020855    -- Broker 2 has shut down cleanly.
+   0.020855    -- Broker 2 has shut down, with its whole log flushed.
    9.125904  c1 fences b2
   10.020855  > start b2
   10.020855  b2 starts
@@ -65,10 +65,10 @@ run 20ms
   10.033895  c1 unfences b2
   10.534590  b1 asks for isr 1,3 → 1,2,3 of orders-0
   10.535043  c1 orders-0: isr 1,3 → 1,2,3
-  10.535043    -- Broker 2 is back in sync within seconds.
+  10.535043    -- Broker 2 is back in sync.
   11.535043  > crash b3
   11.535043  b3 crashes
-  11.535043    -- Broker 3 crashes, and leaves no such file.
+  11.535043    -- Broker 3 crashes, with none of its log flushed.
   21.510904  c1 orders-0: isr 1,2,3 → 1,2
   21.510904  c1 fences b3
   22.535043  > start b3
@@ -83,4 +83,4 @@ run 20ms
   42.549386  c1 unfences b3
   43.049679  b1 asks for isr 1,2 → 1,2,3 of orders-0
   43.050132  c1 orders-0: isr 1,2 → 1,2,3
-  43.050132    -- Broker 3 is back after 20 seconds: 8 MB at 400 KB/s.
+  43.050132    -- Broker 3 has read its log, and is back in sync.

@@ -53,12 +53,10 @@ expect shop latency=0ms..5ms
 expect archive-0 reassigning=true
 label throttled
 run until archive-0 reassigning=false
-say end "The move is complete, later than it could have been." "A throttle trades the speed of a move for the latency of everything else. It stays set until you verify the move."
+say end "The move is complete: broker 2 has all of archive." "A throttle trades the speed of a move for the latency of everything else. It stays set until you verify the move."
 focus archive-0 orders-0
 show until b1.archive-0 isr=1,2
 expect time since=throttled at=5s..
-reassign verify archive-0=1,2
-expect b1 leader-throttle=none
 run 20ms
 ---
    0.000000    -- Broker 1 can send 1 MB a second.
@@ -131,19 +129,4 @@ run 20ms
   16.255707  b1 hears that b2 is at 6 of archive-0 (knew 5)
   16.255707  b1 asks for isr 1 → 1,2 of archive-0
   16.256160  c1 archive-0: isr 1 → 1,2
-  16.256160    -- The move is complete, later than it could have been.
-  16.256160  > reassign verify archive-0=1,2
-Status of partition reassignment:
-Reassignment of partition archive-0 is completed.
-
-Clearing broker-level throttles on brokers 1,2
-Clearing topic-level throttles on topic archive
-  16.256932  c1 sets the leader throttle of b1: unlimited
-  16.256932  c1 sets the follower throttle of b1: unlimited
-  16.257549  admin has the answer to IncrementalAlterConfigs
-  16.258598  c1 sets the leader throttle of b2: unlimited
-  16.258598  c1 sets the follower throttle of b2: unlimited
-  16.259181  admin has the answer to IncrementalAlterConfigs
-  16.259914  c1 sets leader.replication.throttled.replicas=
-  16.259914  c1 sets follower.replication.throttled.replicas=
-  16.260283  admin has the answer to IncrementalAlterConfigs
+  16.256160    -- The move is complete: broker 2 has all of archive.

@@ -8,7 +8,7 @@ settle
 bandwidth b3 400KB/s only=network
 run 6s
 begin
-say start "Kubernetes restarts these brokers one after another." "It goes on to the next pod when the last one is ready. Here ready means that its port is open."
+say start "Three brokers are running, and all are in sync." "Kubernetes will restart their pods one after another. It goes on as soon as the last one has opened its port."
 focus orders-0
 run 20ms
 stop b3
@@ -21,14 +21,14 @@ expect orders-0 isr=1,2
 run 10s
 start b3
 run until b3 state=running
-say ready "Broker 3 has opened its port, so its pod is ready." "But it lacks those 6 MB, and copies 400 KB a second. It will be out of sync for about 15 seconds more."
+say ready "Broker 3 runs again, but is far behind." "Its port is open, so Kubernetes counts its pod as ready. At 400 KB a second it will be out of sync for about 15 seconds more."
 focus orders-0 b3 isr
 show for 1s
 expect b3.orders-0 backlog=6MB..6.001MB
 run 2s
 stop b2
 run until b2 state=down
-say next "Kubernetes stops broker 2, and one replica is left in sync." "Two pods of three are ready, so to Kubernetes all is well."
+say next "Broker 2 is stopped next, and one replica is left in sync." "Two pods of three are ready, so to Kubernetes all is well."
 focus orders-0 b2 b3 isr
 expect b1.orders-0 isr=1
 expect b3 state=running
@@ -40,7 +40,7 @@ run 100ms
 produce orders o7 from=shop
 run 3s
 reveal
-say refused "o7 is refused, and the producer keeps retrying." "Writes need two replicas in sync. Broker 3 is still copying."
+say refused "o7 cannot be written, and the producer tries again." "Writes need two replicas in sync. Broker 3 is still copying."
 focus orders-0 b3 shop
 expect orders-0 leo=7 isr=1
 run until shop acknowledged=8
@@ -50,7 +50,7 @@ expect orders-0 isr=1,3
 expect shop latency=10s..16s
 run 20ms
 ---
-   0.000000    -- Kubernetes restarts these brokers one after another.
+   0.000000    -- Three brokers are running, and all are in sync.
    0.020000  > stop b3
    0.020416  c1 orders-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3
@@ -112,13 +112,13 @@ run 20ms
   10.038556  b3 is follower of orders-0 in epoch 0: leo 1, hw 1
   10.038556  b3 (follower) orders-0: hw 0 → 1
   10.038972  c1 unfences b3
-  10.038972    -- Broker 3 has opened its port, so its pod is ready.
+  10.038972    -- Broker 3 runs again, but is far behind.
   12.038972  > stop b2
   12.039447  c1 orders-0: isr 1,2 → 1
   12.039447  c1 orders-0: elr none → 2
   12.039447  c1 fences b2
   12.039827  b2 stops
-  12.039827    -- Kubernetes stops broker 2, and one replica is left in sync.
+  12.039827    -- Broker 2 is stopped next, and one replica is left in sync.
   12.139827  > produce orders o7 from=shop
   12.139827  shop sends 1 record of orders-0 to b1
   12.140201  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
@@ -135,7 +135,7 @@ run 20ms
   13.667015  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   14.536956  shop sends 1 record of orders-0 to b1
   14.537330  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  15.139827    -- o7 is refused, and the producer keeps retrying.
+  15.139827    -- o7 cannot be written, and the producer tries again.
   15.282348  b3 copies 2 of orders-0: leo 3, hw 3, epoch 0
   15.282348  b3 (follower) orders-0: hw 2 → 3
   15.282601  b1 hears that b3 is at 3 of orders-0 (knew 2)

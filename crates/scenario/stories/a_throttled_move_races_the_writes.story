@@ -7,7 +7,7 @@ produce clicks c{n} count=2 size=1MB from=web
 settle
 bandwidth b2 4MB/s only=network
 begin
-say start "Broker 1 has two records of 1 MB each." "The partition is about to move to broker 2, whose network carries 4 MB a second. The producer goes on writing one such record a second."
+say start "Broker 1 has two records, and broker 2 has no copy." "The partition is about to move to broker 2, whose network carries 4 MB a second. The producer will write about 1 MB a second."
 focus clicks-0 b2 web
 ask when "The move will be throttled to 500 KB a second. When does it end?"
 answer wrong "After 4 seconds: 2 MB at 500 KB/s" "clicks-0 reassigning=false" "It would if nothing were written meanwhile." replace="count=40 size=1MB" with="count=1 size=1B"
@@ -54,7 +54,7 @@ expect b1 leader-throttle=none
 expect b2 follower-throttle=none
 run 20ms
 ---
-   0.000000    -- Broker 1 has two records of 1 MB each.
+   0.000000    -- Broker 1 has two records, and broker 2 has no copy.
    0.020000  > reassign clicks-0 replicas=2 throttle=500KB/s
    0.020461  c1 sets leader.replication.throttled.replicas=0:1
    0.020461  c1 sets follower.replication.throttled.replicas=0:2

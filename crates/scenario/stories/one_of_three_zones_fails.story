@@ -14,7 +14,7 @@ say start "Four brokers are in three zones, which Kafka calls racks." "Both topi
 focus orders-0 payments-0 racks
 run 20ms
 crash rack=a
-say failed "Zone a fails, with brokers 1 and 2." "Both leaders were there. The controller is elsewhere, and waits for their sessions to end."
+say failed "Zone a is down, with brokers 1 and 2." "Both leaders were there. They are replaced only when their sessions end."
 focus orders-0 payments-0 rack=a
 expect b1 state=down
 expect b2 state=down
@@ -33,7 +33,7 @@ focus orders-0@1 payments-0 shop racks
 run 100ms
 produce payments p1 from=till
 run 2s
-say refused "The topic payments refuses p1, and its producer keeps retrying." "One replica in sync is fewer than min.insync.replicas asks for. Two of its three copies failed together."
+say refused "p1 cannot be written to payments, and its producer tries again." "One replica in sync is fewer than min.insync.replicas asks for. Two of its three copies failed together."
 focus payments-0 orders-0 till racks
 expect payments-0 leo=1
 expect till acknowledged=1 failed=0
@@ -51,7 +51,7 @@ run 20ms
    0.020000  > crash rack=a
    0.020000  b1 crashes
    0.020000  b2 crashes
-   0.020000    -- Zone a fails, with brokers 1 and 2.
+   0.020000    -- Zone a is down, with brokers 1 and 2.
    9.130109  c1 payments-0: isr 1,2,3 → 2,3
    9.130109  c1 payments-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.130109  c1 fences b1
@@ -88,7 +88,7 @@ run 20ms
   10.941861  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
   11.690095  till sends 1 record of payments-0 to b3
   11.690441  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  12.248140    -- The topic payments refuses p1, and its producer keeps retrying.
+  12.248140    -- p1 cannot be written to payments, and its producer tries again.
   12.268140  > start rack=a
   12.268140  b1 starts
   12.268140  b2 starts

@@ -43,7 +43,7 @@ expect shop acknowledged=2
 run 20ms
 start c2
 run until shop acknowledged=3
-say end "With a second controller running, the west takes over." "That is what a third site is for. It needs only one controller, and then any one site may fail."
+say end "With a second controller running, the west takes over." "Here controller 2 came back. In a third site it would not have failed with the east, and then any one site may fail."
 focus orders-0@2 c2 racks quorum
 expect orders-0 leader=3 isr=3,4 log=o0,o1,o2
 expect b1 state=down
