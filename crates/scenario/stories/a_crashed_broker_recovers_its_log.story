@@ -8,7 +8,7 @@ settle
 bandwidth b2 b3 400KB/s only=disk
 run 6s
 begin
-say start "Brokers 2 and 3 each hold 8 MB on a slow disk." "It reads 400 KB a second. Both will be restarted, broker 2 after a clean shutdown and broker 3 after a crash."
+say start "Brokers 2 and 3 each hold eight records on a slow disk." "That is 8 MB, on a disk that reads 400 KB a second. Both will be restarted, broker 2 after a clean shutdown and broker 3 after a crash."
 focus orders-0 b2 b3
 expect b3 disk-used=8MB..8.001MB
 run 20ms
@@ -39,7 +39,7 @@ say recovering "Broker 3 runs again, and checks its log record by record." "This
 focus orders-0 b3
 show for 5s
 run 12s
-say waiting "Twelve seconds later it still serves nobody." "Its port is closed, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
+say waiting "Broker 3 is still recovering, and serves nobody." "Its port is closed, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
 focus orders-0 b3 isr
 expect b3 disk=recovering state=fenced
 expect orders-0 isr=1,2
@@ -50,7 +50,7 @@ show until b1.orders-0 isr=1,2,3
 expect time since=unclean at=20s..24s
 run 20ms
 ---
-   0.000000    -- Brokers 2 and 3 each hold 8 MB on a slow disk.
+   0.000000    -- Brokers 2 and 3 each hold eight records on a slow disk.
    0.020000  > stop b2
    0.020475  c1 orders-0: isr 1,2,3 → 1,3
    0.020475  c1 fences b2
@@ -76,7 +76,7 @@ run 20ms
   22.535459  c1 registers b3, broker epoch 22
   22.547290  b3 recovers its logs: 8.000672MB to scan
   22.547290    -- Broker 3 runs again, and checks its log record by record.
-  34.547290    -- Twelve seconds later it still serves nobody.
+  34.547290    -- Broker 3 is still recovering, and serves nobody.
   42.548970  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
   42.548970  b3 (follower) orders-0: hw 0 → 8
   42.548970  b3 has recovered its logs

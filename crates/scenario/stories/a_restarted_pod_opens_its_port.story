@@ -15,7 +15,7 @@ stop b3
 run until b3 state=down
 produce orders o{n} first=1 count=6 size=1MB from=shop
 run until shop acknowledged=7
-say away "While broker 3 is down, 6 MB are written." "Two replicas are in sync, as many as min.insync.replicas asks for."
+say away "While broker 3 is down, six records are written." "They are 1 MB each. Two replicas are in sync, as many as min.insync.replicas asks for."
 focus orders-0 b3
 expect orders-0 isr=1,2
 run 10s
@@ -103,7 +103,7 @@ run 20ms
    0.026010  b1 (leader) orders-0: hw 6 → 7
    0.026010  b1 answers the produce of shop to orders-0: NONE
    0.026309  shop is told: 1 record acknowledged, from 6 of orders-0
-   0.026309    -- While broker 3 is down, 6 MB are written.
+   0.026309    -- While broker 3 is down, six records are written.
    0.526344  b2 (follower) orders-0: hw 6 → 7
    9.131693  c1 fences b3
   10.026309  > start b3

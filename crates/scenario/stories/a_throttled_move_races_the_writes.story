@@ -47,7 +47,7 @@ expect clicks-0 replicas=2 reassigning=false
 expect b2 follower-throttle=3MB
 run 1s
 reassign verify clicks-0=2
-say cleared "Verifying the finished move removes the throttle." "That is kafka-reassign-partitions --verify. Kafka never removes a throttle by itself."
+say cleared "Neither broker is throttled any more." "The finished move was verified with kafka-reassign-partitions --verify, which removes the throttle. Kafka never does that by itself."
 focus clicks-0 b2
 show for 10ms
 expect b1 leader-throttle=none
@@ -204,4 +204,4 @@ Clearing topic-level throttles on topic clicks
   11.422838  c1 sets leader.replication.throttled.replicas=
   11.422838  c1 sets follower.replication.throttled.replicas=
   11.423207  admin has the answer to IncrementalAlterConfigs
-  11.423218    -- Verifying the finished move removes the throttle.
+  11.423218    -- Neither broker is throttled any more.
