@@ -11,6 +11,9 @@ import { shippedStories } from './shipped_stories.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const node = process.execPath;
+/** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
+const quick = process.env.HIGHWATER_QUICK === '1';
+const profile = quick ? 'quick' : 'wasm';
 
 /** Little inlining and no unrolled loops, also in the crates that are not optimised for size alone. */
 const codeSize = [
@@ -23,9 +26,7 @@ const codeSize = [
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
-/** A `quick` build is incremental and has no `wasm-opt`. It behaves like the shipped module, but is larger and slower. */
-export function buildEngine(quick = process.env.HIGHWATER_QUICK === '1') {
-  const profile = quick ? 'quick' : 'wasm';
+export function buildEngine() {
   startWasmBindgenBuild();
   const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
@@ -48,8 +49,8 @@ export function buildPage() {
   must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
 }
 
-export function build({ quick = undefined } = {}) {
-  if (!keepsEngine) buildEngine(quick);
+export function build() {
+  if (!keepsEngine) buildEngine();
   buildPage();
 }
 

@@ -8,9 +8,6 @@ import SevenZip from '7z-wasm';
 /** The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). */
 const METHOD = '-m0=LZMA2:d=2m:lc=4:pb=0';
 
-/** Only a quick build is this large. It is served on the same machine, so the time to pack it matters more than its size. */
-const QUICK_BUILD_BYTES = 4_000_000;
-
 /** @param {string} name */
 const built = (name) => new URL(`../web/engine/${name}`, import.meta.url);
 
@@ -33,8 +30,7 @@ async function packed() {
   if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== hash) {
     const { FS, callMain } = await SevenZip({ print() {} });
     FS.writeFile('module', module);
-    const level = module.length > QUICK_BUILD_BYTES ? '-mx=1' : '-mx=9';
-    callMain(['a', '-txz', level, METHOD, 'module.xz', 'module']);
+    callMain(['a', '-txz', '-mx=9', METHOD, 'module.xz', 'module']);
     writeFileSync(file, FS.readFile('module.xz'));
     writeFileSync(stamp, hash);
   }

@@ -1,5 +1,4 @@
-// `npm start`: installs what is missing, builds, serves dist and prints the address. The engine is the quick
-// build, unless HIGHWATER_QUICK=0.
+// `npm start`: brings what is missing, builds, serves dist and prints the address.
 
 import { build } from './build.mjs';
 import { script } from './command.mjs';
@@ -7,7 +6,7 @@ import { setup } from './setup.mjs';
 
 await script(async () => {
   setup();
-  build({ quick: process.env.HIGHWATER_QUICK !== '0' });
+  build();
   const { preview } = await import('vite');
   const server = await preview({
     configFile: 'web/vite.config.mjs',
@@ -17,7 +16,5 @@ await script(async () => {
   });
   console.log('\nHighwater is open at');
   for (const address of [...server.resolvedUrls.local, ...server.resolvedUrls.network]) console.log(`  ${address}`);
-  console.log(
-    'Stop it with Ctrl+C. To publish the site, run `npm run build`, which makes the engine smaller and faster.',
-  );
+  console.log('Stop it with Ctrl+C.');
 });
