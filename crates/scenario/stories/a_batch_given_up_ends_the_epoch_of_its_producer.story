@@ -32,7 +32,7 @@ focus orders.placed-0@2 order-service sequences
 show until orders.placed-0 hw=3
 produce orders.placed k2 from=order-service
 run until order-service acknowledged=2 max=20s
-say goes-on "k2 is acknowledged, with number 0 of the new producer epoch." "From now on broker 1 refuses whatever comes with the old one."
+say goes-on "k2 is acknowledged, with sequence number 0." "It is the first record of the new producer epoch. From now on broker 1 refuses whatever comes with the old one."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms
@@ -79,7 +79,7 @@ run 20ms
    5.221126  b1 (leader) orders.placed-0: hw 2 → 3
    5.221126  b1 answers the produce of order-service to orders.placed-0: NONE
    5.221425  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   5.221425    -- k2 is acknowledged, with number 0 of the new producer epoch.
+   5.221425    -- k2 is acknowledged, with sequence number 0.
    5.521425  > produce orders.placed k1 from=order-service
    5.521425  order-service sends 1 record of orders.placed-0 to b1
    5.521799  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0

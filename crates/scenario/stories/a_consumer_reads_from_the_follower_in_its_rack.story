@@ -12,7 +12,7 @@ consume orders.placed-0 from=0 by=in-rack-c
 run 1s
 slow b1-b3 by=10ms
 begin
-say start "One consumer reads from the leader, one from broker 3." "By default all read from the leader. Here the brokers have a replica.selector.class, and one consumer has set client.rack to the rack of broker 3."
+say start "Three brokers in three racks. Both consumers have read k0." "One reads from the leader, the default. in-rack-c reads from broker 3: its client.rack is c, and the brokers have a replica.selector.class."
 focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
@@ -31,7 +31,7 @@ say follower-later "The consumer in rack c reads it a little later." "That delay
 expect b3.orders.placed-0 hw=2
 run 20ms
 ---
-   0.000000    -- One consumer reads from the leader, one from broker 3.
+   0.000000    -- Three brokers in three racks. Both consumers have read k0.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0

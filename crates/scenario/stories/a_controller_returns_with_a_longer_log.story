@@ -27,7 +27,7 @@ expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none
 settle
-say cut "Controller 1 cuts its log: the topic never existed." "The later epoch wins, whatever the length. Nobody had been told that the creation succeeded."
+say cut "Controller 1 follows, and no log has the new topic." "It cut its log: the later epoch wins, whatever the length. The topic never existed, and nobody had been told that the creation succeeded."
 expect old role=follower
 expect quorum topics=orders
 run 1s
@@ -75,4 +75,4 @@ run 1s
  103.467657  c1 is follower in quorum epoch 2
  103.468375  c1 truncates metadata: leo 31 → 18
  103.469093  c1 copies metadata: leo 18 → 19
- 103.469093    -- Controller 1 cuts its log: the topic never existed.
+ 103.469093    -- Controller 1 follows, and no log has the new topic.

@@ -27,7 +27,7 @@ say again "A new topic has the same name, and is empty." "It has another topic i
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 is about to return. Its disk still has the three records of the old topic."
+say returns "The new topic has one record, new-0." "Broker 3 is about to return, with no copy of the new topic. The old topic's three records are still on its disk, not drawn here."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3

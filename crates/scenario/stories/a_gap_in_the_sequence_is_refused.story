@@ -20,7 +20,7 @@ expect orders.placed-0@1 sequence=1 producer-id=7 producer-epoch=0
 run 300ms
 request produce b1 orders.placed-0 value=s3 acks=1 producer-id=7 sequence=3 as=gap
 run until gap error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say gap "C has number 3, and is refused: 2 is missing." "That is OUT_OF_ORDER_SEQUENCE_NUMBER. The missing record may still come, and has to stand first."
+say gap "C is refused as out of order." "It has number 3, and 2 is missing (OUT_OF_ORDER_SEQUENCE_NUMBER). The missing record may still come, and has to stand first."
 focus orders.placed-0 sequences
 expect gap base-offset=-1
 expect orders.placed-0 leo=2
@@ -37,7 +37,7 @@ expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say part "J and K, with numbers 3 and 4, are refused." "Those numbers are in the log, but as part of a larger batch. Only a whole batch counts as a retry."
+say part "J and K are refused as out of order." "They have numbers 3 and 4. Those are in the log, but as part of a larger batch. Only a whole batch counts as a retry."
 focus orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms
@@ -50,7 +50,7 @@ focus orders.placed-0@5 sequences
 expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
-say end "Six records, in the order of their numbers." "Three refused requests and one retry have left no trace in the log."
+say end "Six records: numbers 0 to 4, then 0 again." "They are in order, since L began a new producer epoch. Three refused requests and one retry have left no trace in the log."
 focus orders.placed-0 sequences
 show for 10ms
 run 20ms
@@ -81,7 +81,7 @@ run 20ms
    0.321148  admin sends 1 record of orders.placed-0 to b1
    0.321467  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.321722  admin has the answer to Produce
-   0.321722    -- C has number 3, and is refused: 2 is missing.
+   0.321722    -- C is refused as out of order.
    0.521552  b3 (follower) orders.placed-0: hw 0 → 2
    0.522157  b2 (follower) orders.placed-0: hw 0 → 2
    0.621722  > request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=three
@@ -106,7 +106,7 @@ run 20ms
    1.222870  admin sends 2 records of orders.placed-0 to b1
    1.223189  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    1.223444  admin has the answer to Produce
-   1.223444    -- J and K, with numbers 3 and 4, are refused.
+   1.223444    -- J and K are refused as out of order.
    1.523444  > request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=1 sequence=0 as=new-epoch
    1.523444  admin sends 1 record of orders.placed-0 to b1
    1.523763  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
@@ -124,4 +124,4 @@ run 20ms
    1.524592    -- L counts from 0 again, and M is refused.
    2.024422  b3 (follower) orders.placed-0: hw 5 → 6
    2.024849  b2 (follower) orders.placed-0: hw 5 → 6
-   2.024849    -- Six records, in the order of their numbers.
+   2.024849    -- Six records: numbers 0 to 4, then 0 again.

@@ -31,7 +31,7 @@ run until shop acknowledged=1
 say reopened "Broker 2 is elected uncleanly. Its log has no marker." "For this leader the transaction is open, and read_committed stops at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
-say hanging "The time-out has long passed, and the transaction hangs." "Only the coordinator ends transactions, and it knows of none. kafka-transactions find-hanging compares the two views."
+say hanging "The transaction hangs, and app is stuck at offset 0." "Its time-out has long passed. Only the coordinator ends transactions, and it knows of none. kafka-transactions find-hanging compares the two views."
 expect app.orders-0 position=0
 kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 run 20ms
@@ -97,7 +97,7 @@ run 20ms
   11.524498  shop is told: 1 record acknowledged, from 1 of orders-0
   11.524498    -- Broker 2 is elected uncleanly. Its log has no marker.
   11.755547  c1 fences b1
-  36.524498    -- The time-out has long passed, and the transaction hangs.
+  36.524498    -- The transaction hangs, and app is stuck at offset 0.
   36.524498  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 Topic 	Partition	ProducerId	ProducerEpoch	CoordinatorEpoch	StartOffset	LastTimestamp	Duration(min)	
 orders	0        	1000      	0            	-1              	0          	120          	0            	

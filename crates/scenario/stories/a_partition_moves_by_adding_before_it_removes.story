@@ -56,7 +56,7 @@ run 1s
 expect orders.placed-0 leader=2 epoch=3 isr=1,2
 reassign cancel orders.placed-0
 run until orders.placed-0 partition-epoch=7
-say cancelled "The move is cancelled." "The partition has the replicas that it had before, brokers 2 and 1."
+say cancelled "Only brokers 1 and 2 have a replica." "The move to broker 3 was cancelled. The partition has the replicas that it had before."
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---
@@ -117,7 +117,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.026497  > reassign cancel orders.placed-0
    1.026958  c1 orders.placed-0: leader b2 → b2 in epoch 4, partition epoch 7
    1.026958  c1 orders.placed-0: replicas 2,1,3 → 2,1
-   1.026958    -- The move is cancelled.
+   1.026958    -- Only brokers 1 and 2 have a replica.
    1.026958  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 2	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 2,1	Isr: 1,2	Elr: 	LastKnownElr: 

@@ -19,7 +19,7 @@ focus orders.placed-0@1 sequences
 expect orders.placed-0@1 key=k1 producer-id=0 producer-epoch=0 sequence=1
 lose b1>order-service
 run until orders.placed-0 hw=2
-say committed "k1 is committed. The answer sets out, and will be lost." "The leader remembers the numbers and offsets of each producer's last five batches."
+say committed "k1 is committed, and the answer sets out." "That answer will be lost. The leader remembers the numbers and offsets of each producer's last five batches."
 focus orders.placed-0@1 sequences
 run until order-service acknowledged=2
 say recognised "k1 is acknowledged, and stored once." "The producer sent it again. The leader saw number 1 a second time, wrote nothing, and answered with the offset of the first copy."
@@ -63,7 +63,7 @@ focus orders.placed-0@1 orders.placed-0@2
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.026126  b1 (leader) orders.placed-0: hw 1 → 2
    0.026126  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.026126    -- k1 is committed. The answer sets out, and will be lost.
+   0.026126    -- k1 is committed, and the answer sets out.
    0.026425  b1>order-service is whole
    0.112121  order-service sends 1 record of orders.placed-0 to b1
    0.112495  b1 has 1 of producer 0, epoch 0, already: at 1 of orders.placed-0

@@ -16,7 +16,7 @@ run 20ms
 label sent
 produce orders.placed o1 from=order-service
 run until b2.orders.placed-0 leader-knows=2
-say quick "Broker 2 has o1 at once. Broker 3 is still writing." "The high watermark waits for it, and so does the producer."
+say quick "Broker 2 has o1 already. Broker 3 is one record behind." "Broker 3 has o1 only when its slow disk has written it. The high watermark waits for that, and so does the producer."
 focus orders.placed-0@1 b3
 show for 300ms
 expect b3.orders.placed-0 leo=1 leader-knows=1
@@ -55,7 +55,7 @@ run 20ms
    0.020374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.020708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.021126    -- Broker 2 has o1 at once. Broker 3 is still writing.
+   0.021126    -- Broker 2 has o1 already. Broker 3 is one record behind.
    0.520577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.520830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.520830  b1 (leader) orders.placed-0: hw 1 → 2

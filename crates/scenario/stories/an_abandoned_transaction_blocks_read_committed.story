@@ -31,7 +31,7 @@ run 2s
 say waiting "pay is gone, and its transaction stays open." "A lost connection does not end it. The coordinator waits for transaction.timeout.ms: 15 s here, 60 s by default."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
-say timed-out "The time is over, and the coordinator aborts." "It checks every 10 s. It has replicated its decision in __transaction_state, and now sends the partition a marker."
+say timed-out "__transaction_state says abort, and a marker is on its way." "The time is over: broker 2, the coordinator, checks every 10 s. It has replicated its decision to abort, and now sends the partition the marker."
 expect time at=15s..26s
 run until app.orders-0 position=5
 say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p1 stays in the log, and the consumer leaves it out."
@@ -92,7 +92,7 @@ CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	Transact
   19.399178  b2 hears that b1 is at 3 of __transaction_state-0 (knew 2)
   19.399178  b2 (leader) __transaction_state-0: hw 2 → 3
   19.399178  b2 records transaction pay-1: PrepareAbort, epoch 1, timed out
-  19.399178    -- The time is over, and the coordinator aborts.
+  19.399178    -- __transaction_state says abort, and a marker is on its way.
   19.399596  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
   19.399596  4 of orders-0 is a marker: abort
   19.399799  b3 copies 4 of orders-0: leo 5, hw 4, epoch 0

@@ -10,14 +10,14 @@ settle
 consume orders.placed-0 from=0 by=reporting
 run 1s
 begin
-say start "Three replicas are in sync, and acks=all needs two." "This cluster moves its high watermark as Kafka did up to 3.6."
+say start "Three replicas are in sync, and the producer uses acks=all." "That needs at least two in sync (min.insync.replicas). This cluster moves its high watermark as Kafka did up to 3.6."
 focus orders.placed-0 order-service
 run 20ms
 cut b1-b2
 cut b1-b3
 produce orders.placed k1 from=order-service
 run until orders.placed-0 leo=2
-say appended "k1 is appended, and no follower can fetch it." "The ISR still has three members, so the leader had no reason to refuse."
+say appended "k1 is only in the leader's log. Both links are cut." "No follower can fetch it: the copies on their way will not arrive. The ISR still has three members, so the leader had no reason to refuse."
 focus orders.placed-0@1
 run until order-service failed=1
 run until reporting.orders.placed-0 position=2
@@ -27,7 +27,7 @@ expect order-service error=NOT_ENOUGH_REPLICAS_AFTER_APPEND
 expect orders.placed-0 isr=1 hw=2
 run 20ms
 ---
-   0.000000    -- Three replicas are in sync, and acks=all needs two.
+   0.000000    -- Three replicas are in sync, and the producer uses acks=all.
    0.020000  > cut b1-b2
    0.020000  b1>b2 is cut
    0.020000  b2>b1 is cut
@@ -37,7 +37,7 @@ run 20ms
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.025374    -- k1 is appended, and no follower can fetch it.
+   0.025374    -- k1 is only in the leader's log. Both links are cut.
   10.489886  b1 asks for isr 1,2,3 → 1 of orders.placed-0
   10.490339  c1 orders.placed-0: isr 1,2,3 → 1
   10.490701  b1 has isr 1 of orders.placed-0

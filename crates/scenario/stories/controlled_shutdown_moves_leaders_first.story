@@ -16,7 +16,7 @@ stop b1
 run until orders.placed-0 leader=2
 # One heartbeat there: 0.25 to 0.5 ms.
 expect time since=stopped at=0.2ms..1ms
-say moved "Within a millisecond broker 2 leads." "A heartbeat said that broker 1 wants to stop. The controller took it out of the ISR and elected broker 2, in epoch 1."
+say moved "Broker 1 is shutting down, and broker 2 already leads." "A heartbeat said that broker 1 wants to stop. Within a millisecond the controller took it out of the ISR and elected broker 2, in epoch 1."
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping
@@ -48,7 +48,7 @@ run 20ms
    0.020453  c1 lets b1 shut down
    0.020453  c1 orders.placed-0: isr 1,2,3 → 2,3
    0.020453  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
-   0.020453    -- Within a millisecond broker 2 leads.
+   0.020453    -- Broker 1 is shutting down, and broker 2 already leads.
    0.020786  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020815  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020833  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1

@@ -21,7 +21,7 @@ expect quorum state=no-majority
 run 2s
 start second
 run until quorum state=active
-say majority "Two controllers have elected a leader." "Its log says that three brokers are alive. It refuses the new processes until the old sessions end, in 9 seconds."
+say majority "A controller is active again. The brokers are still starting." "Two elected it before the third was back. Its log says three brokers are alive. It refuses the new processes until the old sessions end, in 9 seconds."
 show for 10ms
 expect quorum topics=orders
 start third
@@ -70,7 +70,7 @@ run 1s
    5.260674  c2 copies metadata: leo 18 → 19
    5.261147  c1 commits metadata: hw 19
    5.261147  c1 is the active controller in epoch 3
-   5.261147    -- Two controllers have elected a leader.
+   5.261147    -- A controller is active again. The brokers are still starting.
    5.261147  > start third
    5.261147  c3 starts
    5.261147  c3 is follower in quorum epoch 1

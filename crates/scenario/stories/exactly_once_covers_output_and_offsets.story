@@ -12,12 +12,12 @@ subscribe orders by=reader
 run until reader received=1 max=30s
 settle
 begin
-say start "One application turns orders into invoices." "reader and writer are its two halves. It has read o1, and must now write the invoice and commit offset 1: both or neither."
+say start "The order o1 has been read. There is no invoice yet." "reader and writer are one application that turns orders into invoices. It must now write the invoice and commit offset 1: both or neither."
 focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices
 run until writer acknowledged=1
-say both "The invoice and the offset are in one transaction." "A committed offset is a record too, in one of Kafka's own topics. Neither counts until its partition has a commit marker."
+say both "The invoice is written, and offset 1 is pending." "Both are in one transaction. The offset is a record too, in one of Kafka's own topics. Neither counts until its partition has a commit marker."
 focus invoices-0 orders-0
 expect writer transaction-partitions=__consumer_offsets-0,invoices-0
 expect billing.orders-0 saved=-1 pending=1
@@ -44,11 +44,11 @@ focus invoices-0 orders-0
 expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1
 run 20ms
-say covers "The invoice and the offset were committed together." "That is what exactly-once covers: writes to this Kafka cluster. It needs read_committed downstream, and partitions that lose nothing."
+say covers "The invoice and the offset each have a commit marker." "They were committed together. Exactly-once covers writes to this Kafka cluster. It needs read_committed downstream, and partitions that lose nothing."
 focus invoices-0 __consumer_offsets-0
 run 20ms
 ---
-   0.000000    -- One application turns orders into invoices.
+   0.000000    -- The order o1 has been read. There is no invoice yet.
    0.020000  > transaction copy writer of=reader to=invoices
    0.020000  writer beginTransaction(): ok
    0.022105  b3 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
@@ -85,7 +85,7 @@ run 20ms
    0.028501  b2 (leader) invoices-0: hw 0 → 1
    0.028501  b2 answers the produce of writer to invoices-0: NONE
    0.028718  writer is told: 1 record acknowledged, from 0 of invoices-0
-   0.028718    -- The invoice and the offset are in one transaction.
+   0.028718    -- The invoice is written, and offset 1 is pending.
    0.048718  > crash writer reader
    0.048718  writer crashes
    0.048718  reader crashes
@@ -237,4 +237,4 @@ run 20ms
    5.433336  b3 (leader) __transaction_state-0: hw 9 → 10
    5.433336  b3 records transaction billing-1: CompleteCommit, epoch 3
    5.433336    -- The log has the invoice twice. One copy counts.
-   5.453336    -- The invoice and the offset were committed together.
+   5.453336    -- The invoice and the offset each have a commit marker.

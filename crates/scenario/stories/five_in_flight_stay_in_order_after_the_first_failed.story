@@ -23,7 +23,7 @@ produce orders.placed p4 from=order-service
 produce orders.placed p5 from=order-service
 produce orders.placed p6 from=order-service
 run 20ms
-say sent "p1 to p5 are on their way, and held there." "They have the sequence numbers 1 to 5. p6 has to wait: max.in.flight.requests.per.connection is 5."
+say sent "p1 to p5 are sent, and none is in the log." "They are held on their way, with the sequence numbers 1 to 5. p6 has to wait: max.in.flight.requests.per.connection is 5."
 focus orders.placed-0 order-service
 step order-service>b1
 run 20ms
@@ -33,11 +33,11 @@ expect orders.placed-0 leo=2
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
-say healed "The followers are back in the ISR." "Broker 1 takes records again. Without sequence numbers it would now write p2 to p5, and p1 behind them."
+say healed "The controller has changed the ISR to brokers 1, 2, 3." "With its followers back, broker 1 takes records again. Without sequence numbers it would now write p2 to p5, and p1 behind them."
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 has refused p2 to p5, and takes p1 first." "Their numbers left a gap (OUT_OF_ORDER_SEQUENCE_NUMBER). The producer will send them again, in order."
+say gap "Broker 1 writes p1 first. p2 to p5 are not written." "The crosses are refusals: the numbers of p2 to p5 left a gap (OUT_OF_ORDER_SEQUENCE_NUMBER). The producer will send them again, in order."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s
@@ -70,7 +70,7 @@ run 20ms
    0.020000  > produce orders.placed p5 from=order-service
    0.020000  order-service sends 1 record of orders.placed-0 to b1
    0.020000  > produce orders.placed p6 from=order-service
-   0.040000    -- p1 to p5 are on their way, and held there.
+   0.040000    -- p1 to p5 are sent, and none is in the log.
    0.040000  > step order-service>b1
    0.040000  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
    0.060000    -- p1 has to be sent again. p2 to p5 are still held.
@@ -94,7 +94,7 @@ run 20ms
    0.561086  b2 (follower) orders.placed-0: hw 1 → 2
    0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
    0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
-   0.561957    -- The followers are back in the ISR.
+   0.561957    -- The controller has changed the ISR to brokers 1, 2, 3.
    0.561957  > release order-service>b1
    0.561957  order-service>b1 is whole
    0.561957  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
@@ -102,7 +102,7 @@ run 20ms
    0.562107  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562182  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562257  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562257    -- Broker 1 has refused p2 to p5, and takes p1 first.
+   0.562257    -- Broker 1 writes p1 first. p2 to p5 are not written.
    0.562460  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562591  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562713  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)

@@ -21,7 +21,7 @@ say first "Broker 2 has a0 and a1. Every high watermark is 0." "Its fetch asked 
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
-say second "Now the leader knows: broker 2 is at 2." "This fetch found nothing to read, so it is parked. Broker 3 still holds the high watermark at 0."
+say second "Broker 2 asks for offset 2, and its fetch waits." "Now the leader knows that broker 2 is at 2. The fetch found nothing to read, so it is parked. Broker 3 still holds the high watermark at 0."
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0
 step b3>b1:fetch
@@ -34,7 +34,7 @@ expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "The followers hear of it when their parked fetches end." "Nothing came to read within half a second. The empty answer carries the high watermark of the moment it leaves."
+say parked "Now the high watermark is 2 at both followers too." "Their parked fetches ended after half a second with nothing to read. An empty answer carries the high watermark of the moment it leaves."
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
 run 100ms
@@ -82,7 +82,7 @@ run 20ms
    0.006346    -- Broker 2 has a0 and a1. Every high watermark is 0.
    0.006346  > step b2>b1:fetch
    0.006346  b1 hears that b2 is at 2 of orders.placed-0 (knew 0)
-   0.011346    -- Now the leader knows: broker 2 is at 2.
+   0.011346    -- Broker 2 asks for offset 2, and its fetch waits.
    0.011346  > step b3>b1:fetch
    0.011346  b1 hears that b3 is at 0 of orders.placed-0 (knew -1)
    0.011549  b3 copies 0..1 of orders.placed-0: leo 2, hw 0, epoch 0
@@ -92,7 +92,7 @@ run 20ms
    0.021346    -- High watermark 2 at the leader, 0 at both followers.
    0.506680  b2 (follower) orders.placed-0: hw 0 → 2
    0.516549  b3 (follower) orders.placed-0: hw 0 → 2
-   0.521346    -- The followers hear of it when their parked fetches end.
+   0.521346    -- Now the high watermark is 2 at both followers too.
    0.621346  > produce orders.placed b2 from=order-service
    0.621346  order-service sends 1 record of orders.placed-0 to b1
    0.621720  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0

@@ -9,7 +9,7 @@ slow b3-b1 by=200ms
 run 2s
 expect orders.placed-0 leo=1 hw=1 isr=1,2,3
 begin
-say start "Broker 3 is in sync and far away." "Each way between it and the leader takes 200 ms more. It is in the ISR: that is about when it last caught up, not about how fast it is."
+say start "Broker 3 is in the ISR, like the other two." "It is far away: each way to or from the leader takes 200 ms more. The ISR is about when it last caught up, not about how fast it is."
 focus orders.placed-0 b3
 ask committed "min.insync.replicas is 2, and k1 is about to be sent. When is it committed?"
 answer wrong "As soon as brokers 1 and 2 have it" "b3.orders.placed-0 leo=1" "That would be so if broker 3 were out of the ISR. min.insync.replicas is a least size of the ISR, not a number to wait for." replace="slow b3-b1 by=200ms" with="stop b3"
@@ -41,7 +41,7 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s
 ---
-   0.000000    -- Broker 3 is in sync and far away.
+   0.000000    -- Broker 3 is in the ISR, like the other two.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0

@@ -30,7 +30,7 @@ expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "With acks=all, C is committed at broker 2, and B waits." "Broker 1 can commit nothing without followers. Its high watermark stays at 2, so no consumer reads records A and B."
+say real "C is committed at broker 2. B waits at broker 1." "Both came with acks=all. Broker 1 can commit nothing without followers. Its high watermark stays at 2, so no consumer reads records A and B."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3
@@ -96,7 +96,7 @@ run 20ms
    9.404435  b2 (leader) orders.placed-0: hw 2 → 3
    9.404435  b2 answers the produce of admin to orders.placed-0: NONE
    9.404638  admin has the answer to Produce
-   9.404638    -- With acks=all, C is committed at broker 2, and B waits.
+   9.404638    -- C is committed at broker 2. B waits at broker 1.
    9.404638  > request fetch b1 orders.placed-0 offset=0 epoch=0 as=old-at-1
    9.404638  > request fetch b2 orders.placed-0 offset=0 epoch=0 as=old-at-2
    9.404638  > request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3

@@ -17,7 +17,7 @@ say one "Broker 1 was restarted, and leads nothing now." "Its partition went to 
 expect orders.placed-0 leader=2 epoch=1 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0
 roll b2
-say two "Broker 2 was restarted. Both its partitions moved." "Partition 0 went to broker 1, first in its assignment and in the ISR again. Partition 1 went to broker 3."
+say two "Now broker 2 leads nothing, and broker 3 leads two." "Broker 2 was restarted. Partition 0 went to broker 1, first in its assignment and in the ISR again. Partition 1 went to broker 3."
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=3 epoch=1
 expect orders.placed-2 leader=3 epoch=0
@@ -105,7 +105,7 @@ run 20ms
   25.162285  c1 orders.placed-1: isr 1,3 → 1,2,3
   25.162435  c1 orders.placed-0: isr 1,3 → 1,2,3
   25.163034  c1 orders.placed-2: isr 1,3 → 1,2,3
-  25.163034    -- Broker 2 was restarted. Both its partitions moved.
+  25.163034    -- Now broker 2 leads nothing, and broker 3 leads two.
   25.163034  > roll b3
   25.163450  c1 lets b3 shut down
   25.163450  c1 orders.placed-0: isr 1,2,3 → 1,2

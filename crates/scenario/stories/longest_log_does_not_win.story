@@ -49,7 +49,7 @@ run until orders.placed-0 hw=3
 run 1s
 start b1
 run until b1.orders.placed-0 leo=2 max=20s
-say longest "Broker 1 cuts the longest log, from ten records to two." "Then it copies z2. Eight acks=1 records are gone, and no committed one."
+say longest "Broker 1 cuts its log back to two records." "Its log was the longest, with ten records. Eight acks=1 records are gone, and no committed one. Next it copies z2."
 focus orders.placed-0@2 b1
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2
@@ -109,7 +109,7 @@ run 20ms
   10.344376  b1 (follower) orders.placed-0: hw 0 → 2
   10.344829  c1 unfences b1
   10.345099  b1 truncates orders.placed-0: leo 10 → 2
-  10.345099    -- Broker 1 cuts the longest log, from ten records to two.
+  10.345099    -- Broker 1 cuts its log back to two records.
   10.345488  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   10.345822  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
   10.345822  b1 (follower) orders.placed-0: hw 2 → 3

@@ -28,7 +28,7 @@ expect all base-offset=-1
 expect orders.placed-0 leo=1
 request produce b1 orders.placed-0 value=x1 acks=1 as=one
 run until one error=NONE
-say acks-1 "B with acks=1 is acknowledged, but not committed." "min.insync.replicas holds the high watermark too. Two brokers have B, and no consumer gets it."
+say acks-1 "B is acknowledged, but not committed." "It was sent with acks=1. min.insync.replicas holds the high watermark too. Two brokers have B, and no consumer gets it."
 focus orders.placed-0@1 high-watermark
 show for 10ms
 expect one base-offset=1
@@ -72,7 +72,7 @@ run 20ms
    0.021642  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021642  b1 answers the produce of admin to orders.placed-0: NONE
    0.021897  admin has the answer to Produce
-   0.021897    -- B with acks=1 is acknowledged, but not committed.
+   0.021897    -- B is acknowledged, but not committed.
    0.021976  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.022394  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    1.021897  > produce orders.placed m2 from=order-service

@@ -40,13 +40,13 @@ say asking "Broker 1 fetches from offset 5." "The fetch also names the epoch of 
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2
-say compared "Epoch 0 ended at 2, says the leader. Broker 1 cuts there." "The answer has no records, only the place where the histories part. x2, x3 and x4 are gone."
+say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "The leader answered that epoch 0 ended at 2. That answer has no records, only the place where the histories part."
 focus orders.placed-0@2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms
 step b1>b2
 run until b1.orders.placed-0 leo=6
-say copied "Broker 1 fetches from offset 2, and gets b2 to b5." "Up to offset 2 the logs agree, so the leader answers with records. They bring epoch 1 along."
+say copied "Broker 1 now has b2 to b5, like the leader." "It fetched from offset 2. Up to there the logs agree, so the leader answered with records. They bring epoch 1 along."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 expect b1.orders.placed-0 leo=6 hw=6 epochs=0@0,1@2
 expect b1.orders.placed-0@2 key=b2 epoch=1
@@ -76,12 +76,12 @@ run 20ms
    0.052445    -- Broker 1 fetches from offset 5.
    0.052445  > step b1>b2
    0.052779  b1 truncates orders.placed-0: leo 5 → 2
-   0.052779    -- Epoch 0 ended at 2, says the leader. Broker 1 cuts there.
+   0.052779    -- Broker 1 cuts at offset 2: x2 to x4 are gone.
    0.072779  > step b1>b2
    0.072779  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
    0.073113  b1 copies 2..5 of orders.placed-0: leo 6, hw 6, epoch 1
    0.073113  b1 (follower) orders.placed-0: hw 2 → 6
-   0.073113    -- Broker 1 fetches from offset 2, and gets b2 to b5.
+   0.073113    -- Broker 1 now has b2 to b5, like the leader.
    0.093113  > step b1>b2
    0.093113  b2 hears that b1 is at 6 of orders.placed-0 (knew 2)
    0.093113  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0

@@ -27,7 +27,7 @@ expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 elr=3
 run 1s
 power-loss b1
 expect b1.orders.placed-0 leo=2
-say dark "Broker 1 loses power. m2 was not on its disk." "acks=all promised copies, not a disk. Two copies are left, on brokers that nobody reaches."
+say dark "Broker 1 is down, and its copy of m2 is gone." "It lost power before m2 was on its disk. acks=all promised copies, not a disk. Two copies are left, on brokers that nobody reaches."
 focus orders.placed-0@2
 ask first-back "Broker 1 comes back while the others are still cut off. Who leads then?"
 answer wrong "Broker 1: it was the last in sync" "orders.placed-0 leader=1" "It would after a clean shutdown, which proves that its log is complete." replace="power-loss b1" with="stop b1; run until b1 state=down"
@@ -85,7 +85,7 @@ run 20ms
   17.510233  > power-loss b1
   17.510233  b1 truncates orders.placed-0: leo 3 → 2
   17.510233  b1 loses power
-  17.510233    -- Broker 1 loses power. m2 was not on its disk.
+  17.510233    -- Broker 1 is down, and its copy of m2 is gone.
   26.645233  c1 orders.placed-0: isr 1 → none
   26.645233  c1 orders.placed-0: elr 3 → 1,3
   26.645233  c1 orders.placed-0: leader b1 → none in epoch 1, partition epoch 3

@@ -13,11 +13,11 @@ settle
 expect orders.placed-0 leader=2 epoch=0 isr=1,2,3 leo=1 hw=1
 run 700ms
 begin
-say start "Broker 2 leads. The producer knows that." "Broker 1 is first in the assignment, the preferred leader; it follows for now."
+say start "Broker 2 leads. Brokers 1 and 3 follow." "The producer knows who leads. Broker 1 is first in the assignment, the preferred leader; it follows for now."
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "A follower takes no records: broker 3 refuses record A." "It answers that it does not lead (NOT_LEADER_OR_FOLLOWER), and names broker 2. Nothing was written."
+say refused "Record A is refused, and is in no log." "It went to broker 3, and a follower takes no records. Broker 3 answers that it does not lead (NOT_LEADER_OR_FOLLOWER), and names broker 2."
 focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1
@@ -44,12 +44,12 @@ settle
 expect b2.orders.placed-0 leo=2 hw=2 epochs=0@0,1@1
 run 20ms
 ---
-   0.000000    -- Broker 2 leads. The producer knows that.
+   0.000000    -- Broker 2 leads. Brokers 1 and 3 follow.
    0.000000  > request produce b3 orders.placed-0 value=wrong-door acks=1
    0.000000  admin sends 1 record of orders.placed-0 to b3
    0.000443  b3 answers the produce of admin to orders.placed-0: NOT_LEADER_OR_FOLLOWER
    0.000797  admin has the answer to Produce
-   0.000797    -- A follower takes no records: broker 3 refuses record A.
+   0.000797    -- Record A is refused, and is in no log.
    0.020797  > elect preferred orders.placed-0
    0.021258  c1 orders.placed-0: leader b2 → b1 in epoch 1, partition epoch 2
    0.021591  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1

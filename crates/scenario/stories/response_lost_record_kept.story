@@ -57,7 +57,7 @@ expect again acknowledged=2 failed=0
 settle
 expect orders.placed-0 leo=6 hw=6
 expect b3.orders.placed-0@5 key=k2
-say end "Two lost answers, two duplicates." "With idempotence, the default, the leader would have recognised the retry of k2. It could not have recognised the second send() of k1."
+say end "The log has k1 at two offsets, and k2 twice." "Each duplicate follows a lost answer. With idempotence, the default, the leader would have recognised the retry of k2, but not the second send() of k1."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 show for 10ms
 run 20ms
@@ -121,4 +121,4 @@ run 20ms
    1.842840    -- It retries by itself, and k2 is stored twice.
    2.342473  b3 (follower) orders.placed-0: hw 5 → 6
    2.342900  b2 (follower) orders.placed-0: hw 5 → 6
-   2.342900    -- Two lost answers, two duplicates.
+   2.342900    -- The log has k1 at two offsets, and k2 twice.

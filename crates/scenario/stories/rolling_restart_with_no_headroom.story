@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Three are in sync, and one may be away." "min.insync.replicas is 2. A rolling restart uses up exactly that margin, and broker 3 is first."
+say start "All three brokers are up and in sync." "min.insync.replicas is 2, so one may be away. A rolling restart uses up exactly that margin, and broker 3 is first."
 focus orders.placed-0 order-service
 pace steady per-second=2s
 run 20ms
@@ -58,7 +58,7 @@ settle
 expect orders.placed-0 leader=1 epoch=0 leo=3 hw=3
 run 20ms
 ---
-   0.000000    -- Three are in sync, and one may be away.
+   0.000000    -- All three brokers are up and in sync.
    0.020000  > stop b3
    0.020416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3

@@ -12,7 +12,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2, the next in line to lead, has a slow disk." "Each write takes it 25 s from now on. Its process is well, and its heartbeats come."
+say start "Broker 2 is in sync, but has a slow disk." "It is next in line to lead. Each write takes it 25 s from now on. Its process is well, and its heartbeats come."
 show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s
@@ -21,7 +21,7 @@ label slow
 slow-disk b2 by=25s
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leader-knows=3
-say behind "Broker 3 has k1. Broker 2 is still writing it." "acks=all waits for broker 2 as long as it is in the ISR."
+say behind "Broker 3 has k1. Broker 2 is one record behind." "Broker 2 is still writing k1. acks=all waits for it as long as it is in the ISR."
 focus orders.placed-0@2 b2
 show for 5s
 expect orders.placed-0 isr=1,2,3 hw=2
@@ -30,7 +30,7 @@ run 10s
 produce orders.placed k2 from=billing
 run until b2.orders.placed-0 leo=3
 run until orders.placed-0 hw=3
-say slowly "k1 is committed after 25 s. k2 still waits." "Broker 2 needs another 25 s for k2. It has not reached the end of the leader's log since its disk slowed down."
+say slowly "k1 is committed. k2 still waits." "k1 took 25 s, and broker 2 needs another 25 s for k2. It has not reached the end of the leader's log since its disk slowed down."
 focus orders.placed-0@2 orders.placed-0@3 b2
 show for 2s
 expect b2.orders.placed-0 leo=3 leader-knows=3
@@ -48,7 +48,7 @@ expect order-service acknowledged=2
 expect orders.placed-0 hw=4
 crash b1
 run until orders.placed-0 leader=3 max=20s
-say elected "Broker 3 leads. Broker 2 was passed over." "The order is the assignment's, 1, 2, 3, but only members of the ISR count. Broker 2 lacks k2, which is committed."
+say elected "Broker 3 leads. Broker 2 lacks k2, and is not in sync." "The assignment's order is 1, 2, 3, but only ISR members count: broker 2 was passed over. k2 is committed, though broker 3 does not know that yet."
 focus orders.placed-0@3 b2 b3
 show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=2 isr=3 elr=1
@@ -76,7 +76,7 @@ expect orders.placed-0 leader=3 epoch=3 isr=1,2,3 elr= leo=4 hw=4
 expect b2.orders.placed-0@3 key=k2
 run 20ms
 ---
-   0.000000    -- Broker 2, the next in line to lead, has a slow disk.
+   0.000000    -- Broker 2 is in sync, but has a slow disk.
    0.020000  > slow-disk b2 by=25s
    0.020000  b2: 25s more per append
    0.020000  > produce orders.placed k1 from=order-service
@@ -84,7 +84,7 @@ run 20ms
    0.025374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025577  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025830  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
-   0.025830    -- Broker 3 has k1. Broker 2 is still writing it.
+   0.025830    -- Broker 3 has k1. Broker 2 is one record behind.
   10.025830  > produce orders.placed k2 from=billing
   10.030830  billing sends 1 record of orders.placed-0 to b1
   10.031173  b1 appends 3 of orders.placed-0: leo 4, hw 2, epoch 0
@@ -94,7 +94,7 @@ run 20ms
   25.026126  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   25.026126  b1 (leader) orders.placed-0: hw 2 → 3
   25.026126  b1 answers the produce of order-service to orders.placed-0: NONE
-  25.026126    -- k1 is committed after 25 s. k2 still waits.
+  25.026126    -- k1 is committed. k2 still waits.
   25.026425  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
   25.045056  b3 (follower) orders.placed-0: hw 2 → 3
   43.187092  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
@@ -110,7 +110,7 @@ run 20ms
   52.174647  c1 orders.placed-0: elr none → 1
   52.174647  c1 orders.placed-0: leader b1 → b3 in epoch 1, partition epoch 2
   52.174647  c1 fences b1
-  52.174647    -- Broker 3 leads. Broker 2 was passed over.
+  52.174647    -- Broker 3 leads. Broker 2 lacks k2, and is not in sync.
   52.174980  b3 is leader of orders.placed-0 in epoch 1: leo 4, hw 3
   52.174980  > stop b3
   52.175027  b2 is follower of orders.placed-0 in epoch 1: leo 3, hw 2

@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 2 has to cut k1, but the answer is held." "Broker 1, the new leader, has answered that epoch 0 ends at offset 1."
+say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 1, the new leader, has answered that epoch 0 ends at offset 1. That tells broker 2 to cut k1."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
@@ -74,7 +74,7 @@ run 20ms
    8.806212  b1 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    8.806230  b2 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
    8.806230  > step b1>b2:fetch
-   8.816230    -- Broker 2 has to cut k1, but the answer is held.
+   8.816230    -- Broker 2 still has k1, and the leader's answer is held.
    8.816230  > start b3
    8.816230  b3 starts
    8.816646  c1 registers b3, broker epoch 18

@@ -26,7 +26,7 @@ say out "Broker 2 keeps fetching, and is out of the ISR." "It cuts its log at 1,
 expect orders.placed-0 isr=1,3
 expect b2.orders.placed-0 leo=1 epochs=0@0,1@1
 run 7s
-say for-ever "Thousands of fetches later it is still out." "It would stay so for ever. A real follower forgets the empty epoch when it truncates, and its next fetch goes through."
+say for-ever "Broker 2 still lacks k1, and stays out of the ISR." "It has fetched thousands of times, and would go on for ever. A real follower forgets the empty epoch when it truncates, and its next fetch goes through."
 expect orders.placed-0 isr=1,3
 run 20ms
 ---
@@ -74,4 +74,4 @@ run 20ms
   18.069780  b1 (leader) orders.placed-0: hw 1 → 2
   18.183262  b3 (follower) orders.placed-0: hw 1 → 2
   19.671508    -- Broker 2 keeps fetching, and is out of the ISR.
-  26.671508    -- Thousands of fetches later it is still out.
+  26.671508    -- Broker 2 still lacks k1, and stays out of the ISR.

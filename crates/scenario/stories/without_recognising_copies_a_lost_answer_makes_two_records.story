@@ -14,7 +14,7 @@ run 20ms
 produce orders.placed k1 from=app
 run until b1.orders.placed-0 leo=2
 lose b1>app
-say lost "k1 is at offset 1. The answer will be lost." "The producer is idempotent: it sends the same number again."
+say lost "k1 is at offset 1, and the producer is waiting." "The answer will be lost. The producer is idempotent: it will send the same number again."
 focus orders.placed-0@1 sequences
 run until app acknowledged=2 max=20s
 say twice "k1 stands in the log twice, with the same number." "Every consumer reads it two times."
@@ -24,7 +24,7 @@ expect orders.placed-0@2 key=k1 producer-epoch=0 sequence=1
 settle
 expect orders.placed-0 leo=3 hw=3
 expect finding I-23
-say end "The producer was told of one k1, and there are two." "A real leader answers the retry with offset 1, and does not write it."
+say end "k1 is written twice, on all three brokers." "The producer was told of only one. A real leader answers the retry with offset 1, and does not write it."
 focus orders.placed-0 app
 show for 10ms
 run 20ms
@@ -35,7 +35,7 @@ run 20ms
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025374  > lose b1>app
    0.025374  b1>app is about to lose the next message
-   0.025374    -- k1 is at offset 1. The answer will be lost.
+   0.025374    -- k1 is at offset 1, and the producer is waiting.
    0.025577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
@@ -58,4 +58,4 @@ run 20ms
    0.113546    -- k1 stands in the log twice, with the same number.
    0.613154  b3 (follower) orders.placed-0: hw 2 → 3
    0.613581  b2 (follower) orders.placed-0: hw 2 → 3
-   0.613581    -- The producer was told of one k1, and there are two.
+   0.613581    -- k1 is written twice, on all three brokers.

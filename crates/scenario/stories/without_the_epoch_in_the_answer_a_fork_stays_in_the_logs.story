@@ -32,7 +32,7 @@ say unclean "Broker 1 leads again, and writes k3." "This topic allows unclean el
 show for 10ms
 start b2
 run 5s
-say kept "Broker 2 has kept k2 and copied k3." "It asked about epoch 1, which broker 1 never had, and the answer made it cut nothing. The logs differ at offset 1 for ever."
+say kept "The logs differ at offset 1: k1 against k2." "Broker 2 asked about epoch 1, which broker 1 never had. The answer made it cut nothing, so it copied k3 after the lost k2. The fork stays for ever."
 focus orders.placed-0@1
 expect b1.orders.placed-0@1 key=k1
 expect b2.orders.placed-0@1 key=k2
@@ -100,4 +100,4 @@ run 20ms
   22.606504  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   22.606504  b1 asks for isr 1 → 1,2 of orders.placed-0
   22.606957  c1 orders.placed-0: isr 1 → 1,2
-  27.592769    -- Broker 2 has kept k2 and copied k3.
+  27.592769    -- The logs differ at offset 1: k1 against k2.

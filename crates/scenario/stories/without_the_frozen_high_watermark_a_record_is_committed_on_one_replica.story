@@ -23,7 +23,7 @@ crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 leads, from the ELR, without k1." "With the high watermark frozen k1 would not have been committed, and nobody would have read it."
+say lost "Broker 2 leads, and k1 is lost." "It was elected from the ELR. With the high watermark frozen k1 would not have been committed, and nobody would have read it."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16
@@ -68,4 +68,4 @@ run 20ms
   10.040861  ! I-12 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   10.040861  ! I-16 does not hold for orders.placed-0 (b2): high_watermark=1 reached_before=2
   10.047441  c1 fences b3
-  15.027441    -- Broker 2 leads, from the ELR, without k1.
+  15.027441    -- Broker 2 leads, and k1 is lost.

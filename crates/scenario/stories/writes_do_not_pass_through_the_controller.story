@@ -27,7 +27,7 @@ expect orders.placed-0 leo=2 hw=2
 run 1s
 crash b1
 run 15s
-say no-election "Broker 1 crashed 15 seconds ago. Nobody has taken over." "Brokers 2 and 3 have every record, but followers do not elect a leader among themselves."
+say no-election "Broker 1 is down. Nobody has taken over." "It crashed 15 seconds ago. Brokers 2 and 3 have every record, but followers do not elect a leader among themselves."
 focus c1 orders.placed-0
 expect b2.orders.placed-0 role=follower leo=2
 expect b3.orders.placed-0 role=follower leo=2
@@ -59,7 +59,7 @@ run 20ms
    1.526460  b2 (follower) orders.placed-0: hw 1 → 2
    2.026425  > crash b1
    2.026425  b1 crashes
-  17.026425    -- Broker 1 crashed 15 seconds ago. Nobody has taken over.
+  17.026425    -- Broker 1 is down. Nobody has taken over.
   17.046425  > resume c1
   17.046425  c1 goes on
   17.046426  c1 orders.placed-0: isr 1,2,3 → 2,3
