@@ -25,7 +25,7 @@ run 60s
 say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2 now, but its fetches still name epoch 0. The leader refuses each of them."
 expect orders.placed-0 isr=1,2
 run 120s
-say for-ever "Broker 3 still lacks k1, and stays out of the ISR." "Two minutes have passed, and it would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."
+say for-ever "Two minutes later it is still out." "It would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."
 expect orders.placed-0 isr=1,2
 expect b3.orders.placed-0 leo=1
 run 20ms
@@ -73,4 +73,4 @@ run 20ms
   53.915701  b1 (leader) orders.placed-0: hw 1 → 2
   53.991306  b2 (follower) orders.placed-0: hw 1 → 2
   69.417997    -- Broker 3 is up and connected, and out of the ISR.
- 189.417997    -- Broker 3 still lacks k1, and stays out of the ISR.
+ 189.417997    -- Two minutes later it is still out.
