@@ -2,7 +2,7 @@
 // The code that reads and writes links is loaded on demand.
 
 import type { Engine } from '../engine/engine';
-import { lastAct } from '../model/branch';
+import { lastUserAct } from '../model/branch';
 import { hasWork } from '../model/saved_work';
 import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
@@ -20,8 +20,8 @@ export interface LinkedElement extends HTMLElement {
 
 /** Whether a new history entry is due: for another story or a restart, but not for a link, which is in the address already. */
 function beginsAnotherStory(before: State, after: State): boolean {
-  const isStartedOver = after.branch !== before.branch && !after.hasInteracted;
-  const isLinkOpening = after.fromLink && !after.hasInteracted;
+  const isStartedOver = after.currentBranch !== before.currentBranch && !after.hasInteracted;
+  const isLinkOpening = after.isFromLink && !after.hasInteracted;
   return (
     !isLinkOpening &&
     (isStartedOver || after.story?.title !== before.story?.title || after.story?.level !== before.story?.level)
@@ -50,12 +50,19 @@ export class AddressSync {
     return this.#history.remembered;
   }
 
+  /** Chromium drops `history.state` if the address is updated while a reload waits for the server. This puts the id back. */
+  recoverEntryId(entryId: unknown): void {
+    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    if (navigation?.type === 'reload' && history.state === null && typeof entryId === 'string')
+      this.#history.remember({ entryId });
+  }
+
   /** Called with every state that is drawn. */
   update(state: State, store: Store): void {
     const before = this.#lastState;
-    const { playing, hasInteracted, shown, story, trouble } = state;
+    const { playing, hasInteracted, shown, story, problem: trouble } = state;
     this.#lastState = state;
-    if (trouble !== before.trouble && trouble?.kind === 'engine-stopped') void this.#makePanicLink(store, trouble);
+    if (trouble !== before.problem && trouble?.kind === 'engine-stopped') void this.#makePanicLink(store, trouble);
     if (!this.#host.hasAttribute('fragment') || this.isOpening || shown === null) {
       this.#cancelWrite();
       return;
@@ -68,7 +75,7 @@ export class AddressSync {
     if (state.clusterOpen !== before.clusterOpen) this.#history.remember({ clusterOpen: state.clusterOpen });
 
     // Free play never pauses, so while it plays the address is updated after each action and each new caption.
-    const act = lastAct(shown.timeline);
+    const act = lastUserAct(shown.timeline);
     const hasChanged =
       act?.position !== this.#lastActPosition || shown.caption?.headline !== before.shown?.caption?.headline;
     this.#lastActPosition = act?.position;
@@ -98,19 +105,19 @@ export class AddressSync {
 
   async #write(store: Store): Promise<void> {
     this.#timer = undefined;
-    const { branch } = store.state;
+    const { currentBranch: branch } = store.state;
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeLink(store);
-    if (!link || store.state.branch !== branch) return;
+    if (!link || store.state.currentBranch !== branch) return;
     if (store.showsPastedNames) this.#history.remember({ privateLink: link });
     else this.replaceLink(link);
   }
 
   /** Makes the link that reproduces a crash of the engine. */
-  async #makePanicLink(store: Store, trouble: State['trouble']): Promise<void> {
+  async #makePanicLink(store: Store, trouble: State['problem']): Promise<void> {
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeFaultLink(store);
-    if (link && store.state.trouble === trouble && !store.showsPastedNames)
-      store.set({ faultLink: pageAddress(this.#host) + link });
+    if (link && store.state.problem === trouble && !store.showsPastedNames)
+      store.set({ panicLink: pageAddress(this.#host) + link });
   }
 }

@@ -6,6 +6,8 @@ import type { TabStorage } from '../model/tab_storage';
 import type { AddressSync } from './address_sync';
 
 const KEY = 'work';
+/** The id of the history entry that was shown last. See `AddressSync.recoverEntryId`. */
+const LAST_ENTRY_KEY = 'last entry';
 
 export class WorkKeeper {
   readonly #storage: TabStorage;
@@ -23,6 +25,7 @@ export class WorkKeeper {
 
   /** The work that belongs to this entry of the browser's history. */
   find(): SavedWork | null {
+    this.#address.recoverEntryId(this.#storage.read(LAST_ENTRY_KEY));
     const { entryId } = this.#address.remembered;
     if (!entryId) return null;
     const saved = this.#storage.read(KEY) as { entryId?: unknown; work?: unknown } | null;
@@ -36,6 +39,7 @@ export class WorkKeeper {
   readonly save = (): void => {
     const store = this.#store();
     const { entryId } = this.#address.remembered;
+    this.#storage.write(LAST_ENTRY_KEY, entryId ?? null);
     // While a story is still opening, saving would overwrite work that has not been restored yet.
     if (!entryId || store === null || store.state.shown === null || this.#address.isOpening) return;
     const work = store.savedWork();

@@ -58,6 +58,24 @@ inFreePlay('ten quick sends are there after an immediate reload, at the same mom
   await page.locator('.st-told [data-name="N"]').waitFor();
 });
 
+inFreePlay('the last act is kept although the address changes while the reload waits for the server', async (page) => {
+  await crash(page, 1);
+  await page.waitForFunction(() => location.hash !== '');
+  await crash(page, 2);
+  const isPage = (/** @type {URL} */ url) => url.pathname === new URL(site.address).pathname;
+  const request = new Promise((resolve) => void page.route(isPage, resolve));
+  const addressChanged = page.waitForEvent('framenavigated');
+  // The page's own delayed update of the address does the same.
+  await page.evaluate(() => {
+    location.reload();
+    setTimeout(() => history.replaceState(history.state, '', '#v1-outdated'), 100);
+  });
+  await addressChanged;
+  await Promise.all([page.waitForEvent('load'), (await request).continue()]);
+  await waitForEngine(page);
+  assert.deepEqual(await actsOf(page), ['crash b1', 'crash b2']);
+});
+
 inFreePlay('other branches keep their acts and names, and an undone act can be redone', async (page) => {
   await openDetails(page);
   await crash(page, 1);
