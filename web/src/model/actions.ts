@@ -4,7 +4,7 @@ import { isStoryError } from '../engine/engine';
 import type { Board, Mark, StoryError } from '../engine/view';
 import { produceLine } from '../text/story_line';
 import type { StoryHead } from './branch';
-import { changedHead, isSameStory } from './branch';
+import { headOfChangedStory, isSameStory } from './branch';
 import type { Arrival } from './branches';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
@@ -14,7 +14,7 @@ import { paused } from './player';
 import type { PlayedAct, RunSource } from './run';
 import type { SavedBranch, SavedWork } from './saved_work';
 import { type OpenResult, preparing } from './slices';
-import type { Shown } from './state';
+import type { ShownRun } from './state';
 import { StorePart } from './store_part';
 import { listsOf } from './story_opener';
 import { freeOnFailure, runToEnd, type Work } from './work';
@@ -139,7 +139,7 @@ export class Actions extends StorePart {
     if (topic !== undefined) this.presenter.set({ openPartition: `${topic}-0` });
     this.presenter.furthestPosition = end.position;
     this.presenter.replan();
-    this.presenter.place(end);
+    this.presenter.showAt(end);
     return null;
   }
 
@@ -159,10 +159,10 @@ export class Actions extends StorePart {
     const { run, host, state } = this.presenter;
     if (run === null) return;
     const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
-    this.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
+    this.rerun({ text, userActsText: run.userActsText() }, headOfChangedStory(state.story), 'here', (error) => {
       const { menu, shown } = this.presenter.state;
       if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
-      else if (shown?.live) this.player.play('forwards');
+      else if (shown?.isFreePlay) this.player.play('forwards');
     });
   }
 
@@ -179,7 +179,7 @@ export class Actions extends StorePart {
 
   /** Restores the action that was undone last. */
   redo(): void {
-    this.#switch(this.presenter.state.undone, () => this.branches.redo());
+    this.#switch(this.presenter.state.branchToRedo, () => this.branches.redo());
   }
 
   /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
@@ -198,7 +198,7 @@ export class Actions extends StorePart {
    * returns it and changes nothing.
    */
   rerun(
-    { text, byHand }: RunSource,
+    { text, userActsText: byHand }: RunSource,
     story: StoryHead,
     at: 'here' | 'begin',
     done: (error: StoryError | null) => void,
@@ -211,8 +211,8 @@ export class Actions extends StorePart {
         const { run } = opened;
         this.player.halt();
         const time = this.presenter.state.shown?.time ?? 0;
-        this.presenter.set({ ...this.branches.begin(run, story, true), trouble: null });
-        this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.reachTime(time), story });
+        this.presenter.set({ ...this.branches.begin(run, story, true), problem: null });
+        this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.extendToTime(time), story });
         done(null);
       },
       at === 'here' ? this.presenter.state.shown?.time : 0,
@@ -225,7 +225,7 @@ export class Actions extends StorePart {
     const { host } = this.presenter;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return done(false);
-      opened.run.reach(at.position);
+      opened.run.extendToPosition(at.position);
       if (opened.run.timeline.end.position < at.position) return done(false);
       const arrival = this.branches.restore(branches, opened.run);
       this.presenter.set({ ...listsOf(host.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
@@ -248,7 +248,7 @@ export class Actions extends StorePart {
     }
     this.presenter.set({ story, ...paused, menu: null, hasInteracted: true });
     this.presenter.replan();
-    this.presenter.place(place);
+    this.presenter.showAt(place);
     this.presenter.speak();
   }
 
@@ -270,7 +270,7 @@ export class Actions extends StorePart {
  * In the slow motion of free play, and after a wait in a challenge, the last step can lie well before the time on screen. An act
  * then waits until that time.
  */
-export function waitBeforeAct({ live, lesson, time, board, timeline }: Shown): number | undefined {
+export function waitBeforeAct({ isFreePlay: live, lesson, time, board, timeline }: ShownRun): number | undefined {
   return (live || lesson === 'challenge') && time >= board.time + 1
     ? Math.floor(time) - timeline.begin.time
     : undefined;

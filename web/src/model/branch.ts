@@ -24,11 +24,11 @@ export interface Branch {
   /** The name that the user gave it. */
   title: string | null;
   /** The action that created it; null for the unchanged story. */
-  act: Pick<ActMark, 'label' | 'time'> | null;
+  firstAct: Pick<ActMark, 'label' | 'time'> | null;
   /** How many of the user's actions followed `act`. */
-  more: number;
+  laterActCount: number;
   /** Where it forked, and from which branch; null for the first run of a story. */
-  parted: ForkPoint | null;
+  forkPoint: ForkPoint | null;
 }
 
 export interface ForkPoint extends Mark {
@@ -41,12 +41,12 @@ export function isSameStory(one: StoryHead | null, other: StoryHead | null): boo
 }
 
 /** The user's actions after a position, by default all of them. */
-export function actsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActMark[] {
+export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActMark[] {
   return acts.filter((act) => act.byHand && act.position > position);
 }
 
 /** The user's last action. */
-export function lastAct({ acts }: Timeline): ActMark | undefined {
+export function lastUserAct({ acts }: Timeline): ActMark | undefined {
   return acts.findLast(({ byHand }) => byHand);
 }
 
@@ -62,7 +62,7 @@ export function isWorthKeeping({ acts, captions, moments }: Timeline, position: 
 }
 
 /** The title of a shipped story after its text was changed. */
-export function changedHead(story: StoryHead | null): StoryHead {
+export function headOfChangedStory(story: StoryHead | null): StoryHead {
   if (story !== null && story.name === null) return { ...story };
-  return { name: null, title: branchWords.changed(story?.title ?? ''), summary: story?.summary ?? '' };
+  return { name: null, title: branchWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
 }

@@ -5,7 +5,7 @@
 import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
 import type { StoryHead } from './branch';
-import { actsAfter, type Branch, type ForkPoint, isSameStory, isWorthKeeping, lastAct } from './branch';
+import { userActsAfter, type Branch, type ForkPoint, isSameStory, isWorthKeeping, lastUserAct } from './branch';
 import type { Presenter } from './presenter';
 import { Run } from './run';
 import type { BranchFields, SavedBranches } from './saved_work';
@@ -16,7 +16,7 @@ const MAX_RUNS_IN_MEMORY = 3;
 
 type BranchRecord = BranchFields & { story: StoryHead | null; run: Run };
 
-type BranchState = Pick<State, 'branches' | 'branch' | 'compared' | 'actToUndo' | 'undone'>;
+type BranchState = Pick<State, 'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo'>;
 
 /** Where to show a run after switching to it. */
 export interface Arrival {
@@ -44,7 +44,7 @@ export class Branches {
     this.leave(keepsBefore);
     const isTheSame = (one: BranchRecord) =>
       isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
-    const before = actsAfter(run.timeline).length === 0 ? this.#all.find(isTheSame) : undefined;
+    const before = userActsAfter(run.timeline).length === 0 ? this.#all.find(isTheSame) : undefined;
     if (before === undefined) this.#current = this.#add(run, story, null);
     else {
       before.run.free();
@@ -65,7 +65,7 @@ export class Branches {
     this.#current = null;
     this.#presenter.run = null;
     if (onScreen === null) return;
-    const isParent = this.#all.some(({ parted }) => parted?.from === onScreen.id);
+    const isParent = this.#all.some(({ forkPoint: parted }) => parted?.from === onScreen.id);
     if ((onScreen.isPrefix || isUntouched(onScreen)) && !isParent && !isKept) this.#drop(onScreen);
     onScreen.isPrefix = false;
     this.#unloadOldRuns();
@@ -111,9 +111,9 @@ export class Branches {
 
   /** The branch that `undo` returns to, if the last action is the one that forked from it. */
   get undoesTo(): number | null {
-    if (this.#current?.parted == null) return null;
-    const { run, parted } = this.#current;
-    const [first] = actsAfter(run.timeline, parted.position);
+    if (this.#current?.forkPoint == null) return null;
+    const { run, forkPoint: parted } = this.#current;
+    const [first] = userActsAfter(run.timeline, parted.position);
     return first !== undefined && first === run.lastAction ? parted.from : null;
   }
 
@@ -133,7 +133,7 @@ export class Branches {
     const onScreen = this.#current;
     const act = onScreen?.run.lastAction;
     if (onScreen === null || act === undefined) return null;
-    const { parted } = onScreen;
+    const { forkPoint: parted } = onScreen;
     const place = { position: act.position - 1, time: act.time };
     const { undoesTo } = this;
     const parent = this.#all.find(({ id }) => id === undoesTo);
@@ -150,7 +150,7 @@ export class Branches {
   redo(): Arrival | null {
     const id = this.#undone.pop();
     const undoneBranch = this.#all.find((one) => one.id === id);
-    const act = undoneBranch === undefined ? undefined : lastAct(undoneBranch.run.timeline);
+    const act = undoneBranch === undefined ? undefined : lastUserAct(undoneBranch.run.timeline);
     if (undoneBranch === undefined || act === undefined) return null;
     this.#savePlace();
     const leftBranch = this.#current;
@@ -229,16 +229,16 @@ export class Branches {
   /** The branches as the page's state lists them. Prefixes made by undo are left out, unless on screen. */
   listed(): BranchState {
     const onScreen = this.#current;
-    if (onScreen !== null) onScreen.acts = actsAfter(onScreen.run.timeline, onScreen.parted?.position);
+    if (onScreen !== null) onScreen.acts = userActsAfter(onScreen.run.timeline, onScreen.forkPoint?.position);
     const shown = this.#all.filter((one) => one === onScreen || !one.isPrefix);
-    const branches = shown.map(({ id, story, title, parted, acts: [act = null, ...more] }): Branch => {
-      return { id, story, title, parted, act, more: more.length };
+    const branches = shown.map(({ id, story, title, forkPoint: parted, acts: [act = null, ...more] }): Branch => {
+      return { id, story, title, forkPoint: parted, firstAct: act, laterActCount: more.length };
     });
     branches.sort((a, b) => a.id - b.id);
     const compared = shown.findLast((one) => one !== onScreen && isSameStory(one.story, onScreen?.story ?? null));
     const actToUndo = onScreen?.run.lastAction ?? null;
     const undone = this.#undone.at(-1) ?? null;
-    return { branches, branch: onScreen?.id ?? null, compared: compared?.id ?? null, actToUndo, undone };
+    return { branches, currentBranch: onScreen?.id ?? null, comparedBranch: compared?.id ?? null, actToUndo, branchToRedo: undone };
   }
 
   #watchEngineRestarts(): void {
@@ -253,9 +253,9 @@ export class Branches {
   #add(run: Run, story: StoryHead | null, parted: ForkPoint | null): BranchRecord {
     this.#watchEngineRestarts();
     this.#lastId += 1;
-    const acts = actsAfter(run.timeline, parted?.position);
+    const acts = userActsAfter(run.timeline, parted?.position);
     const at = run.timeline.begin;
-    const kept = { id: this.#lastId, story, title: null, parted, run, acts, at, seen: 0, isPrefix: false };
+    const kept = { id: this.#lastId, story, title: null, forkPoint: parted, run, acts, at, seen: 0, isPrefix: false };
     this.#all.push(kept);
     return kept;
   }
@@ -277,7 +277,7 @@ export class Branches {
     if (onScreen === null || shown === null) return;
     onScreen.at = { position: shown.position, time: shown.time };
     onScreen.seen = this.#presenter.furthestPosition;
-    onScreen.acts = actsAfter(onScreen.run.timeline, onScreen.parted?.position);
+    onScreen.acts = userActsAfter(onScreen.run.timeline, onScreen.forkPoint?.position);
   }
 
   /** Clears the redo stack. The run with all the actions stays as a branch. */
@@ -298,7 +298,7 @@ export class Branches {
 }
 
 /** Whether this is the unchanged story. */
-function isUntouched({ parted, title, acts }: BranchRecord): boolean {
+function isUntouched({ forkPoint: parted, title, acts }: BranchRecord): boolean {
   return parted === null && title === null && acts.length === 0;
 }
 
@@ -309,8 +309,8 @@ function isUntouched({ parted, title, acts }: BranchRecord): boolean {
 function placeIn(to: BranchRecord, onScreen: BranchRecord, { position, time }: Mark): Mark {
   if (to.at.time === time) return to.at;
   const isBefore = (one: BranchRecord, other: BranchRecord) =>
-    one.parted?.from === other.id && position <= one.parted.position;
-  to.run.reachTime(time);
+    one.forkPoint?.from === other.id && position <= one.forkPoint.position;
+  to.run.extendToTime(time);
   if (isBefore(to, onScreen) || isBefore(onScreen, to)) return { position, time };
-  return { position: to.run.positionOf(time), time };
+  return { position: to.run.positionAtTime(time), time };
 }

@@ -12,7 +12,7 @@ const MIN_RUN_MICROS = 30 * SECOND;
 const LOOK_AHEAD_MICROS = [SECOND, 15 * SECOND, 60 * SECOND];
 
 /** Plays `micros` of model time and stops. With `jumps` it goes there at once. */
-export function wait(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
+export function playFor(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
   const target = planAhead(presenter, micros);
   if (target === null) return;
   if (jumps) player.go(target);
@@ -25,12 +25,12 @@ export function letItRun(presenter: Presenter, player: Player): void {
 }
 
 /** Plays to the next moment. Returns false, and stays, if none comes soon. */
-export function oneStep(presenter: Presenter, player: Player): boolean {
+export function playToNextMoment(presenter: Presenter, player: Player): boolean {
   const { run, state } = presenter;
   const { shown } = state;
   if (run === null || shown === null) return false;
   for (const micros of LOOK_AHEAD_MICROS) {
-    run.reachTime(shown.time + micros);
+    run.extendToTime(shown.time + micros);
     presenter.replan();
     if (presenter.plan === null || nextStop(presenter.plan, shown.position) === null) continue;
     presenter.refresh();
@@ -48,7 +48,7 @@ function planAhead(presenter: Presenter, micros: number): Mark | null {
   if (run === null || shown === null) return null;
   const wanted = Math.round(shown.time) + micros;
   // A run ends at its last step, and even an idle cluster takes a step each second, so one more second is sure to cover `wanted`.
-  run.reachTime(wanted + SECOND);
+  run.extendToTime(wanted + SECOND);
   const { end } = run.timeline;
   const time = Math.max(shown.time, Math.min(wanted, end.time));
   const target = { position: run.positionAt(time, shown.position, end.position), time };

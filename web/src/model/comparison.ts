@@ -6,14 +6,14 @@ import type { Moment, Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { FREE_PLAY_PRODUCERS, freePlaySchedule } from './free_play';
-import { ALWAYS_SHOWN, groupsOf } from './grouping';
+import { ALWAYS_SHOWN, groupMoments } from './grouping';
 import type { Intent } from './intent';
 import { eventSchedule } from './pacing';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { eventsNeeded } from './recent_events';
 import { Run } from './run';
-import { type PlaybackSchedule, placeAt, wallOf } from './schedule';
-import type { Shown } from './state';
+import { type PlaybackSchedule, pointAt, wallMsAt } from './schedule';
+import type { ShownRun } from './state';
 
 /** *Back* and *Next* skip moments of a lower weight (importance), such as a fetch. */
 const MIN_STOP_WEIGHT = 4;
@@ -56,7 +56,7 @@ export class Comparison {
       .concat(stop(report.differenceTime ?? this.end), stop(this.end))
       .sort((a, b) => a.time - b.time);
     const shared: Timeline = { ...first, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
-    const groups = groupsOf(shared, shared.end, this.partition);
+    const groups = groupMoments(shared, shared.end, this.partition);
     const stops = groups.filter(({ weight }) => weight >= MIN_STOP_WEIGHT);
     this.#stopTimes = stops.map(({ place }) => place.time);
     this.schedule = isFreePlay
@@ -70,14 +70,14 @@ export class Comparison {
 
   /** Milliseconds along the schedule. */
   wallAt(time: number): number {
-    return time >= this.end ? this.schedule.length : wallOf(this.schedule, markAt(time));
+    return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, markAt(time));
   }
 
   /** What one side (0 or 1) shows at `time`. Captions are left out: they are true only of the run that they were written for. */
-  shownAt(side: number, time: number, viewport: Viewport, original: Shown): Shown {
+  shownAt(side: number, time: number, viewport: Viewport, original: ShownRun): ShownRun {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
-    const position = run.positionOf(time);
+    const position = run.positionAtTime(time);
     const fullBoard = run.board(position, viewport);
     const producers = fullBoard.producers.filter(({ node }) => !this.#unusedProducers.includes(node));
     // The stage draws anew whenever the board is another object.
@@ -85,19 +85,19 @@ export class Comparison {
     this.#filteredBoards.set(fullBoard, board);
     const happened = run.session.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
-    return { ...original, timeline, position, time, board, happened, focus, caption: null, narration: null };
+    return { ...original, timeline, position, time, board, recentEvents: happened, focus, caption: null, narration: null };
   }
 
   /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
   handle(intent: Intent): boolean {
     // Sharing pauses first, so that the link has the time on screen. The store still handles the intent.
-    if (intent.want === 'share') this.seek(this.time);
-    if (intent.want === 'play') this.#play(intent.direction);
-    else if (intent.want === 'pause') this.seek(this.time);
-    else if (intent.want === 'scrub') this.seek(placeAt(this.schedule, intent.wall)?.time ?? 0);
-    else if (intent.want === 'step' || intent.want === 'moment') this.#step(intent.by);
-    else if (intent.want === 'next' || intent.want === 'back') this.#step(intent.want === 'next' ? 1 : -1);
-    else if (intent.want === 'open-partition') {
+    if (intent.kind === 'share') this.seek(this.time);
+    if (intent.kind === 'play') this.#play(intent.direction);
+    else if (intent.kind === 'pause') this.seek(this.time);
+    else if (intent.kind === 'scrub') this.seek(pointAt(this.schedule, intent.wallMs)?.time ?? 0);
+    else if (intent.kind === 'step' || intent.kind === 'moment') this.#step(intent.by);
+    else if (intent.kind === 'next' || intent.kind === 'back') this.#step(intent.kind === 'next' ? 1 : -1);
+    else if (intent.kind === 'open-partition') {
       this.partition = intent.partition;
       this.#changed();
     } else return false;

@@ -13,10 +13,10 @@ export interface OpenConsole {
   /** The selected option of the tool; empty means its first. */
   option: string;
   /** The status message, such as the result of copying. */
-  said: string | null;
+  status: string | null;
 }
 
-export const initialConsole: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', said: null };
+export const initialConsole: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', status: null };
 
 export function clientsOf(board: Board, tool: Tool): readonly string[] {
   const clients = tool === 'producer' ? board.producers : tool === 'consumer' ? board.consumers : [];

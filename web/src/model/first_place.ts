@@ -1,6 +1,6 @@
 // Where a story is opened when no moment is asked for.
 
-import { stopOf } from '../engine/timeline';
+import { captionStop } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import { emptyViewport } from '../engine/viewport';
 import type { Run } from './run';
@@ -14,7 +14,7 @@ const SETUP_COMMANDS = ['cluster', 'topic', 'producer', 'console-producer', 'con
  */
 export function firstPlace(run: Run, atStop = false): Mark {
   const { begin, end, acts, captions } = run.timeline;
-  if (begin.position > 0) return atStop && captions[0]?.position === begin.position ? stopOf(captions[0]) : begin;
+  if (begin.position > 0) return atStop && captions[0]?.position === begin.position ? captionStop(captions[0]) : begin;
   const action = acts.find(({ command }) => !SETUP_COMMANDS.includes(command));
   const beforeAction = action === undefined ? end.position : action.position - 1;
   const lastSetup = acts.findLast(({ position }) => position <= beforeAction)?.position ?? 0;

@@ -1,7 +1,7 @@
 // The fields that an action's form shows first, with their common values. All other optional fields are collapsed.
 
 import type { ActMark, Board } from '../engine/view';
-import { numbersOf, topicsOf } from './partition_name';
+import { partitionNumbersOf, topicsOf } from './partition_name';
 import { freeClientName, freeName } from './recipes';
 
 /** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
@@ -54,7 +54,7 @@ export function formDefaults(
         'min.insync.replicas': ['', ...replicaCounts.slice(0, 3)],
       };
     case 'create-partitions': {
-      const count = numbersOf(partitions, subject).length;
+      const count = partitionNumbersOf(partitions, subject).length;
       return { count: [count + 1, count + 1, count + 2, 2 * count + 2] };
     }
     case 'producer':

@@ -17,7 +17,7 @@ export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-ack
 
 /** µs by which a connection between brokers is slowed. A follower counts as slow only beyond `USUAL_DELAY`. */
 export const LINK_DELAY = 180_000;
-export const USUAL_DELAY = 200_000;
+export const USUAL_DELAY_MICROS = 200_000;
 
 /** Free play is recognised by its first caption id, which survives links and changed settings. */
 export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';

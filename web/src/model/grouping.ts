@@ -2,8 +2,8 @@
 // or per retry; each such series is shown as one moment with a count.
 // A row is a partition; the open row is the one that the user is looking at. A moment's weight is its importance.
 
-import { firstWhere } from '../engine/sorted';
-import { type Moment, stopOf, type Timeline } from '../engine/timeline';
+import { firstIndexWhere } from '../engine/sorted';
+import { type Moment, captionStop, type Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
 import { isInternal } from './partition_name';
 
@@ -17,9 +17,9 @@ export interface MomentGroup {
   partition: string | null;
   count: number;
   /** The time from its first moment to its last (µs). */
-  lasts: number;
+  durationMicros: number;
   /** For how many captions playback pauses here. */
-  captions: number;
+  captionCount: number;
 }
 
 /** Moments below this weight are not shown, such as an idle fetch or a heartbeat. */
@@ -42,7 +42,7 @@ const ENDS_RETRY_LOOP: ReadonlySet<string> = new Set(['acknowledged', 'refused',
 const cached = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
 
 /** Groups of moments up to a place, and the captions, in the order of the run. `open` is the row that is open on the board. */
-export function groupsOf(timeline: Timeline, end: Mark, open: string | null = null): readonly MomentGroup[] {
+export function groupMoments(timeline: Timeline, end: Mark, open: string | null = null): readonly MomentGroup[] {
   const key = `${firstFrom(timeline.moments, end.position + 1)} ${hasManyRows(timeline) ? open : null}`;
   const known = cached.get(timeline);
   const groups = known?.key === key ? known.groups : computeGroups(timeline, end, open);
@@ -69,7 +69,7 @@ function computeGroups(timeline: Timeline, end: Mark, open: string | null): Mome
 /** False if no group can lie after this position. */
 export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
   const later = moments.slice(firstFrom(moments, position + 1));
-  return later.some(({ weight }) => weight >= MIN_WEIGHT) || captions.some((one) => stopOf(one).position > position);
+  return later.some(({ weight }) => weight >= MIN_WEIGHT) || captions.some((one) => captionStop(one).position > position);
 }
 
 export function hasManyRows({ partitions }: Timeline): boolean {
@@ -100,7 +100,7 @@ class Grouping {
     if (loop !== undefined && CONTINUES_RETRY_LOOP.has(kind) && time - loop.last <= MAX_RETRY_GAP_MICROS) {
       loop.last = time;
       loop.group.count += step.length;
-      loop.group.lasts = time - loop.since;
+      loop.group.durationMicros = time - loop.since;
       return;
     }
     const recent = this.#recent.get(kind);
@@ -108,10 +108,10 @@ class Grouping {
       const { group } = recent;
       group.place = { position, time };
       group.count += step.length;
-      group.lasts = time - recent.since;
+      group.durationMicros = time - recent.since;
       return;
     }
-    const group = { place: { position, time }, kind, weight, partition, count: step.length, lasts: 0, captions: 0 };
+    const group = { place: { position, time }, kind, weight, partition, count: step.length, durationMicros: 0, captionCount: 0 };
     this.groups.push(group);
     this.#recent.set(kind, { group, since: time });
     if (STARTS_RETRY_LOOP.has(kind)) this.#retryLoops.set(partition, { group, since: time, last: time });
@@ -178,16 +178,16 @@ function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): Mom
   const all = groups.sort((a, b) => a.place.position - b.place.position);
   const alone: MomentGroup[] = [];
   let i = 0;
-  for (const { position, time } of captions.map(stopOf)) {
+  for (const { position, time } of captions.map(captionStop)) {
     if (position < begin.position) continue;
     while ((all[i]?.place.position ?? Number.POSITIVE_INFINITY) < position) i += 1;
     const there = all[i];
     const before = alone.at(-1);
-    if (there?.place.position === position) there.captions += 1;
-    else if (before?.place.position === position) before.captions += 1;
+    if (there?.place.position === position) there.captionCount += 1;
+    else if (before?.place.position === position) before.captionCount += 1;
     else {
       const place = { position, time };
-      alone.push({ place, kind: 'caption', weight: 0, partition: null, count: 0, lasts: 0, captions: 1 });
+      alone.push({ place, kind: 'caption', weight: 0, partition: null, count: 0, durationMicros: 0, captionCount: 1 });
     }
   }
   return alone.length === 0 ? all : [...all, ...alone].sort((a, b) => a.place.position - b.place.position);
@@ -199,14 +199,14 @@ export function captionAt({ captions }: Timeline, position: number): Caption | n
 }
 
 /** The user's action since the current caption, if any. After it the caption's focus no longer applies. */
-export function actSince(timeline: Timeline, position: number): ActMark | null {
+export function userActSinceCaption(timeline: Timeline, position: number): ActMark | null {
   const act = timeline.acts.findLast((act) => act.byHand && act.position <= position);
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
 
 /** The partitions in focus: those that the caption names, or after an act the first one that it affected. */
 export function focusAt(timeline: Timeline, position: number): string[] {
-  const act = actSince(timeline, position);
+  const act = userActSinceCaption(timeline, position);
   if (act === null) return captionAt(timeline, position)?.focus ?? [];
   const reached = firstPartitionAfter(timeline, act);
   return reached === null ? [] : [reached];
@@ -223,5 +223,5 @@ function firstPartitionAfter({ moments }: Timeline, act: ActMark): string | null
 
 /** The index of the first mark at or after a position. The marks are sorted. */
 export function firstFrom(marks: readonly { position: number }[], position: number): number {
-  return firstWhere(marks, (mark) => mark.position >= position);
+  return firstIndexWhere(marks, (mark) => mark.position >= position);
 }

@@ -1,16 +1,16 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents that need more are queued until the
 // engine has loaded and taken over at the current position. Free play's likeliest first acts are precomputed ("recorded") too.
-// `host.recorded` is defined only while a reel stands in for the engine.
+// `host.reel` is defined only while a reel stands in for the engine.
 
 import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
-import type { Trouble } from '../text/trouble';
+import type { Problem } from '../text/problem';
 import type { Intent } from './intent';
 import type { Presenter } from './presenter';
 import { listsOf } from './story_opener';
 
 /** Intents that a reel can serve. Questions about a selection are answered once the engine has loaded. */
-const ON_REEL: ReadonlySet<Intent['want']> = new Set([
+const ON_REEL: ReadonlySet<Intent['kind']> = new Set([
   ...(['play', 'pause', 'moment', 'next', 'at', 'scrub', 'start', 'end', 'faster', 'slower', 'pace'] as const),
   ...([
     'select',
@@ -35,9 +35,9 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
   ] as const),
 ]);
 /** A reel serves these only in part, so they also ask for the engine. */
-const BETTER_WITH_ENGINE: ReadonlySet<Intent['want']> = new Set(['select', 'ask', 'pace', 'idle-messages']);
+const BETTER_WITH_ENGINE: ReadonlySet<Intent['kind']> = new Set(['select', 'ask', 'pace', 'idle-messages']);
 
-const isAct = ({ want }: Intent) => want === 'act' || want === 'send-record' || want === 'produce';
+const isAct = ({ kind }: Intent) => kind === 'act' || kind === 'send-record' || kind === 'produce';
 
 export class Handover {
   readonly #presenter: Presenter;
@@ -51,33 +51,33 @@ export class Handover {
 
   /** The place at which the reel has this act precomputed. Null if it has not, or if an earlier act still waits. */
   placeOfRecorded(line: string): Mark | null {
-    return this.#waiting.some(isAct) ? null : (this.#presenter.run?.session.placeOfRecorded?.(line) ?? null);
+    return this.#waiting.some(isAct) ? null : (this.#presenter.run?.session.recordedActStart?.(line) ?? null);
   }
 
   /** The acts that wait, in a form that can be sent again. */
   get waitingActs(): Intent[] {
-    return this.#waiting.filter((intent) => isAct(intent) || intent.want === 'draft');
+    return this.#waiting.filter((intent) => isAct(intent) || intent.kind === 'draft');
   }
 
   /** Queues an intent that needs the engine, and returns whether it did. */
   queueIfEngineNeeded(intent: Intent): boolean {
-    const { recorded } = this.#presenter.host;
+    const { reel: recorded } = this.#presenter.host;
     if (recorded === undefined) return false;
-    if (intent.want === 'recover') {
-      this.#presenter.set({ trouble: null, waiting: true });
-      recorded.engineWanted();
+    if (intent.kind === 'recover') {
+      this.#presenter.set({ problem: null, isWaitingForDownload: true });
+      recorded.requestEngine();
       return true;
     }
     // Closing the message of a failed download drops the intents that waited for it.
-    if (intent.want === 'dismiss' && !this.#presenter.state.waiting) this.takeQueue();
-    if (intent.want === 'draft' && this.#waiting.some(isAct)) this.#waiting.push(intent);
-    if (intent.want === 'story') {
-      this.#presenter.set({ waiting: true, loading: 'story' });
-      recorded.storyWanted(intent.listing.name);
+    if (intent.kind === 'dismiss' && !this.#presenter.state.isWaitingForDownload) this.takeQueue();
+    if (intent.kind === 'draft' && this.#waiting.some(isAct)) this.#waiting.push(intent);
+    if (intent.kind === 'story') {
+      this.#presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
+      recorded.requestStory(intent.listing.name);
       return true;
     }
     if (this.#isOnReel(intent)) {
-      if (BETTER_WITH_ENGINE.has(intent.want)) recorded.engineWanted();
+      if (BETTER_WITH_ENGINE.has(intent.kind)) recorded.requestEngine();
       return false;
     }
     this.wait(intent);
@@ -88,29 +88,29 @@ export class Handover {
   wait(intent: Intent): void {
     // The form may change while its record waits. Later changes are queued too, so each record is sent as it was meant.
     if (isAct(intent) && !this.#waiting.some(isAct))
-      this.#waiting.push({ want: 'draft', change: this.#presenter.state.draft });
+      this.#waiting.push({ kind: 'draft', change: this.#presenter.state.draft });
     this.#waiting.push(intent);
-    this.#presenter.set({ waiting: true, actsWaiting: this.#waiting.filter(isAct).length });
-    this.#presenter.host.recorded?.engineWanted();
+    this.#presenter.set({ isWaitingForDownload: true, actsWaiting: this.#waiting.filter(isAct).length });
+    this.#presenter.host.reel?.requestEngine();
   }
 
   /** Empties the queue, and returns what was in it. */
   takeQueue(): readonly Intent[] {
-    this.#presenter.set({ waiting: false, actsWaiting: 0 });
+    this.#presenter.set({ isWaitingForDownload: false, actsWaiting: 0 });
     return this.#waiting.splice(0);
   }
 
   /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
   offer(host: EngineHost): void {
     // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
-    if (this.#presenter.host.recorded !== undefined) this.#loadedEngine = host;
+    if (this.#presenter.host.reel !== undefined) this.#loadedEngine = host;
   }
 
   /** The loaded engine if it should take over now, otherwise null. */
   get due(): EngineHost | null {
-    const { playing, shown, selected, waiting } = this.#presenter.state;
+    const { playing, shown, selected, isWaitingForDownload: waiting } = this.#presenter.state;
     // Free play never pauses, and only the engine can inspect a selection.
-    return playing === null || selected !== null || shown?.live || waiting || this.#waiting.length > 0
+    return playing === null || selected !== null || shown?.isFreePlay || waiting || this.#waiting.length > 0
       ? this.#loadedEngine
       : null;
   }
@@ -127,7 +127,7 @@ export class Handover {
     }
     const waited = this.takeQueue();
     presenter.set(listsOf(host.engine));
-    if (presenter.state.trouble?.kind === 'engine-did-not-load') presenter.set({ trouble: null });
+    if (presenter.state.problem?.kind === 'engine-did-not-load') presenter.set({ problem: null });
     presenter.refresh();
     const { deferred } = presenter;
     presenter.deferred = null;
@@ -142,15 +142,15 @@ export class Handover {
   }
 
   /** The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and the queue is kept. */
-  refuse(trouble: Trouble): void {
+  refuse(trouble: Problem): void {
     const { state, run } = this.#presenter;
-    if (state.waiting || (run?.acts.length ?? 0) > 0) this.#presenter.set({ trouble, waiting: false });
+    if (state.isWaitingForDownload || (run?.acts.length ?? 0) > 0) this.#presenter.set({ problem: trouble, isWaitingForDownload: false });
   }
 
   #isOnReel(intent: Intent): boolean {
     const { run, state } = this.#presenter;
-    if (intent.want === 'step') return run?.holds((state.shown?.position ?? 0) + intent.by) ?? false;
-    if (intent.want === 'go') return run?.holds(intent.position) ?? false;
-    return ON_REEL.has(intent.want);
+    if (intent.kind === 'step') return run?.holds((state.shown?.position ?? 0) + intent.by) ?? false;
+    if (intent.kind === 'go') return run?.holds(intent.position) ?? false;
+    return ON_REEL.has(intent.kind);
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Lanes } from '../engine/view';
 import type { Run } from './run';
-import { type PlaybackSchedule, placeAt } from './schedule';
+import { type PlaybackSchedule, pointAt } from './schedule';
 
 /** The resolution: changes within one of this many columns are merged. */
 const COLUMNS = 640;
@@ -24,7 +24,7 @@ export interface LaneRows {
   first: number;
 }
 
-export function rowsOf(partitions: readonly string[], open: string | null, first: number): LaneRows {
+export function laneRowsOf(partitions: readonly string[], open: string | null, first: number): LaneRows {
   const place = open === null ? -1 : partitions.indexOf(open);
   const successors = [...partitions.keys()].filter((other) => other > place && partitions[other] === open);
   const others = [...partitions.keys()].filter((other) => partitions[other] !== open);
@@ -40,7 +40,7 @@ export function rowsOf(partitions: readonly string[], open: string | null, first
 }
 
 /** The other partitions whose lanes are drawn, each with its index in the time line (`place`) and its row on screen. */
-export function drawn({ others, first }: LaneRows): readonly { place: number; row: number }[] {
+export function drawnLanes({ others, first }: LaneRows): readonly { place: number; row: number }[] {
   const from = Math.max(0, first - EXTRA_LANES_PER_SIDE);
   return others.slice(from, first + VISIBLE_LANES + EXTRA_LANES_PER_SIDE).map((place, i) => ({ place, row: from + i }));
 }
@@ -49,12 +49,12 @@ export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): L
   // Two numbers for each column edge: its model time, and the lowest position it may have.
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
-    const place = placeAt(schedule, (column / COLUMNS) * schedule.length);
+    const place = pointAt(schedule, (column / COLUMNS) * schedule.durationMs);
     edges[2 * column] = Math.floor(place?.time ?? 0);
-    edges[2 * column + 1] = place?.least ?? 0;
+    edges[2 * column + 1] = place?.minPosition ?? 0;
   }
   const full = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
-  const others = Uint32Array.from(drawn(rows), ({ place }) => place);
+  const others = Uint32Array.from(drawnLanes(rows), ({ place }) => place);
   return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_MARK, full, others), rows);
 }
 

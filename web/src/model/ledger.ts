@@ -13,7 +13,7 @@ export interface OpenLedger {
 export const ROWS = 200;
 
 /** The record on the board: in the leader's log, or else in any replica that has it. */
-export function recordOf({ partition, copies }: LedgerRow): Entity | null {
+export function recordEntityOf({ partition, copies }: LedgerRow): Entity | null {
   const held = copies.filter(({ offset }) => offset !== null);
   const copy = held.find(({ leads }) => leads) ?? held[0];
   if (partition === null || copy === undefined || copy.offset === null) return null;

@@ -2,7 +2,7 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { StoryError } from '../engine/view';
-import type { TroubleText } from '../text/trouble';
+import type { ProblemText } from '../text/problem';
 import type { StoryHead } from './branch';
 import type { Entity } from './entity';
 import type { Pace } from './pacing';
@@ -39,15 +39,15 @@ export interface LinkContent {
 
 /** A link whose story was found. */
 export interface OpenedLink {
-  linked: LinkContent;
+  content: LinkContent;
   head: StoryHead;
   text: string;
   /** The engine version and the story are the same as when the link was made, so only the outcome is left to check. */
-  isAsMade: boolean;
+  isUnchanged: boolean;
   /** The notice to show for the actual outcome, if any. */
-  judge: (outcome: string) => TroubleText | null;
+  noticeForOutcome: (outcome: string) => ProblemText | null;
   /** The message for a story that the engine refuses, or that needs more work than a link may take. */
-  broken: (mistake: StoryError) => TroubleText;
+  noticeForError: (mistake: StoryError) => ProblemText;
 }
 
 /** Where a link points in a run. With another engine version timing may differ, so its caption is preferred. */

@@ -11,7 +11,7 @@ import { nodeOf, type Several, type Target } from './target';
 
 /** What a menu is about. `of` is the kind, such as 'broker' or 'topic', and `name` says which one: b1, orders.placed. */
 interface Subject {
-  of: string;
+  kind: string;
   name: string;
 }
 
@@ -39,7 +39,7 @@ export interface MenuEntry {
   command: CommandListing;
   subject: Subject;
   /** With several subjects, those that the command applies to. Empty with one subject. */
-  only: readonly string[];
+  applicableNodes: readonly string[];
   /** The arguments that follow from the subject or the choice. */
   filled: Readonly<Record<string, string>>;
   fields: readonly Field[];
@@ -47,7 +47,7 @@ export interface MenuEntry {
 
 export interface Section {
   subject: Subject;
-  offers: readonly MenuEntry[];
+  entries: readonly MenuEntry[];
 }
 
 export interface Menu {
@@ -57,7 +57,7 @@ export interface Menu {
 }
 
 /** The keys in `FormValues` of a connection menu's direction and kind of traffic. */
-export const own = { way: 'way', purpose: 'purpose' } as const;
+export const CONNECTION_FIELDS = { way: 'way', purpose: 'purpose' } as const;
 
 export function menuOf(
   context: MenuContext,
@@ -69,25 +69,25 @@ export function menuOf(
   const sections = subjectsOf(board, target, formValues)
     .map((subject) => ({
       subject,
-      offers:
+      entries:
         target.kind === 'several' ? offersOfSeveral(context, commands, target) : offersOf(context, commands, subject),
     }))
-    .filter(({ offers }) => offers.length > 0);
+    .filter(({ entries }) => entries.length > 0);
   return { sections, connections: connectionsOf(board, target) };
 }
 
 /** The user's input in menu forms, by entry and field. */
 export type FormValues = Readonly<Record<string, string>>;
 
-export const enteredKey = (offer: string, field: string): string => `${offer} | ${field}`;
+export const formValueKey = (offer: string, field: string): string => `${offer} | ${field}`;
 
 export function fieldValue(formValues: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
-  const isReplaced = replacedBy[name]?.some((other) => formValues[enteredKey(key, other)]);
-  return isReplaced ? '' : (formValues[enteredKey(key, name)] ?? initial);
+  const isReplaced = replacedBy[name]?.some((other) => formValues[formValueKey(key, other)]);
+  return isReplaced ? '' : (formValues[formValueKey(key, name)] ?? initial);
 }
 
 /** The story line for a menu entry. */
-export function lineOf(offer: MenuEntry, formValues: FormValues): string {
+export function storyLineOf(offer: MenuEntry, formValues: FormValues): string {
   const { command, filled, fields } = offer;
   const values = {
     ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(formValues, offer, one).trim()])),
@@ -103,7 +103,7 @@ export function lineOf(offer: MenuEntry, formValues: FormValues): string {
 }
 
 /** Whether the entry runs at once, without a form. */
-export function isPlain({ fields }: MenuEntry): boolean {
+export function runsWithoutForm({ fields }: MenuEntry): boolean {
   return !fields.some(({ isCommon }) => isCommon);
 }
 
@@ -118,29 +118,29 @@ function subjectsOf(board: Board, target: Target, formValues: FormValues): Subje
   ];
   switch (target.kind) {
     case 'cluster':
-      return [{ of: 'cluster', name: '' }];
+      return [{ kind: 'cluster', name: '' }];
     case 'several':
-      return [{ of: 'several', name: target.nodes.join(' ') }];
+      return [{ kind: 'several', name: target.nodes.join(' ') }];
     case 'broker':
       return broker(target.id);
     case 'controller':
       return [
-        { of: 'broker', name: target.node },
-        { of: 'controller', name: target.node },
+        { kind: 'broker', name: target.node },
+        { kind: 'controller', name: target.node },
       ];
     case 'group':
     case 'rack':
-      return [{ of: target.kind, name: target.name }];
+      return [{ kind: target.kind, name: target.name }];
     case 'producer':
     case 'consumer':
-      return [{ of: target.kind, name: target.node }];
+      return [{ kind: target.kind, name: target.node }];
     case 'partition':
       return partition(target.name);
     case 'record':
     case 'replica':
       return [...broker(target.broker), ...partition(target.partition)];
     case 'connection':
-      return [{ of: 'connection', name: connectionName(target, formValues) }];
+      return [{ kind: 'connection', name: connectionName(target, formValues) }];
     case 'message':
     case 'parked':
       return [];
@@ -148,14 +148,14 @@ function subjectsOf(board: Board, target: Target, formValues: FormValues): Subje
 }
 
 function subjectIfNamed(of: string, name: string | undefined): Subject[] {
-  return name === undefined ? [] : [{ of, name }];
+  return name === undefined ? [] : [{ kind: of, name }];
 }
 
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
 function connectionName({ from, to }: { from: string; to: string | null }, formValues: FormValues): string {
   if (to === null) return from;
-  const way = formValues[own.way] ?? 'both';
-  const purpose = formValues[own.purpose] ?? '';
+  const way = formValues[CONNECTION_FIELDS.way] ?? 'both';
+  const purpose = formValues[CONNECTION_FIELDS.purpose] ?? '';
   const ends = way === 'both' ? `${from}-${to}` : way === 'there' ? `${from}>${to}` : `${to}>${from}`;
   return purpose === '' ? ends : `${ends}:${purpose}`;
 }
@@ -180,7 +180,7 @@ function offersOf(context: MenuContext, commands: readonly CommandListing[], sub
   const { board } = context;
   return commands
     .flatMap((command) => {
-      const label = command.menus.find(({ of }) => of === subject.of)?.label;
+      const label = command.menus.find(({ of }) => of === subject.kind)?.label;
       return label === undefined || !isApplicable(board, command, subject)
         ? []
         : offers(context, command, label, subject);
@@ -196,21 +196,21 @@ function offersOfSeveral(context: MenuContext, commands: readonly CommandListing
     const word = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
     if (label === undefined || word === undefined) return [];
     const applicable = nodes.filter((name) => {
-      const subject = { of: 'broker', name };
+      const subject = { kind: 'broker', name };
       return isApplicable(board, command, subject) && accepts(board, command, subject);
     });
     if (applicable.length === 0) return [];
-    const subject = { of: 'several', name: applicable.join(' ') };
+    const subject = { kind: 'several', name: applicable.join(' ') };
     const only = applicable.length < nodes.length ? applicable : [];
     const open = [...command.words, ...command.keys].filter((arg) => arg !== word);
     const filled = { [word.name]: subject.name };
     const fields = fieldsOf(context, command, subject, open);
-    return [{ key: `${command.name} several`, label, choice: '', only, command, subject, filled, fields }];
+    return [{ key: `${command.name} several`, label, choice: '', applicableNodes: only, command, subject, filled, fields }];
   });
 }
 
 /** A command that takes only brokers is not offered for a controller. */
-function accepts(board: Board, command: CommandListing, { of, name }: Subject): boolean {
+function accepts(board: Board, command: CommandListing, { kind: of, name }: Subject): boolean {
   if (of !== 'broker' || board.brokers.some(({ node }) => node === name)) return true;
   return command.words.some(({ kind }) => kind === 'server');
 }
@@ -223,8 +223,8 @@ function offers(context: MenuContext, command: CommandListing, label: string, su
     ({ name }, i, all) =>
       name !== 'as' && filled[name] === undefined && all.findIndex((arg) => arg.name === name) === i,
   );
-  const offer = { label, only: [], command, subject, filled };
-  const key = `${command.name} ${subject.of} ${subject.of === 'connection' ? '' : subject.name}`;
+  const offer = { label, applicableNodes: [], command, subject, filled };
+  const key = `${command.name} ${subject.kind} ${subject.kind === 'connection' ? '' : subject.name}`;
   const [only] = open;
   if (open.length === 1 && only?.must && only.choices.length > 0) {
     return only.choices.map((choice) => ({
@@ -239,7 +239,7 @@ function offers(context: MenuContext, command: CommandListing, label: string, su
 }
 
 /** The arguments that the subject fills: matched by type, and for clients by the argument's name. */
-function filledBy(board: Board, command: CommandListing, { of, name }: Subject): Record<string, string> {
+function filledBy(board: Board, command: CommandListing, { kind: of, name }: Subject): Record<string, string> {
   const partition = of === 'partition' ? board.partitions.find((partition) => partition.name === name) : undefined;
   const filled: Record<string, string> = {};
   for (const arg of [...command.words, ...command.keys]) {

@@ -9,7 +9,7 @@ type Availability = Readonly<Record<string, boolean>>;
 export function isApplicable(
   board: Board,
   { name: command }: CommandListing,
-  { of, name }: { of: string; name: string },
+  { kind: of, name }: { kind: string; name: string },
 ): boolean {
   const isSubject = ({ node }: { node: string }) => node === name;
   const client =

@@ -38,7 +38,7 @@ export class MetricHistory {
 
   /** Reads all metrics at the time `at` (µs). Must be called with ascending times. */
   read(run: Run, at: number): void {
-    const { position, time, brokers, controllers } = run.board(run.positionOf(at), emptyViewport);
+    const { position, time, brokers, controllers } = run.board(run.positionAtTime(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
     for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.session.explainMetrics(node))) {

@@ -5,9 +5,9 @@ import type { Timeline } from '../engine/timeline';
 import { say } from '../text/messages';
 import { firstFrom } from './grouping';
 import type { Run } from './run';
-import type { Shown } from './state';
+import type { ShownRun } from './state';
 
-export function captionOf({ headline, text, subjects }: Narration): NonNullable<Shown['caption']> {
+export function captionOf({ headline, text, subjects }: Narration): NonNullable<ShownRun['caption']> {
   const joined = (sentences: Sentence[]) => sentences.map(say).join(' ');
   return { headline: joined(headline), text: joined(text), subjects };
 }
@@ -16,8 +16,8 @@ export function captionOf({ headline, text, subjects }: Narration): NonNullable<
 const cached = new WeakMap<Timeline, { moments: number; suggestion: Suggestion | null }>();
 
 /** What to try next in free play: offered once nothing more is about to happen, unless it cannot wait. */
-export function suggestionAt(run: Run, shown: Omit<Shown, 'suggestion'>): Suggestion | null {
-  const { live, narration, next, timeline, position, time } = shown;
+export function suggestionAt(run: Run, shown: Omit<ShownRun, 'suggestion'>): Suggestion | null {
+  const { isFreePlay: live, narration, nextAction: next, timeline, position, time } = shown;
   if (!live || narration === null) return null;
   // Offer only an urgent suggestion while a stop lies ahead, or while the future is not computed yet, as right after an act.
   if (narration.urgent !== null || next === 'step' || timeline.end.time <= time) return narration.urgent;

@@ -5,7 +5,7 @@ import type { ScreenRect } from './intent';
 import type { Player } from './player';
 import { isServer, type Presenter } from './presenter';
 import type { State } from './state';
-import { isEntity, nodeOf, type Target, targetOf } from './target';
+import { isEntity, nodeOf, type Target, menuTargetOf } from './target';
 
 /** Pauses, so that the chosen action applies to the moment that the user saw. */
 export function openMenu(presenter: Presenter, player: Player, target: Target, at: ScreenRect | null): void {
@@ -15,7 +15,7 @@ export function openMenu(presenter: Presenter, player: Player, target: Target, a
   }
   if (presenter.state.playing !== null) player.pause();
   const about = subjectOf(presenter.state, target);
-  presenter.set({ menu: { target: about, at: at ?? presenter.state.menu?.at ?? null, offer: null, error: null } });
+  presenter.set({ menu: { target: about, at: at ?? presenter.state.menu?.at ?? null, formKey: null, error: null } });
   if (isEntity(about) && about.kind !== 'connection') presenter.select(about);
 }
 
@@ -23,6 +23,6 @@ export function openMenu(presenter: Presenter, player: Player, target: Target, a
 function subjectOf({ selected, alsoSelected, shown }: State, target: Target): Target {
   if (shown === null || !isEntity(target)) return target;
   const all = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
-  if (!all.some((one) => sameEntity(one, target))) return targetOf(shown.board, target);
+  if (!all.some((one) => sameEntity(one, target))) return menuTargetOf(shown.board, target);
   return { kind: 'several', nodes: all.flatMap((one) => nodeOf(shown.board, one) ?? []) };
 }

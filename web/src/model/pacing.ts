@@ -3,19 +3,19 @@
 // model time to wall time. Both produce a schedule, so both can run backwards.
 // Wall time is time on screen (ms); model time is in µs. A group is a set of moments shown as one. A fold is a shortened wait.
 
-import { stopOf, type Timeline } from '../engine/timeline';
+import { captionStop, type Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
 import { language } from '../text/language';
-import { inEnglish } from '../text/translation';
+import { englishTextOf } from '../text/translation';
 import { ALWAYS_SHOWN, type MomentGroup } from './grouping';
 import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export type Pace = { kind: 'event'; speed: number } | { kind: 'steady'; rate: number };
 
 /** Speed factors of event pace. */
-export const eventSpeeds: readonly number[] = [0.25, 0.5, 1, 2, 4];
+export const EVENT_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4];
 /** Rates of steady pace, in model seconds per second. */
-export const steadyRates: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 100, 1000];
+export const STEADY_RATES: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 100, 1000];
 
 const MILLISECOND = 1000;
 const SECOND = 1_000_000;
@@ -55,7 +55,7 @@ const FLIGHT_WALL_MS = 2200;
 
 export function eventSchedule(timeline: Timeline, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
   const dense = denseGroups(groups);
-  const captions = new Map(timeline.captions.map((caption) => [stopOf(caption).position, caption]));
+  const captions = new Map(timeline.captions.map((caption) => [captionStop(caption).position, caption]));
   const schedule = new ScheduleBuilder(timeline.begin);
   groups.forEach((group, i) => {
     if (!dense[i]) {
@@ -88,15 +88,15 @@ export function glide(from: Mark, to: Mark): PlaybackSchedule {
 }
 
 /** Even a dense stretch pauses for a new leader or a caption. */
-function pausesDenseStretch({ weight, captions }: MomentGroup): boolean {
+function pausesDenseStretch({ weight, captionCount: captions }: MomentGroup): boolean {
   return weight >= ALWAYS_SHOWN || captions > 0;
 }
 
 /** How long (ms) playback pauses at a group: longer for a more important moment, and long enough to read a caption. */
 function holdFor(group: MomentGroup, caption: Caption | undefined): number {
   const forMoment = group.weight < 4 ? 0 : 150 * (group.weight - 2);
-  if (group.captions === 0) return forMoment;
-  const letters = caption === undefined ? 0 : (language ? inEnglish(caption) : caption.headline + caption.text).length;
+  if (group.captionCount === 0) return forMoment;
+  const letters = caption === undefined ? 0 : (language ? englishTextOf(caption) : caption.headline + caption.text).length;
   return Math.max(forMoment, Math.min(5000, 1200 + 20 * letters));
 }
 

@@ -12,7 +12,7 @@ export function topicsOf(partitions: readonly string[]): string[] {
 }
 
 /** The numbers of a topic's partitions. */
-export function numbersOf(partitions: readonly string[], topic: string): number[] {
+export function partitionNumbersOf(partitions: readonly string[], topic: string): number[] {
   return partitions.filter((name) => topicOf(name) === topic).map((name) => Number(name.slice(topic.length + 1)));
 }
 

@@ -4,15 +4,15 @@
 
 import type { NextTimer } from '../engine/explain';
 import type { Mark, ScheduledEvent } from '../engine/view';
-import { groupsOf, mayShowAfter } from './grouping';
+import { groupMoments, mayShowAfter } from './grouping';
 import { LOOK_AHEAD, type Run } from './run';
 
 /** Playing stopped at the end of the run. */
 export interface IdleStop {
   /** Model time at which it stopped. */
-  at: number;
+  time: number;
   /** How far the search went (µs). Null if the run is at its limit or nothing is scheduled. */
-  looked: number | null;
+  searchedMicros: number | null;
   /** The earliest pending timer of each kind. */
   scheduled: readonly ScheduledEvent[];
   next: NextTimer | null;
@@ -37,7 +37,7 @@ export function searchNextMoment(run: Run, openRow: string | null): 'found' | 'n
   }
   // Grouping reads the whole run, so skip it for slices that have only heartbeats and idle fetches.
   if (!mayShowAfter(ahead, end.position)) return 'not-yet';
-  const groups = groupsOf(ahead, ahead.end, openRow);
+  const groups = groupMoments(ahead, ahead.end, openRow);
   if ((groups.at(-1)?.place.position ?? 0) <= end.position) return 'not-yet';
   run.keepAhead();
   return 'found';
@@ -45,5 +45,5 @@ export function searchNextMoment(run: Run, openRow: string | null): 'found' | 'n
 
 export function describeStop(run: Run, place: Mark): IdleStop {
   const timers = run.scheduledAfter(place);
-  return { at: place.time, looked: timers.next === null || run.isOver ? null : LOOK_AHEAD, ...timers };
+  return { time: place.time, searchedMicros: timers.next === null || run.isOver ? null : LOOK_AHEAD, ...timers };
 }

@@ -1,7 +1,7 @@
 // Advances along a playback schedule in wall time (ms on screen), one animation frame at a time.
 
 import type { Mark } from '../engine/view';
-import { type PlaybackSchedule, placeAt, type SchedulePoint, wallOf } from './schedule';
+import { type PlaybackSchedule, pointAt, type SchedulePoint, wallMsAt } from './schedule';
 
 export type Direction = 'forwards' | 'backwards';
 
@@ -25,8 +25,8 @@ export class Playback {
     const forwards = direction === 'forwards';
     this.#schedule = schedule;
     this.#direction = direction;
-    this.#wallMs = wallOf(schedule, from, forwards);
-    this.#targetWallMs = until === undefined ? (forwards ? schedule.length : 0) : wallOf(schedule, until);
+    this.#wallMs = wallMsAt(schedule, from, forwards);
+    this.#targetWallMs = until === undefined ? (forwards ? schedule.durationMs : 0) : wallMsAt(schedule, until);
     this.#lastFrameTime = null;
   }
 
@@ -51,7 +51,7 @@ export class Playback {
     const next = this.#wallMs + (forwards ? passed : -passed) * this.speed;
     const ended = forwards ? next >= this.#targetWallMs : next <= this.#targetWallMs;
     this.#wallMs = ended ? this.#targetWallMs : next;
-    const place = placeAt(this.#schedule, this.#wallMs);
+    const place = pointAt(this.#schedule, this.#wallMs);
     if (ended || place === undefined) this.#schedule = null;
     return place === undefined ? null : { place, ended };
   }

@@ -1,11 +1,11 @@
 // The plan for playing a run at a pace: its end, its schedule, and the moments to stop at. It is rebuilt when the run or the
 // pace changes, and only read during playback.
 
-import { firstWhere, lastWhere } from '../engine/sorted';
-import { stopOf, type Timeline } from '../engine/timeline';
+import { firstIndexWhere, lastWhere } from '../engine/sorted';
+import { captionStop, type Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import { freePlaySchedule, isFreePlay } from './free_play';
-import { groupsOf, type MomentGroup } from './grouping';
+import { groupMoments, type MomentGroup } from './grouping';
 import { eventSchedule, type Pace, steadySchedule } from './pacing';
 import type { Run } from './run';
 import type { PlaybackSchedule } from './schedule';
@@ -17,9 +17,9 @@ export interface PlaybackPlan {
   schedule: PlaybackSchedule;
   groups: readonly MomentGroup[];
   /** The partition that was open on the board when the plan was made. */
-  open: string | null;
+  openPartition: string | null;
   /** Whether the run is free play. */
-  live: boolean;
+  isFreePlay: boolean;
   /** Whether the story is a challenge, or has questions. */
   lesson: 'challenge' | 'ask' | null;
 }
@@ -33,10 +33,10 @@ export function planPlayback(run: Run, pace: Pace, open: string | null, visited:
   const live = isFreePlay(timeline);
   if (live && pace.kind === 'event') return planFreePlay(run, open, visited);
   const end = pace.kind === 'steady' ? timeline.end : endWorthShowing(run, timeline, visited);
-  const groups = groupsOf(timeline, end, open);
+  const groups = groupMoments(timeline, end, open);
   const schedule =
     pace.kind === 'event' ? eventSchedule(timeline, end, groups) : steadySchedule(timeline, end, pace.rate);
-  return { timeline, end, schedule, groups, open, live, lesson: lessonIn(run.story) };
+  return { timeline, end, schedule, groups, openPartition: open, isFreePlay: live, lesson: lessonIn(run.story) };
 }
 
 function lessonIn(story: string): PlaybackPlan['lesson'] {
@@ -51,30 +51,30 @@ const FREE_PLAY_MIN_WEIGHT = 4;
 function planFreePlay(run: Run, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const { begin } = timeline;
-  const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= FREE_PLAY_MIN_WEIGHT);
+  const groups = groupMoments(timeline, timeline.end, open).filter(({ weight }) => weight >= FREE_PLAY_MIN_WEIGHT);
   const time = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time) + FREE_PLAY_TAIL_MICROS;
-  const end = time < timeline.end.time ? { position: run.positionOf(time), time } : timeline.end;
-  return { timeline, end, schedule: freePlaySchedule(begin, end, groups), groups, open, live: true, lesson: null };
+  const end = time < timeline.end.time ? { position: run.positionAtTime(time), time } : timeline.end;
+  return { timeline, end, schedule: freePlaySchedule(begin, end, groups), groups, openPartition: open, isFreePlay: true, lesson: null };
 }
 
 /** Trims an idle tail from the run, unless the user went there. */
 function endWorthShowing(run: Run, { begin, end, moments, captions, acts }: Timeline, visited: Mark | null): Mark {
-  const marks = [moments.at(-1), captions.map(stopOf).at(-1), acts.at(-1), begin];
+  const marks = [moments.at(-1), captions.map(captionStop).at(-1), acts.at(-1), begin];
   const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL_MICROS;
   if (visited !== null && visited.time > last) return visited.position > end.position ? end : visited;
   if (end.time <= last) return end;
-  return { position: run.positionOf(last), time: last };
+  return { position: run.positionAtTime(last), time: last };
 }
 
 /** Where "next" leads from a position: to the next caption, or where there is none to the next moment. */
 export function nextStop({ timeline, groups }: PlaybackPlan, position: number): Mark | null {
-  const stop = timeline.captions.map(stopOf).find((stop) => stop.position > position);
+  const stop = timeline.captions.map(captionStop).find((stop) => stop.position > position);
   if (stop !== undefined) return stop;
-  return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? null;
+  return groups[firstIndexWhere(groups, ({ place }) => place.position > position)]?.place ?? null;
 }
 
 /** The story's actions up to the next stop. */
-export function actsAhead(plan: PlaybackPlan, position: number): readonly ActMark[] {
+export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
   const stop = nextStop(plan, position);
   if (stop === null) return [];
   return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
@@ -95,19 +95,19 @@ export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonl
 
 /** The moment after a place, or before it. */
 export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
-  if (by > 0) return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
+  if (by > 0) return groups[firstIndexWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
   return lastWhere(groups, ({ place }) => before(place))?.place ?? timeline.begin;
 }
 
 /** Where "back" leads: to the caption before, or after an act of the user to the moment before. */
-export function stopBefore(plan: PlaybackPlan, place: Mark): Mark {
+export function previousStop(plan: PlaybackPlan, place: Mark): Mark {
   const { captions, acts, begin } = plan.timeline;
   const goesByMoments =
     captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
   return goesByMoments
     ? adjacentMoment(plan, place, -1)
-    : (captions.map(stopOf).findLast(({ position }) => position < place.position && position >= begin.position) ??
+    : (captions.map(captionStop).findLast(({ position }) => position < place.position && position >= begin.position) ??
         begin);
 }

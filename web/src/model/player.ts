@@ -2,20 +2,20 @@
 
 import type { Mark } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
-import { eventSpeeds, glide, idleRoundSchedule, type Pace, ROUTINE, steadyRates } from './pacing';
+import { EVENT_SPEEDS, glide, idleRoundSchedule, type Pace, ROUTINE, STEADY_RATES } from './pacing';
 import { describeStop, extendAtSteadyPace, searchNextMoment } from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { nextStop } from './playback_plan';
 import type { Presenter } from './presenter';
 import type { Run } from './run';
-import { placeAt, type SchedulePoint, type Segment, wallOf } from './schedule';
-import type { Shown, State } from './state';
+import { pointAt, type SchedulePoint, type Segment, wallMsAt } from './schedule';
+import type { ShownRun, State } from './state';
 
 /** Minimum time between redraws under `prefers-reduced-motion`. */
 const REDUCED_MOTION_INTERVAL_MS = 250;
 
 /** The change of state that ends playback and clears its notes about skipped waits and idle stops. */
-export const paused: Partial<State> = { playing: null, skipping: null, stopped: null };
+export const paused: Partial<State> = { playing: null, skipping: null, idleStop: null };
 
 /** One press of "next" plays for at most this long, however much lies between two captions. */
 const MAX_NEXT_MS = 7000;
@@ -56,12 +56,12 @@ export class Player {
     const from = { position: shown.position, time: shown.time };
     this.#isSearchingPastEnd = false;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
-    const wall = wallOf(shown.schedule, from, true);
-    const isAtEnd = this.#playsPastEnd && wall >= shown.schedule.length;
+    const wall = wallMsAt(shown.schedule, from, true);
+    const isAtEnd = this.#playsPastEnd && wall >= shown.schedule.durationMs;
     this.#showsIdleAtEnd = this.#playsPastEnd && nextStop(shown, shown.position) === null;
     this.#isShowingIdle = false;
-    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallOf(shown.schedule, until) - wall) / MAX_NEXT_MS);
-    this.#presenter.set({ playing: direction, stopped: null, hasInteracted: true });
+    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(shown.schedule, until) - wall) / MAX_NEXT_MS);
+    this.#presenter.set({ playing: direction, idleStop: null, hasInteracted: true });
     if (isAtEnd) {
       this.#playback.stop();
       this.#paintsFirst = true;
@@ -89,7 +89,7 @@ export class Player {
   go(place: Mark): void {
     this.halt();
     this.#presenter.set({ ...paused, hasInteracted: true });
-    this.#presenter.place(place);
+    this.#presenter.showAt(place);
     this.#presenter.speak();
   }
 
@@ -97,7 +97,7 @@ export class Player {
   goAhead(time: number): void {
     const { run } = this.#presenter;
     if (run === null) return;
-    const place = run.reachTime(time);
+    const place = run.extendToTime(time);
     this.#presenter.replan(place);
     this.go(place);
   }
@@ -105,7 +105,7 @@ export class Player {
   scrub(wall: number): void {
     const { shown } = this.#presenter.state;
     if (shown === null || this.#presenter.run === null) return;
-    const place = placeAt(shown.schedule, wall);
+    const place = pointAt(shown.schedule, wall);
     if (place === undefined) return;
     this.halt();
     this.#presenter.set({ ...paused, hasInteracted: true });
@@ -118,9 +118,9 @@ export class Player {
     if (shown === null || run === null) return;
     const position = shown.position + by;
     if (position < run.timeline.begin.position) return;
-    run.reach(position);
+    run.extendToPosition(position);
     if (position > run.timeline.end.position) {
-      this.#presenter.set({ stopped: describeStop(run, shown) });
+      this.#presenter.set({ idleStop: describeStop(run, shown) });
       return;
     }
     const to = { position, time: this.#presenter.timeOf(position) };
@@ -148,7 +148,7 @@ export class Player {
 
   changePace(by: 1 | -1): void {
     const { pace } = this.#presenter.state;
-    const [all, current] = pace.kind === 'event' ? [eventSpeeds, pace.speed] : [steadyRates, pace.rate];
+    const [all, current] = pace.kind === 'event' ? [EVENT_SPEEDS, pace.speed] : [STEADY_RATES, pace.rate];
     const next = all[all.indexOf(current) + by];
     if (next !== undefined)
       this.setPace(pace.kind === 'event' ? { kind: 'event', speed: next } : { kind: 'steady', rate: next });
@@ -174,7 +174,7 @@ export class Player {
     }
     const { pace, shown, reducedMotion } = this.#presenter.state;
     this.#playback.speed =
-      pace.kind === 'event' ? pace.speed * (shown?.live ? speedUpFactor(shown.board) : this.#speedFactor) : 1;
+      pace.kind === 'event' ? pace.speed * (shown?.isFreePlay ? speedUpFactor(shown.board) : this.#speedFactor) : 1;
     const step = this.#playback.advance(now);
     if (step === null || this.#presenter.run === null) {
       if (this.#presenter.state.playing !== null) this.#presenter.set({ playing: null });
@@ -184,32 +184,32 @@ export class Player {
     this.#labelSkipped(place.segment);
     // Under reduced motion, event pace jumps from segment to segment; free play and steady pace redraw a few times a second.
     if (!reducedMotion || ended || place.segment.mode === 'hold') this.#placeAt(place.time, place);
-    else if (pace.kind === 'event' && !shown?.live) this.#placeAt(place.segment.from.time, place);
+    else if (pace.kind === 'event' && !shown?.isFreePlay) this.#placeAt(place.segment.from.time, place);
     else if (now - this.#lastRedraw >= REDUCED_MOTION_INTERVAL_MS) {
       this.#lastRedraw = now;
-      const position = this.#presenter.run.positionAt(place.time, place.least, place.most);
-      this.#presenter.place({ position, time: shown?.live ? place.time : this.#presenter.timeOf(position) });
+      const position = this.#presenter.run.positionAt(place.time, place.minPosition, place.maxPosition);
+      this.#presenter.showAt({ position, time: shown?.isFreePlay ? place.time : this.#presenter.timeOf(position) });
     }
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const { shown: after, playing } = this.#presenter.state;
     if (playing === 'forwards' && this.waitsForReader && after?.suggestion?.pauses && !shown?.suggestion?.pauses) {
       this.waitsForReader = false;
       this.pause();
-    } else if (!ended) this.#frames.request(after?.live && pace.kind === 'event' ? frameDelayMs(after.board) : 0);
+    } else if (!ended) this.#frames.request(after?.isFreePlay && pace.kind === 'event' ? frameDelayMs(after.board) : 0);
     else this.#finishSchedule();
   }
 
-  #placeAt(time: number, { least, most }: SchedulePoint): void {
+  #placeAt(time: number, { minPosition: least, maxPosition: most }: SchedulePoint): void {
     const position = this.#presenter.run?.positionAt(time, least, most);
-    if (position !== undefined) this.#presenter.place({ position, time });
+    if (position !== undefined) this.#presenter.showAt({ position, time });
   }
 
   /** Labels what playback is skipping: a long wait, or repeated moments that are shown as one. */
   #labelSkipped({ mode, from, to, group }: Segment): void {
     const before = this.#presenter.state.skipping;
     const [fold, crowd] = [mode === 'fold' ? to.time - from.time : null, group ?? null];
-    if (fold === (before?.fold ?? null) && crowd === (before?.crowd ?? null)) return;
-    this.#presenter.set({ skipping: fold === null && crowd === null ? null : { fold, crowd } });
+    if (fold === (before?.waitMicros ?? null) && crowd === (before?.group ?? null)) return;
+    this.#presenter.set({ skipping: fold === null && crowd === null ? null : { waitMicros: fold, group: crowd } });
   }
 
   /** At the end of the schedule, playback without a target extends the run. Any other stops. */
@@ -236,7 +236,7 @@ export class Player {
     if (found === 'nothing' && this.#showsIdleAtEnd && this.#playIdleRound(run, shown)) return;
     if (found === 'nothing') {
       this.#isSearchingPastEnd = false;
-      this.#presenter.refresh({ playing: null, skipping: null, stopped: describeStop(run, shown) });
+      this.#presenter.refresh({ playing: null, skipping: null, idleStop: describeStop(run, shown) });
       this.#presenter.speak();
       return;
     }
@@ -249,10 +249,10 @@ export class Player {
   }
 
   /** Extends the run by one slice, in the way that suits the pace, and says whether there is more to play. */
-  #search(run: Run, shown: Shown): ReturnType<typeof searchNextMoment> {
+  #search(run: Run, shown: ShownRun): ReturnType<typeof searchNextMoment> {
     const { pace } = this.#presenter.state;
     if (pace.kind === 'steady') return extendAtSteadyPace(run, pace.rate) ? 'found' : 'nothing';
-    if (!shown.live) return searchNextMoment(run, this.#presenter.openRow);
+    if (!shown.isFreePlay) return searchNextMoment(run, this.#presenter.openRow);
     const missing = Math.ceil(shown.time + lookAheadMicros(shown.board, run.timeline) - run.timeline.end.time);
     if (missing > 0) run.playOn(missing);
     this.#presenter.visited = { position: shown.position, time: shown.time };
@@ -263,10 +263,10 @@ export class Player {
   #playIdleRound(run: Run, { position, time }: Mark): boolean {
     const stopped = describeStop(run, { position, time });
     const timer = stopped.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? stopped.scheduled[0];
-    if (timer === undefined || stopped.looked === null) return false;
-    const to = run.reachTime(timer.time + ROUTINE);
+    if (timer === undefined || stopped.searchedMicros === null) return false;
+    const to = run.extendToTime(timer.time + ROUTINE);
     this.#presenter.replan(to);
-    this.#presenter.set({ stopped });
+    this.#presenter.set({ idleStop: stopped });
     this.#isSearchingPastEnd = false;
     this.#isShowingIdle = true;
     this.#playback.start(idleRoundSchedule({ position, time }, timer.time, to), { position, time }, 'forwards');

@@ -2,7 +2,7 @@
 
 import type { EngineHost } from '../engine/engine';
 import type { ExplainedLedger, ExplainedMetric, Printed } from '../engine/explain';
-import { captionMarking } from '../engine/timeline';
+import { captionAtPosition } from '../engine/timeline';
 import type { Board, Mark, StoryListing } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { emptyViewport } from '../engine/viewport';
@@ -10,16 +10,16 @@ import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { acksInUse, aimedAt } from './draft';
 import { type Entity, sameEntity } from './entity';
-import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
-import { lanesOf, rowsOf } from './lanes';
+import { userActSinceCaption, captionAt, focusAt, hasManyRows } from './grouping';
+import { lanesOf, laneRowsOf } from './lanes';
 import { type OpenLedger, ROWS } from './ledger';
 import { captionOf, suggestionAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView } from './question';
 import { eventsNeeded, LOG_LINES } from './recent_events';
 import type { Run } from './run';
-import { wallOf } from './schedule';
-import { initialState, type Shown, type State } from './state';
+import { wallMsAt } from './schedule';
+import { initialState, type ShownRun, type State } from './state';
 
 /** Used until the picture has said what it needs. */
 const initialViewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
@@ -39,7 +39,7 @@ export class Presenter {
   visited: Mark | null = null;
   /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
   deferred: { position: number; work(run: Run): void } | null = null;
-  #cachedLanes: (Pick<Shown, 'rows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null =
+  #cachedLanes: (Pick<ShownRun, 'laneRows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null =
     null;
   /** The part of the board that the picture needs. Compared by identity. */
   viewport: Viewport = initialViewport;
@@ -85,7 +85,7 @@ export class Presenter {
   }
 
   /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
-  place({ position, time }: Mark): void {
+  showAt({ position, time }: Mark): void {
     const run = this.run;
     const plan = this.plan;
     if (run === null || plan === null) return;
@@ -94,37 +94,37 @@ export class Presenter {
     const before = this.state.shown;
     const isNewBoard = before === null || before.board !== board;
     // In a story the acks selector follows the story's producer.
-    const acks = isNewBoard && before !== null && !plan.live ? acksInUse(board) : undefined;
+    const acks = isNewBoard && before !== null && !plan.isFreePlay ? acksInUse(board) : undefined;
     if (acks !== undefined && acks !== acksInUse(before?.board))
       this.state = { ...this.state, draft: { ...this.state.draft, acks } };
     const shownTime = Math.max(run.within(position, time), board.time);
-    const isNarrated = actSince(plan.timeline, position) !== null;
+    const isNarrated = userActSinceCaption(plan.timeline, position) !== null;
     const narration = !isNewBoard ? before.narration : isNarrated ? run.session.narration(position) : null;
     const narrated = narration && (isNewBoard ? captionOf(narration) : before.caption);
     const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
-    const { rows, lanes } = this.#lanes(run, plan, board, focus);
+    const { laneRows: rows, lanes } = this.#lanes(run, plan, board, focus);
     if (position >= this.furthestPosition) this.#furthestPlace = { position, time };
     const { topic, key } = this.state.draft;
-    const happened = isNewBoard ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.happened;
-    const shown: Omit<Shown, 'suggestion'> = {
+    const happened = isNewBoard ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.recentEvents;
+    const shown: Omit<ShownRun, 'suggestion'> = {
       ...(isNewBoard ? this.#sidePanel(run, board, focus) : before),
       ...plan,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
       position,
       time: shownTime,
-      wall: wallOf(plan.schedule, { position, time }),
-      rows,
+      wallMs: wallMsAt(plan.schedule, { position, time }),
+      laneRows: rows,
       lanes,
-      reached: wallOf(plan.schedule, this.#furthestPlace),
+      furthestWallMs: wallMsAt(plan.schedule, this.#furthestPlace),
       narration,
       caption: narrated ?? captionAt(plan.timeline, position),
       focus,
-      happened,
-      printed: this.#consoleOutput(plan, board, position),
+      recentEvents: happened,
+      consoleOutput: this.#consoleOutput(plan, board, position),
       keyPartition: key === '' ? null : (run.session.partitionFor(topic, key) ?? null),
       ledger: this.#ledger(isNewBoard ? null : before.ledger),
-      next: this.#nextKind(plan, position),
+      nextAction: this.#nextKind(plan, position),
     };
     this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
     // During playback, screen readers also get the narration of the user's act.
@@ -137,13 +137,13 @@ export class Presenter {
   }
 
   /** The time line's lanes (each is one partition's history). Cached until the schedule or the visible rows change. */
-  #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
+  #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<ShownRun, 'laneRows' | 'lanes'> {
     const { selected, openPartition, firstLane } = this.state;
     const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
     const before = this.#cachedLanes;
     if (before?.plan === plan && before.open === open && before.first === firstLane) return before;
-    const rows = rowsOf(plan.timeline.partitions, open, firstLane);
-    this.#cachedLanes = { plan, open, first: firstLane, rows, lanes: lanesOf(run, plan.schedule, rows) };
+    const rows = laneRowsOf(plan.timeline.partitions, open, firstLane);
+    this.#cachedLanes = { plan, open, first: firstLane, laneRows: rows, lanes: lanesOf(run, plan.schedule, rows) };
     return this.#cachedLanes;
   }
 
@@ -151,7 +151,7 @@ export class Presenter {
   refresh(change?: Partial<State>): void {
     if (change !== undefined) this.set(change);
     const { shown } = this.state;
-    if (shown !== null) this.place({ position: shown.position, time: shown.time });
+    if (shown !== null) this.showAt({ position: shown.position, time: shown.time });
   }
 
   select(selected: Entity | null): void {
@@ -180,9 +180,9 @@ export class Presenter {
     const { shown } = this.state;
     if (shown === null || run === null || plan === null) return;
     const { board, focus } = shown;
-    const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    this.set({ shown: { ...shown, rows, lanes, ...this.#sidePanel(run, board, focus) } });
-    if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
+    const { laneRows: rows, lanes } = this.#lanes(run, plan, board, focus);
+    this.set({ shown: { ...shown, laneRows: rows, lanes, ...this.#sidePanel(run, board, focus) } });
+    if (plan.openPartition !== this.openRow && hasManyRows(plan.timeline)) {
       // With many partitions, playback slows down only for the open one's moments, so the schedule depends on it.
       this.replan();
       this.refresh();
@@ -194,7 +194,7 @@ export class Presenter {
     const { shown } = this.state;
     if (shown === null || this.run === null) return;
     const lines = this.run.session.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
-    const caption = captionMarking(shown.timeline, shown.position) ?? null;
+    const caption = captionAtPosition(shown.timeline, shown.position) ?? null;
     this.set({ announcement: spokenMoment(shown.time, caption, lines) });
   }
 
@@ -233,14 +233,14 @@ export class Presenter {
     this.set({ shown: { ...shown, ledger: this.#ledger(null) } });
   }
 
-  #nextKind(plan: PlaybackPlan, position: number): Shown['next'] {
+  #nextKind(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
     if (nextStop(plan, position) !== null) return 'step';
     const byHand = plan.timeline.acts.some(({ byHand }) => byHand);
     return !byHand && (this.state.story?.level || this.storyAfter()) ? 'story' : 'play-on';
   }
 
   /** Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again. */
-  #log(run: Run, position: number): Shown['log'] {
+  #log(run: Run, position: number): ShownRun['log'] {
     const { shown } = this.state;
     const lastEvent = run.session.happened(position, 1).at(-1)?.position;
     const isSame = shown?.timeline === run.timeline && shown.log.at(-1)?.lastPosition === lastEvent;
@@ -250,7 +250,7 @@ export class Presenter {
   /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
   #sidePanel(run: Run, board: Board, focus: readonly string[]): SidePanel {
     const { selected, userQuestion, openPartition, sideOpen } = this.state;
-    if (!sideOpen) return { log: [], question: null, answer: null, inspected: null, metrics: [] };
+    if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };
     const log = this.#log(run, board.position);
     const inspected = selected === null ? null : run.session.inspect(board.position, this.viewport, selected);
     const open = partitionInView(board, selected, openPartition, focus);
@@ -260,11 +260,11 @@ export class Presenter {
       question = { kind: 'high-watermark', partition: open.name };
       answer = run.session.answer(question);
     }
-    return { log, question, answer, inspected, metrics: metricsOf(run, selected) };
+    return { log, question, answer, inspectorContent: inspected, metrics: metricsOf(run, selected) };
   }
 }
 
-type SidePanel = Pick<Shown, 'log' | 'question' | 'answer' | 'inspected' | 'metrics'>;
+type SidePanel = Pick<ShownRun, 'log' | 'question' | 'answer' | 'inspectorContent' | 'metrics'>;
 
 function metricsOf(run: Run, selected: Entity | null): ExplainedMetric[] {
   if (selected?.kind === 'broker') return run.session.explainMetrics(`b${selected.id}`);

@@ -8,7 +8,7 @@ import { firstFrom } from './grouping';
 /** How many lines the side panel's list of recent events shows. */
 export const LOG_LINES = 12;
 /** Records that a replica has truncated stay visible on the stage for this long (µs), or until others take their place. */
-export const CUT_SHOWN = 250_000;
+export const TRUNCATED_VISIBLE_MICROS = 250_000;
 
 /**
  * How many events the stage needs at a position. Usually the last one is enough. For `CUT_SHOWN` after a truncation it needs
@@ -18,7 +18,7 @@ export function eventsNeeded({ moments }: Timeline, { position, time }: Mark): n
   const latestMoment = firstFrom(moments, position + 1) - 1;
   for (let index = latestMoment; ; index--) {
     const moment = moments[index];
-    if (moment === undefined || time - moment.time > CUT_SHOWN) return 1;
+    if (moment === undefined || time - moment.time > TRUNCATED_VISIBLE_MICROS) return 1;
     if (moment.kind === 'truncated') return LOG_LINES;
   }
 }

@@ -8,7 +8,7 @@ import { isInternal, topicsOf } from './partition_name';
 interface Situation {
   board: Board;
   /** Whether the run is free play. */
-  live: boolean;
+  isFreePlay: boolean;
   timeline: Pick<Timeline, 'acts' | 'partitions'>;
 }
 
@@ -25,10 +25,10 @@ export function freeClientName({ board, acts }: { board: Board; acts: Timeline['
 }
 
 /** In free play, the line that slows a new client like the others, so that its messages can be seen. */
-const slowed = ({ live }: Situation, name: string) => (live ? `slow ${name} by=80ms\n` : '');
+const slowed = ({ isFreePlay: live }: Situation, name: string) => (live ? `slow ${name} by=80ms\n` : '');
 
 /** Lines that add a member to `group`, reading the same topics. Without a group, they start one that reads the first topic. */
-export function addMember(situation: Situation, group?: GroupView): string | null {
+export function addMemberLines(situation: Situation, group?: GroupView): string | null {
   const { board, timeline } = situation;
   const read = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);
   const topics = read.length > 0 ? read : topicsOf(timeline.partitions.filter((name) => !isInternal(name))).slice(0, 1);
@@ -44,7 +44,7 @@ export function addMember(situation: Situation, group?: GroupView): string | nul
   return `consumer ${name} ${settings.join(' ')}\n${slowed(situation, name)}subscribe ${topics.join(' ')} by=${name}`;
 }
 
-export function addTransactionalProducer(situation: Situation): string {
+export function addTransactionalProducerLines(situation: Situation): string {
   const name = freeClientName({ board: situation.board, ...situation.timeline }, 'writer');
   return `producer ${name} transactional.id=${name}\n${slowed(situation, name)}transaction begin ${name}`;
 }

@@ -6,7 +6,7 @@ import { mergeTimeline, type Timeline } from '../engine/timeline';
 import type { ActMark, Board, Mark, MomentKindView, RunExtension, ScheduledEvent } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { emptyViewport } from '../engine/viewport';
-import { actsAfter, lastAct } from './branch';
+import { userActsAfter, lastUserAct } from './branch';
 import { freeOnFailure, opening, PIECE, reaching, runToEnd, trying, type Work } from './work';
 
 export interface Act {
@@ -18,7 +18,7 @@ export interface Act {
 /** What a run can be rebuilt from: its story and the user's actions. */
 export interface RunSource {
   text: string;
-  byHand: string;
+  userActsText: string;
 }
 
 /** The engine call in progress: a line at a position, or playing until a time (µs). */
@@ -80,7 +80,7 @@ export class Run {
   saved(): { byHand: string; played: number } {
     if (this.#loadedSession === null && this.#savedByHand !== null)
       return { byHand: this.#savedByHand, played: this.#playedPosition };
-    return { byHand: this.byHand(), played: this.timeline.end.position };
+    return { byHand: this.userActsText(), played: this.timeline.end.position };
   }
 
   /** An independent copy of the run. */
@@ -101,9 +101,9 @@ export class Run {
    * does not know which belong together, and has one action for each.
    */
   get lastAction(): ActMark | undefined {
-    const last = lastAct(this.timeline);
+    const last = lastUserAct(this.timeline);
     const action = this.#acts.findLast(({ position, line }) => line !== null && position < (last?.position ?? 0));
-    return action === undefined ? last : actsAfter(this.timeline, action.position)[0];
+    return action === undefined ? last : userActsAfter(this.timeline, action.position)[0];
   }
 
   get timeline(): Timeline {
@@ -130,18 +130,18 @@ export class Run {
   }
 
   /** The last position of what has been played whose time is not after `time`. The session then stands there. */
-  positionOf(time: number): number {
+  positionAtTime(time: number): number {
     return Math.max(this.timeline.begin.position, this.session.positionAt(Math.floor(time)).position);
   }
 
   /** Whether the position can be shown: a reel does not have every one. */
   holds(position: number): boolean {
-    return this.session.holds?.(position) ?? true;
+    return this.session.hasPosition?.(position) ?? true;
   }
 
   /** Clamps a time to the span that a position covers. On a reel the next position may be missing. */
   within(position: number, time: number): number {
-    const lasts = this.session.lasts?.(position);
+    const lasts = this.session.validUntil?.(position);
     return lasts === undefined ? time : Math.min(time, lasts - 1);
   }
 
@@ -177,7 +177,7 @@ export class Run {
   }
 
   /** All the user's actions, including those that came with a link. */
-  byHand(): string {
+  userActsText(): string {
     return this.session.byHand();
   }
 
@@ -229,7 +229,7 @@ export class Run {
   }
 
   /** The user's actions, followed by the line that caused the panic. */
-  byHandWith({ position, line }: TriedLine): string {
+  userActsTextWith({ position, line }: TriedLine): string {
     const fork = this.session.fork();
     // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
@@ -256,11 +256,11 @@ export class Run {
   }
 
   /** Plays on until a time (µs) has come, or until nothing is scheduled before it. Returns the nearest place in the run. */
-  reachTime(time: number): Mark {
+  extendToTime(time: number): Mark {
     runToEnd(this.reachingTime(time));
     const { begin, end } = this.timeline;
     const at = Math.min(Math.max(begin.time, time), end.time);
-    return { position: this.positionOf(at), time: at };
+    return { position: this.positionAtTime(at), time: at };
   }
 
   *reachingTime(time: number): Work {
@@ -277,7 +277,7 @@ export class Run {
   }
 
   /** Computes the run up to `position`, or to its end if that comes first. */
-  reach(position: number): void {
+  extendToPosition(position: number): void {
     const before = this.timeline.end.position;
     if (position <= before) return;
     this.forgetAhead();

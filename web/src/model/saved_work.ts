@@ -4,13 +4,13 @@
 
 import type { ActMark, Mark } from '../engine/view';
 import type { Branch, StoryHead } from './branch';
-import { lastAct } from './branch';
+import { lastUserAct } from './branch';
 import type { Intent } from './intent';
 import type { Run } from './run';
 import type { State } from './state';
 
 /** What a branch has besides its story and its run. */
-export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'parted'> {
+export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'forkPoint'> {
   /** The user's actions after the fork, as of when it was left. */
   acts: readonly ActMark[];
   /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
@@ -46,8 +46,8 @@ export interface SavedWork {
 /** Whether the page holds more than a shipped story or untouched free play. */
 export function hasWork({ shown, story, branches, actsWaiting }: State): boolean {
   if (shown === null) return false;
-  const isOwnStory = story?.name === null && !shown.live;
-  return isOwnStory || branches.length > 1 || actsWaiting > 0 || lastAct(shown.timeline) !== undefined;
+  const isOwnStory = story?.name === null && !shown.isFreePlay;
+  return isOwnStory || branches.length > 1 || actsWaiting > 0 || lastUserAct(shown.timeline) !== undefined;
 }
 
 /** Only the page itself writes this, so a shallow check is enough. */

@@ -2,7 +2,7 @@
 // direction, and the scrubber and the lanes are drawn along it.
 // Wall time is time on screen (ms). A place, or `Mark`, is a position together with a model time (µs).
 
-import { firstWhere } from '../engine/sorted';
+import { firstIndexWhere } from '../engine/sorted';
 import type { Mark } from '../engine/view';
 import type { MomentGroup } from './grouping';
 
@@ -19,25 +19,25 @@ export interface Segment {
   from: Mark;
   to: Mark;
   /** The highest position within the segment. The engine finds the exact one from the time. */
-  most: number;
+  maxPosition: number;
   /** Set on a 'hold' that shows several moments as one. */
   group?: MomentGroup;
   /** `starts` and `ends` are ms of wall time from the start of the schedule. */
-  starts: number;
-  ends: number;
+  startMs: number;
+  endMs: number;
 }
 
 export interface PlaybackSchedule {
   segments: readonly Segment[];
-  length: number;
+  durationMs: number;
 }
 
 /** The point of a schedule at a wall time: a model time, and the range of positions that it may belong to. */
 export interface SchedulePoint {
   time: number;
   /** The engine finds the exact position within these bounds from the time. They are equal on a hold. */
-  least: number;
-  most: number;
+  minPosition: number;
+  maxPosition: number;
   segment: Segment;
 }
 
@@ -57,7 +57,7 @@ export class ScheduleBuilder {
   /** Appends a segment of `wall` ms. By default `most` excludes the step at `to`, which belongs to the next segment. */
   go(mode: SegmentMode, to: Mark, wall: number, most = Math.max(this.#place.position, to.position - 1)): void {
     if (wall > 0)
-      this.#segments.push({ mode, from: this.#place, to, most, starts: this.#wall, ends: this.#wall + wall });
+      this.#segments.push({ mode, from: this.#place, to, maxPosition: most, startMs: this.#wall, endMs: this.#wall + wall });
     this.#wall += Math.max(0, wall);
     this.#place = to;
   }
@@ -71,36 +71,36 @@ export class ScheduleBuilder {
   }
 
   build(): PlaybackSchedule {
-    return { segments: this.#segments, length: this.#wall };
+    return { segments: this.#segments, durationMs: this.#wall };
   }
 }
 
-export function placeAt(schedule: PlaybackSchedule, wall: number): SchedulePoint | undefined {
-  const segment = schedule.segments[Math.max(0, firstWhere(schedule.segments, ({ starts }) => starts > wall) - 1)];
+export function pointAt(schedule: PlaybackSchedule, wall: number): SchedulePoint | undefined {
+  const segment = schedule.segments[Math.max(0, firstIndexWhere(schedule.segments, ({ startMs: starts }) => starts > wall) - 1)];
   if (segment === undefined) return undefined;
-  const fraction = Math.min(1, Math.max(0, (wall - segment.starts) / (segment.ends - segment.starts)));
+  const fraction = Math.min(1, Math.max(0, (wall - segment.startMs) / (segment.endMs - segment.startMs)));
   const time = segment.from.time + fraction * (segment.to.time - segment.from.time);
-  if (fraction === 1 && segment.to.position > segment.most)
-    return { time, least: segment.to.position, most: segment.to.position, segment };
-  return { time, least: segment.from.position, most: segment.most, segment };
+  if (fraction === 1 && segment.to.position > segment.maxPosition)
+    return { time, minPosition: segment.to.position, maxPosition: segment.to.position, segment };
+  return { time, minPosition: segment.from.position, maxPosition: segment.maxPosition, segment };
 }
 
 /** The wall time at which a place is reached, or with `last` the time at which it is left. */
-export function wallOf({ segments, length }: PlaybackSchedule, place: Mark, last = false): number {
+export function wallMsAt({ segments, durationMs: length }: PlaybackSchedule, place: Mark, last = false): number {
   // Segments are sorted by both start and end.
   const i = last
-    ? firstWhere(segments, ({ from }) => isAfter(from, place)) - 1
-    : firstWhere(segments, ({ to }) => !isAfter(place, to));
+    ? firstIndexWhere(segments, ({ from }) => isAfter(from, place)) - 1
+    : firstIndexWhere(segments, ({ to }) => !isAfter(place, to));
   const segment = segments[i];
   if (segment === undefined) return last ? 0 : length;
   return wallWithin(segment, place, last);
 }
 
 function wallWithin(segment: Segment, place: Mark, last: boolean): number {
-  if (segment.mode === 'hold') return last ? segment.ends : segment.starts;
+  if (segment.mode === 'hold') return last ? segment.endMs : segment.startMs;
   const span = segment.to.time - segment.from.time;
   const fraction = span === 0 ? Number(isAfter(place, segment.from)) : (place.time - segment.from.time) / span;
-  return segment.starts + Math.min(1, Math.max(0, fraction)) * (segment.ends - segment.starts);
+  return segment.startMs + Math.min(1, Math.max(0, fraction)) * (segment.endMs - segment.startMs);
 }
 
 /** Compares by time, then by position. */

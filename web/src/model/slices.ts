@@ -2,7 +2,7 @@
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
-import { groupsOf } from './grouping';
+import { groupMoments } from './grouping';
 import { Run } from './run';
 import { freeOnFailure, opening, PIECE, type Work } from './work';
 
@@ -132,7 +132,7 @@ export function* preparing(run: Run, time: number): Work {
   yield 100;
   const { timeline } = run;
   yield 100;
-  groupsOf(timeline, timeline.end);
+  groupMoments(timeline, timeline.end);
   yield 100;
 }
 

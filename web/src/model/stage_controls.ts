@@ -3,19 +3,19 @@
 import type { Board, PartitionView } from '../engine/view';
 import { FREE_PLAY, FREE_PLAY_TOPIC, LINK_DELAY } from './free_play';
 import type { Intent } from './intent';
-import { MAX_BROKERS } from './picture';
+import { MAX_STAGE_BROKERS } from './picture';
 
 /** A number with − and + buttons. `less` and `more` are the intents that they send. */
 export interface Stepper {
   name: 'partitions' | 'copies' | 'minIsr';
   value: number;
   /** Null at the limit. */
-  less: Intent | null;
-  more: Intent | null;
+  decrease: Intent | null;
+  increase: Intent | null;
 }
 
 const PARTITION_LIMIT = 12;
-const act = (...lines: string[]): Intent => ({ want: 'act', line: lines.join('\n') });
+const act = (...lines: string[]): Intent => ({ kind: 'act', line: lines.join('\n') });
 /** The replicas that a partition will have once its reassignment is over. */
 const targetReplicas = ({ replicas }: PartitionView) =>
   replicas.flatMap(({ broker, removing }) => (removing ? [] : broker));
@@ -36,21 +36,21 @@ export function topicSteppers(board: Board, topic: string): Stepper[] {
     {
       name: 'partitions',
       value: all.length,
-      less:
-        all.length > 1 && topic === FREE_PLAY_TOPIC ? { want: 'free-play', text: restartWith(all.slice(0, -1)) } : null,
-      more: all.length < PARTITION_LIMIT ? add : null,
+      decrease:
+        all.length > 1 && topic === FREE_PLAY_TOPIC ? { kind: 'free-play', text: restartWith(all.slice(0, -1)) } : null,
+      increase: all.length < PARTITION_LIMIT ? add : null,
     },
     {
       name: 'copies',
       value: copies,
-      less: copies > 1 ? reassign(all, (one) => withoutFollower(one, copies - 1)) : null,
-      more: copies < MAX_BROKERS ? addCopy(board, all, copies + 1) : null,
+      decrease: copies > 1 ? reassign(all, (one) => withoutFollower(one, copies - 1)) : null,
+      increase: copies < MAX_STAGE_BROKERS ? addCopy(board, all, copies + 1) : null,
     },
     {
       name: 'minIsr',
       value: minIsr,
-      less: minIsr > 1 ? setMinIsr(minIsr - 1) : null,
-      more: minIsr < copies ? setMinIsr(minIsr + 1) : null,
+      decrease: minIsr > 1 ? setMinIsr(minIsr - 1) : null,
+      increase: minIsr < copies ? setMinIsr(minIsr + 1) : null,
     },
   ];
 }
@@ -96,7 +96,7 @@ const RESTARTED_CAPTION =
   '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
 
 /** `link` is a connection such as b3-b1. Healing also ends free play's own delay, which is then set again. */
-export const linkLines = (link: string) => ({
+export const connectionLines = (link: string) => ({
   slow: `slow ${link} by=1s`,
   cut: `cut ${link}`,
   heal: `heal ${link}\nslow ${link} by=${LINK_DELAY}us`,

@@ -23,7 +23,7 @@ import type {
   StoryListing,
   TimedEvent,
 } from '../engine/view';
-import type { Part, Trouble } from '../text/trouble';
+import type { LazyPart, Problem } from '../text/problem';
 import type { Branch, StoryHead } from './branch';
 import type { OpenConsole } from './console';
 import type { Entity } from './entity';
@@ -39,17 +39,17 @@ import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
-export interface Shown extends PlaybackPlan {
+export interface ShownRun extends PlaybackPlan {
   board: Board;
   position: number;
   /** µs, between the time of this position and that of the next. */
   time: number;
   /** Milliseconds along the playback schedule. */
-  wall: number;
+  wallMs: number;
   /** The furthest wall time that has been shown. */
-  reached: number;
+  furthestWallMs: number;
   /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
-  rows: LaneRows;
+  laneRows: LaneRows;
   lanes: Lanes;
   caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
   /** Set after an act of the user. `caption` is then made from it. */
@@ -57,23 +57,23 @@ export interface Shown extends PlaybackPlan {
   suggestion: Suggestion | null;
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
-  happened: TimedEvent[];
+  recentEvents: TimedEvent[];
   /** This and the next four are empty while the side panel is closed. */
   log: LogLine[];
   question: Question | null;
   answer: Answer | null;
   /** The inspector's content for the selection; null until the engine has loaded. */
-  inspected: InspectorContent | null;
+  inspectorContent: InspectorContent | null;
   /** The metrics of the selected broker or controller. */
   metrics: ExplainedMetric[];
   /** What the console prints; null while it is closed. */
-  printed: Printed[] | null;
+  consoleOutput: Printed[] | null;
   /** Null while the ledger is closed. */
   ledger: ExplainedLedger | null;
   /** The partition that the produce form's key hashes to; null without a key. */
   keyPartition: number | null;
   /** What *Next* does. */
-  next: 'step' | 'story' | 'play-on';
+  nextAction: 'step' | 'story' | 'play-on';
 }
 
 /** A menu that is open. */
@@ -81,7 +81,7 @@ export interface OpenMenu {
   target: Target;
   at: ScreenRect | null;
   /** The entry whose form is shown. */
-  offer: string | null;
+  formKey: string | null;
   error: StoryError | null;
 }
 
@@ -90,26 +90,26 @@ export class State {
   stories: StoryListing[] = [];
   commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
-  purposes: string[] = [];
+  trafficKinds: string[] = [];
   /** The rules that events follow, and those of them that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
   story: StoryHead | null = null;
-  shown: Shown | null = null;
-  trouble: Trouble | null = null;
+  shown: ShownRun | null = null;
+  problem: Problem | null = null;
   /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
-  faultLink: string | null = null;
+  panicLink: string | null = null;
   playing: Direction | null = null;
   pace: Pace = { kind: 'event', speed: 1 };
   /** What playback is skipping: a wait of `fold` µs, or a group of moments that are shown as one. */
-  skipping: { fold: number | null; crowd: MomentGroup | null } | null = null;
+  skipping: { waitMicros: number | null; group: MomentGroup | null } | null = null;
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
-  stopped: IdleStop | null = null;
+  idleStop: IdleStop | null = null;
   /** The user has played or moved in this story. */
   hasInteracted = false;
   /** A story that is not shipped was opened at the end of its setup. */
-  openedAtSetUp = false;
+  isOpenedAtSetup = false;
   /** The story on screen was opened by a link. */
-  fromLink = false;
+  isFromLink = false;
   selected: Entity | null = null;
   /** Brokers and controllers selected together with it, to act on all. */
   alsoSelected: readonly Entity[] = [];
@@ -137,29 +137,29 @@ export class State {
   /** The runs that one can go to, the one on screen among them. */
   branches: Branch[] = [];
   /** The branch on screen; `compared` is the one shown before it. */
-  branch: number | null = null;
-  compared: number | null = null;
+  currentBranch: number | null = null;
+  comparedBranch: number | null = null;
   /** The first line of the action that undo takes back. */
   actToUndo: ActMark | null = null;
   /** The branch that redo returns to. */
-  undone: number | null = null;
+  branchToRedo: number | null = null;
   draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };
   draftError: StoryError | null = null;
   tab: Tab = 'happened';
   helpOpen = false;
   metricsOpen = false;
-  findingLoss: { paste?: string } | null = null;
+  lossSearch: { paste?: string } | null = null;
   /** The story finder is open. */
   finderOpen = false;
   /** The open page of the course: empty for its list, or the name of a level that is not a story. Null if closed. */
-  learn: string | null = null;
+  coursePage: string | null = null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen = false;
   pasted: PastedContent | null = null;
   /** The run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
   /** The dialog with links and exports is open. */
-  sharing = false;
+  shareOpen = false;
   /** The dialog that changes the run as a whole is open. */
   editing: Editing | null = null;
   idleMessages = false;
@@ -167,13 +167,13 @@ export class State {
   diskLayer = false;
   reducedMotion = false;
   /** An intent is waiting for a download. */
-  waiting = false;
+  isWaitingForDownload = false;
   /** How many of the waiting intents are acts. */
   actsWaiting = 0;
   /** A part of the page that the user waits for. */
-  loading: Part | null = null;
+  loadingPart: LazyPart | null = null;
   /** Percent computed of a long run that is being opened. */
-  opening: number | null = null;
+  progressPercent: number | null = null;
   /** For the live region: changes on step, pause and stop only. */
   announcement = '';
 }

@@ -1,12 +1,12 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
-// An intent is a request of the user. `host.recorded` is defined only while a reel stands in for the engine.
+// An intent is a request of the user. `host.reel` is defined only while a reel stands in for the engine.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
 import type { Mark, StoryError } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
-import type { Trouble, TroubleText } from '../text/trouble';
+import type { Problem, ProblemText } from '../text/problem';
 import { Actions } from './actions';
 import type { StoryHead } from './branch';
 import { Branches } from './branches';
@@ -19,7 +19,7 @@ import type { Intent } from './intent';
 import type { OpenedLink } from './link_content';
 import { LinkOpener } from './link_opener';
 import { openMenu } from './open_menu';
-import { adjacentMoment, stopBefore } from './playback_plan';
+import { adjacentMoment, previousStop } from './playback_plan';
 import { Player } from './player';
 import { Presenter } from './presenter';
 import type { EngineCall, Run, RunSource } from './run';
@@ -59,12 +59,12 @@ export class Store {
     this.#player = new Player(
       this.#presenter,
       (work) => this.#withPanicRecovery(work),
-      () => this.send({ want: 'play-on' }),
+      () => this.send({ kind: 'play-on' }),
     );
     this.#branches = new Branches(this.#presenter);
     this.#slices = new SliceRunner(
       (opening) => {
-        if (opening !== this.state.opening) this.#presenter.set({ opening });
+        if (opening !== this.state.progressPercent) this.#presenter.set({ progressPercent: opening });
       },
       (work, host) => this.#withPanicRecovery(work, host),
     );
@@ -109,7 +109,7 @@ export class Store {
   }
 
   /** Sets what does not come from the run or from an intent. */
-  set(change: Partial<Pick<State, 'stories' | 'faultLink' | 'reducedMotion'>>): void {
+  set(change: Partial<Pick<State, 'stories' | 'panicLink' | 'reducedMotion'>>): void {
     this.#presenter.set(change);
   }
 
@@ -130,19 +130,19 @@ export class Store {
     );
   }
 
-  refuseLink(words: TroubleText): void {
-    if (this.state.actsWaiting === 0) this.#presenter.set({ waiting: false });
+  refuseLink(words: ProblemText): void {
+    if (this.state.actsWaiting === 0) this.#presenter.set({ isWaitingForDownload: false });
     this.#withPanicRecovery(() => this.#links.refuse(words));
   }
 
   /** Shows the loading notice, unless the engine has taken over already. */
   awaitEngine(): void {
-    if (this.#presenter.host.recorded !== undefined) this.#presenter.set({ waiting: true });
+    if (this.#presenter.host.reel !== undefined) this.#presenter.set({ isWaitingForDownload: true });
   }
 
   /** What was asked for could not be downloaded. The run on screen stays. */
-  downloadFailed(trouble: Trouble, retry: () => void): void {
-    this.#presenter.set({ waiting: false, loading: null });
+  downloadFailed(trouble: Problem, retry: () => void): void {
+    this.#presenter.set({ isWaitingForDownload: false, loadingPart: null });
     this.#downloads.fail(trouble, retry);
   }
 
@@ -168,7 +168,7 @@ export class Store {
   /** Queries the current run directly. Null while there is no run or no engine. */
   read<T>(work: (run: Run, state: State) => T): T | null {
     const { run, host, state } = this.#presenter;
-    if (run === null || host.recorded !== undefined) return null;
+    if (run === null || host.reel !== undefined) return null;
     return this.#withPanicRecovery(() => work(run, state)) ?? null;
   }
 
@@ -198,10 +198,10 @@ export class Store {
 
   send(intent: Intent): void {
     if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
-    if (intent.want === 'recover' && this.#downloads.retry()) return;
+    if (intent.kind === 'recover' && this.#downloads.retry()) return;
     const recorded = this.#placeOfRecorded(intent);
     if (recorded !== null) this.#withPanicRecovery(() => this.#actOnReel(intent, recorded));
-    else if (intent.want === 'recover' && this.#links.awaitsConfirmation)
+    else if (intent.kind === 'recover' && this.#links.awaitsConfirmation)
       this.#withPanicRecovery(() => this.#links.playAnyway());
     else if (this.#handover.queueIfEngineNeeded(intent)) this.#takeOver();
     else this.#withPanicRecovery(() => this.#handle(intent));
@@ -215,14 +215,14 @@ export class Store {
 
   /** Free play's precomputed first acts have loaded. Sends the waiting intents again, as the reel may now serve them. */
   recordedActsLoaded(): void {
-    if (this.state.actsWaiting === 0 || !this.state.waiting) return;
+    if (this.state.actsWaiting === 0 || !this.state.isWaitingForDownload) return;
     this.#withPanicRecovery(() => {
       for (const intent of this.#handover.takeQueue()) this.send(intent);
     });
   }
 
   /** The engine could not be loaded; the reel goes on. */
-  engineFailed(trouble: Trouble): void {
+  engineFailed(trouble: Problem): void {
     this.#handover.refuse(trouble);
   }
 
@@ -241,22 +241,22 @@ export class Store {
 
   // ── intents ──
 
-  #handle<Want extends Intent['want']>(intent: Intent & { want: Want }): void {
-    this.#handlers[intent.want as Want](intent, this.state);
+  #handle<Kind extends Intent['kind']>(intent: Intent & { kind: Kind }): void {
+    this.#handlers[intent.kind as Kind](intent, this.state);
   }
 
-  readonly #handlers: { [Want in Intent['want']]: (intent: Intent & { want: Want }, state: State) => unknown } = {
+  readonly #handlers: { [Kind in Intent['kind']]: (intent: Intent & { kind: Kind }, state: State) => unknown } = {
     play: ({ direction }) => this.#player.play(direction),
     'play-on': () => this.#player.playPastEnd(),
     pause: () => this.#player.pause(),
     step: ({ by }) => this.#player.step(by),
     moment: ({ by }, { shown }) => shown && this.#player.go(adjacentMoment(shown, shown, by)),
     next: () => this.#next(),
-    back: (_, { shown }) => shown && this.#player.go(stopBefore(shown, shown)),
+    back: (_, { shown }) => shown && this.#player.go(previousStop(shown, shown)),
     go: ({ position, time }) => this.#player.go({ position, time: time ?? this.#presenter.timeOf(position) }),
     'go-ahead': ({ time }) => this.#player.goAhead(time),
     at: ({ at }) => this.#opener.goTo(at),
-    scrub: ({ wall }) => this.#player.scrub(wall),
+    scrub: ({ wallMs: wall }) => this.#player.scrub(wall),
     start: () => this.#presenter.run && this.#player.go(this.#presenter.run.timeline.begin),
     end: (_, { shown }) => shown && this.#player.go(shown.end),
     faster: () => this.#player.changePace(1),
@@ -271,8 +271,8 @@ export class Store {
     'select-more': () => this.#presenter.set({ isAddingToSelection: true, menu: null }),
     menu: ({ target, at = null }) =>
       target === null ? this.#presenter.set({ menu: null }) : openMenu(this.#presenter, this.#player, target, at),
-    offer: ({ key }, { menu }) => menu && this.#presenter.set({ menu: { ...menu, offer: key, error: null } }),
-    enter: ({ key, value }, { formValues, menu }) =>
+    'menu-form': ({ key }, { menu }) => menu && this.#presenter.set({ menu: { ...menu, formKey: key, error: null } }),
+    'menu-input': ({ key, value }, { formValues, menu }) =>
       this.#presenter.set({ formValues: { ...formValues, [key]: value }, menu: menu && { ...menu, error: null } }),
 
     act: ({ line }) => this.#actions.actAndPlay(line),
@@ -294,7 +294,7 @@ export class Store {
     },
     'stop-opening': () => this.#opener.stop(),
     recover: () => this.#opener.recover(),
-    dismiss: () => this.#presenter.set({ trouble: null, stopped: null }),
+    dismiss: () => this.#presenter.set({ problem: null, idleStop: null }),
 
     ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
     tab: ({ tab }) => this.#presenter.updatePanels({ tab, sideOpen: true }),
@@ -305,9 +305,9 @@ export class Store {
     internals: ({ shown }) => this.#presenter.set({ internals: shown }),
     'idle-messages': ({ shown }) => this.#presenter.set({ idleMessages: shown }),
     'disk-layer': ({ shown }) => this.#presenter.set({ diskLayer: shown }),
-    console: ({ of }) => this.#presenter.refresh({ console: of, menu: null }),
-    'console-says': ({ words }, { console }) =>
-      console && this.#presenter.set({ console: { ...console, said: words } }),
+    console: ({ view: of }) => this.#presenter.refresh({ console: of, menu: null }),
+    'console-status': ({ words }, { console }) =>
+      console && this.#presenter.set({ console: { ...console, status: words } }),
     'close-console': () => this.#presenter.refresh({ console: null }),
     ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
     'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
@@ -319,12 +319,12 @@ export class Store {
     rule: ({ rule }) => this.#presenter.set({ rule }),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
-    learn: ({ page }) => this.#presenter.set({ learn: page }),
+    learn: ({ page }) => this.#presenter.set({ coursePage: page }),
     metrics: ({ open }) => this.#setDialog(open, { metricsOpen: open }),
-    'find-loss': ({ request }) => this.#setDialog(request !== null, { findingLoss: request }),
+    'find-loss': ({ request }) => this.#setDialog(request !== null, { lossSearch: request }),
     'your-cluster': ({ open, pasted = null }) => this.#setDialog(open, { clusterOpen: open, pasted, whatIf: null }),
     edit: ({ editing }) => this.#setDialog(editing !== null, { editing, menu: null }),
-    share: ({ open }, { playing }) => this.#setDialog(open && playing !== null, { sharing: open, menu: null }),
+    share: ({ open }, { playing }) => this.#setDialog(open && playing !== null, { shareOpen: open, menu: null }),
     'what-if': ({ whatIf }, { playing }) =>
       this.#setDialog(playing !== null, { whatIf, menu: null, hasInteracted: true }),
   };
@@ -335,13 +335,13 @@ export class Store {
   }
 
   #followSuggestion({ action }: Suggestion): void {
-    if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
-    else if (action.kind === 'line') this.send({ want: 'act', line: action.line });
+    if (action.kind === 'stories') this.send({ kind: 'find-story', open: true });
+    else if (action.kind === 'line') this.send({ kind: 'act', line: action.line });
     else {
       // The suggestion to risk a record is followed by one to crash the leader in time.
       if (action.acks === '1') this.#player.waitsForReader = true;
-      this.send({ want: 'draft', change: { acks: action.acks } });
-      this.send({ want: 'send-record', partition: action.partition });
+      this.send({ kind: 'draft', change: { acks: action.acks } });
+      this.send({ kind: 'send-record', partition: action.partition });
     }
   }
 
@@ -352,32 +352,32 @@ export class Store {
       this.#followSuggestion(suggestion);
       return;
     }
-    if (this.state.shown?.next !== 'story') {
+    if (this.state.shown?.nextAction !== 'story') {
       this.#player.next();
       return;
     }
     const following = this.#presenter.storyAfter();
-    if (following !== undefined) this.send({ want: 'story', listing: following });
+    if (following !== undefined) this.send({ kind: 'story', listing: following });
   }
 
   #placeOfRecorded(intent: Intent): Mark | null {
-    if (this.#presenter.host.recorded === undefined) return null;
-    if (intent.want === 'act') return this.#handover.placeOfRecorded(intent.line);
+    if (this.#presenter.host.reel === undefined) return null;
+    if (intent.kind === 'act') return this.#handover.placeOfRecorded(intent.line);
     const line =
-      intent.want === 'send-record' && !intent.losesAnswer ? this.#actions.lineToSend(intent.partition) : null;
+      intent.kind === 'send-record' && !intent.losesAnswer ? this.#actions.lineToSend(intent.partition) : null;
     return line === null ? null : this.#handover.placeOfRecorded(line);
   }
 
   /** The act runs where it was recorded, so that the engine later computes the very run that the user has seen. */
   #actOnReel(intent: Intent, place: Mark): void {
     // The reel may have been waiting at its end, from which the act leads away.
-    const waiting = this.#handover.takeQueue().filter(({ want }) => want !== 'play-on');
+    const waiting = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
     this.#player.go(place);
     // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
     this.#presenter.furthestPosition = place.position;
     this.#handle(intent);
     for (const other of waiting) this.send(other);
-    this.#presenter.host.recorded?.engineWanted();
+    this.#presenter.host.reel?.requestEngine();
   }
 
   #switchHost(host: EngineHost): void {
@@ -410,13 +410,13 @@ export class Store {
       this.#takeOver();
       return result;
     } catch (error) {
-      if (!host.isDead(error)) throw error;
+      if (!host.isPanic(error)) throw error;
       const position = this.state.shown?.position ?? 0;
       this.failedCall = this.#presenter.run?.pendingCall ?? null;
       host.restart();
       if (this.state.shown !== null) {
         const { position: rebuilt } = this.state.shown;
-        this.#presenter.set({ trouble: { kind: 'engine-stopped', position, rebuilt }, faultLink: null });
+        this.#presenter.set({ problem: { kind: 'engine-stopped', position, rebuilt }, panicLink: null });
       }
       return undefined;
     }
@@ -434,12 +434,12 @@ export class Store {
     }
     try {
       run.rebuild();
-      run.reach(shown.position);
+      run.extendToPosition(shown.position);
       presenter.set({ playing: null, skipping: null });
       presenter.replan();
-      presenter.place({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
+      presenter.showAt({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
     } catch (error) {
-      if (!presenter.host.isDead(error)) throw error;
+      if (!presenter.host.isPanic(error)) throw error;
       presenter.run = null;
       this.#opener.broken({ kind: 'engine-stopped-for-good' });
     }

@@ -1,6 +1,6 @@
 // What the parts of the store that open or change a run have in common.
 
-import type { Trouble } from '../text/trouble';
+import type { Problem } from '../text/problem';
 import type { Branches } from './branches';
 import { acksInUse } from './draft';
 import type { Player } from './player';
@@ -17,9 +17,9 @@ export class StorePart {
   ) {}
 
   /** Shows an error in place of the run. */
-  broken(trouble: Trouble): void {
+  broken(trouble: Problem): void {
     this.player.halt();
-    this.presenter.set({ trouble, shown: null, playing: null });
+    this.presenter.set({ problem: trouble, shown: null, playing: null });
   }
 
   /** Resets the state for another story, without a redraw. The pace and the open views stay. */
@@ -32,7 +32,7 @@ export class StorePart {
   protected prefillDraft(): void {
     const { draft, shown } = this.presenter.state;
     // Without a key, the records of free play are called by letters.
-    const [key, acks] = shown?.live ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
+    const [key, acks] = shown?.isFreePlay ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
     this.presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Engine } from '../engine/engine';
 import type { Mark } from '../engine/view';
-import { frameWords } from '../text/frame';
+import { pageWords } from '../text/page';
 import type { StoryHead } from './branch';
 import { firstPlace } from './first_place';
 import { FREE_PLAY, isFreePlay } from './free_play';
@@ -17,11 +17,11 @@ export type StoryRequest =
   | null;
 
 /** The engine's lists that do not depend on the story. */
-export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'purposes' | 'rules'> {
+export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'trafficKinds' | 'rules'> {
   return {
     stories: engine.stories(),
     commands: engine.commands(),
-    purposes: engine.purposes(),
+    trafficKinds: engine.purposes(),
     rules: { statement: engine.eventRules(), switches: engine.rules() },
   };
 }
@@ -37,9 +37,9 @@ export class StoryOpener extends StorePart {
       this.slices.open(host, [text], (opened) => this.#show(opened, head, at));
     if (request === null || 'name' in request) {
       const name = request?.name ?? null;
-      if (host.library?.lacks(name)) {
-        this.presenter.set({ waiting: true, loading: 'story' });
-        host.library.storyWanted(name);
+      if (host.storyLibrary?.needsDownload(name)) {
+        this.presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
+        host.storyLibrary.requestStory(name);
         return;
       }
       this.presenter.set(listsOf(host.engine));
@@ -52,7 +52,7 @@ export class StoryOpener extends StorePart {
     const { text, title = '', level } = request;
     this.presenter.set(listsOf(host.engine));
     if (text === FREE_PLAY || request.isFreePlay) {
-      begin(text, { name: null, title: frameWords.freePlay, summary: '' });
+      begin(text, { name: null, title: pageWords.freePlay, summary: '' });
       this.player.play('forwards');
       this.presenter.set({ hasInteracted: false });
     } else begin(text, { name: null, title, summary: '', ...(level !== undefined && { level }) });
@@ -60,7 +60,7 @@ export class StoryOpener extends StorePart {
 
   #show(opened: OpenResult, story: StoryHead, at: string | null): void {
     this.player.halt();
-    const { stories, commands, purposes, rules, idleMessages, diskLayer, ledger } = this.presenter.state;
+    const { stories, commands, trafficKinds: purposes, rules, idleMessages, diskLayer, ledger } = this.presenter.state;
     const kept = {
       stories,
       commands,
@@ -80,7 +80,7 @@ export class StoryOpener extends StorePart {
     this.resetState({ ...kept, ...this.branches.begin(run, story), story });
     this.presenter.replan();
     const requested = at === null ? null : markOf(run, at);
-    this.presenter.set({ openedAtSetUp: requested === null && story.name === null && !isFreePlay(run.timeline) });
+    this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !isFreePlay(run.timeline) });
     this.#showAt(run, requested ?? firstPlace(run, this.isPage), at);
     this.prefillDraft();
   }
@@ -96,11 +96,11 @@ export class StoryOpener extends StorePart {
 
   /** A reel may have only a position near the requested place. The engine then goes to the exact one. */
   #showAt(run: Run, mark: Mark, at: string | null): void {
-    this.presenter.place(mark);
+    this.presenter.showAt(mark);
     this.presenter.deferred = null;
     if (at === null || run.within(mark.position, mark.time) >= mark.time) return;
-    this.presenter.deferred = { position: mark.position, work: (run) => this.presenter.place(markOf(run, at) ?? mark) };
-    this.presenter.host.recorded?.engineWanted();
+    this.presenter.deferred = { position: mark.position, work: (run) => this.presenter.showAt(markOf(run, at) ?? mark) };
+    this.presenter.host.reel?.requestEngine();
   }
 
   /** Cancels the run that is being computed. What is on screen stays. */
@@ -111,9 +111,9 @@ export class StoryOpener extends StorePart {
 
   /** Carries out what the error message on screen offers. */
   recover(): void {
-    const { trouble, story } = this.presenter.state;
+    const { problem: trouble, story } = this.presenter.state;
     if (trouble?.kind === 'opening-stopped') {
-      this.presenter.set({ trouble: null });
+      this.presenter.set({ problem: null });
       this.slices.retry();
     } else if (trouble?.kind === 'engine-stopped-for-good' && story?.name != null) this.open({ name: story.name });
     else this.open(null);
@@ -128,5 +128,5 @@ function markOf(run: Run, at: string): Mark | null {
   const [, number, unit = ''] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
   if (number === undefined) return null;
   const time = Math.min(end.time, begin.time + Number(number) * ({ ms: 1_000, s: 1_000_000 }[unit] ?? 1));
-  return { position: run.positionOf(time), time };
+  return { position: run.positionAtTime(time), time };
 }

@@ -15,7 +15,7 @@ export interface Several {
 export const isEntity = (target: Target): target is Entity => !['several', 'cluster', 'rack'].includes(target.kind);
 
 /** The menu of a message or parked request is that of its connection. */
-export function targetOf(board: Board, target: Target): Target {
+export function menuTargetOf(board: Board, target: Target): Target {
   if (target.kind === 'message') {
     const message = board.messages.find(({ key }) => key === target.key);
     return message === undefined ? target : { kind: 'connection', from: message.from, to: message.to };

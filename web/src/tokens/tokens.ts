@@ -1,7 +1,7 @@
 // Colours and fonts of the whole page, in one place.
 
 /** The number of colours for leader epochs. They repeat after that. */
-export const epochTones = 6;
+export const EPOCH_COLOUR_COUNT = 6;
 
 /** Custom properties for the style sheet of any root of the page. */
 export const tokens = `
@@ -51,7 +51,7 @@ export const tokens = `
     --hw-error: CanvasText;
     --good: CanvasText;
     --hw-on-epoch: Canvas;
-${Array.from({ length: epochTones }, (_, tone) => `    --hw-epoch-${tone}: CanvasText;`).join('\n')}
+${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, tone) => `    --hw-epoch-${tone}: CanvasText;`).join('\n')}
   }
 }
 /* Black on white. */

@@ -47,14 +47,14 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
     const store = new share.Store(hostWithoutRestart(engine), () => {});
     store.openLink(hostWithoutRestart(engine), opened);
     // A long run opens in slices.
-    while (store.state.opening !== null) await new Promise(setImmediate);
-    const { shown, trouble, selected: seen } = store.state;
+    while (store.state.progressPercent !== null) await new Promise(setImmediate);
+    const { shown, problem: trouble, selected: seen } = store.state;
     assert.notEqual(shown, null, trouble?.words?.text);
     assert.deepEqual(seen, selected);
-    const found = store.read((run) => ({ byHand: run.byHand(), story: run.story, ...run.outcomeAt(shown) }));
-    assert.equal(found.byHand, opened.linked.byHand);
+    const found = store.read((run) => ({ byHand: run.userActsText(), story: run.story, ...run.outcomeAt(shown) }));
+    assert.equal(found.byHand, opened.content.byHand);
     assert.equal(found.story, opened.text);
-    assert.equal(opened.linked.outcome, outcome);
+    assert.equal(opened.content.outcome, outcome);
     if (otherwise === undefined) {
       assert.deepEqual([shown.position, shown.time], [corrected?.position ?? position, time]);
       assert.equal(found.outcome, outcome);
@@ -121,7 +121,7 @@ test(`${MUTATED_LINKS} mutated links neither panic the engine nor exceed the wor
 });
 
 /** Opens the link as the page does, and reads everything that the first picture needs. */
-function play({ linked, text, broken }, work, counts, link) {
+function play({ content: linked, text, broken }, work, counts, link) {
   try {
     const session = engine.open(text, linked.byHand, linked.at.time, work);
     const { end } = session.timeline(0);

@@ -38,8 +38,8 @@ const links = [];
 const shown = () => store.state.shown ?? assert.fail('nothing is shown');
 
 async function untilOpened() {
-  while (store.state.opening !== null) await new Promise(setImmediate);
-  assert.equal(store.state.trouble, null);
+  while (store.state.progressPercent !== null) await new Promise(setImmediate);
+  assert.equal(store.state.problem, null);
 }
 
 /** @param {string} name */
@@ -52,8 +52,8 @@ async function record(name) {
 function perform(action) {
   const send = action.match(/^send(?: acks=(\w+))?$/);
   if (send === null) return assert.equal(store.act(action), null, action);
-  store.send({ want: 'draft', change: { acks: send[1] === '0' || send[1] === '1' ? send[1] : 'all' } });
-  store.send({ want: 'send-record', partition: 'orders-0' });
+  store.send({ kind: 'draft', change: { acks: send[1] === '0' || send[1] === '1' ? send[1] : 'all' } });
+  store.send({ kind: 'send-record', partition: 'orders-0' });
   assert.equal(store.state.draftError, null);
 }
 
@@ -61,19 +61,19 @@ for (const { name } of engine.stories()) {
   store.open({ name });
   await untilOpened();
   for (const { id } of shown().timeline.captions) {
-    store.send({ want: 'at', at: id });
+    store.send({ kind: 'at', at: id });
     await record(`${name}/${id}`);
   }
 }
 
 for (const [name, session] of Object.entries(SESSIONS)) {
-  store.send({ want: 'free-play' });
+  store.send({ kind: 'free-play' });
   await untilOpened();
-  store.send({ want: 'go-ahead', time: shown().time + 250_000 });
+  store.send({ kind: 'go-ahead', time: shown().time + 250_000 });
   for (const [index, step] of session.split('; ').entries()) {
     const [, action = '', wait] = step.match(/^(.*) (\d+)$/) ?? [];
     perform(action);
-    store.send({ want: 'go-ahead', time: shown().time + Number(wait) * 1000 });
+    store.send({ kind: 'go-ahead', time: shown().time + Number(wait) * 1000 });
     await record(`free_play_${name}/${index + 1}`);
   }
 }

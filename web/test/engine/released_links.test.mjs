@@ -31,13 +31,13 @@ async function changesOf({ name, position, time, link }) {
   assert.ok(!('trouble' in opened), `${name} cannot be read`);
   const store = new share.Store(hostWithoutRestart(engine), () => {});
   store.openLink(hostWithoutRestart(engine), opened);
-  while (store.state.opening !== null) await new Promise(setImmediate);
-  const { shown, trouble } = store.state;
+  while (store.state.progressPercent !== null) await new Promise(setImmediate);
+  const { shown, problem: trouble } = store.state;
   store.close();
   const notice = trouble?.kind === 'link' ? trouble.words : null;
   assert.ok(shown, `${name} does not open: ${notice?.text}`);
 
-  const { at, engine: madeWith } = opened.linked;
+  const { at, engine: madeWith } = opened.content;
   /** @type {Record<string, string>} */
   const changes = {};
   if (shown.time !== time) changes.time = `${shown.time} µs instead of ${time}`;
@@ -46,7 +46,7 @@ async function changesOf({ name, position, time, link }) {
   if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shown.position))
     changes.caption = `${at.caption} does not begin here`;
   // The page always mentions that a link is from another version, calmly if its outcome is the same.
-  const onlyNamesVersion = madeWith !== engine.engineVersion() && notice?.calm;
+  const onlyNamesVersion = madeWith !== engine.engineVersion() && notice?.isNotice;
   if (trouble !== null && !onlyNamesVersion) changes.outcome = notice?.text ?? trouble.kind;
   return changes;
 }
